@@ -21,22 +21,22 @@
   </licenses>
 
   <modules>
-    <module>mq-formats</module>
-    <module>listener-port</module>
+    <module>libraries/mq-formats</module>
+    <module>libraries/listener-port</module>
     <module>queue-manager</module>
-    <module>queue-manager-junit5</module>
-    <module>reports</module>
-    <module>queue-manager-javax</module>
-    <module>dead-letter-handler</module>
-    <module>jms-requeue</module>
+    <module>libraries/queue-manager-junit5</module>
+    <module>libraries/reports</module>
+    <module>src-it/javax-client</module>
+    <module>libraries/dead-letter-handler</module>
+    <module>libraries/jms-requeue</module>
     <module>rar-overlay</module>
-    <module>migration</module>
-    <module>rar-builder</module>
+    <module>tools/migration</module>
+    <module>tools/rar-builder</module>
     <module>ejb-module</module>
     <module>console</module>
-    <module>cli</module>
+    <module>tools/cli</module>
     <module>ear</module>
-    <module>demo</module>
+    <module>examples/demo</module>
     <module>bench</module>
   </modules>
 
@@ -394,8 +394,8 @@
         <activeByDefault>true</activeByDefault>
       </activation>
       <modules>
-        <module>fuzz</module>
-        <module>src-it</module>
+        <module>src-it/fuzz</module>
+        <module>src-it/arquillian</module>
       </modules>
     </profile>
     <profile>
@@ -406,18 +406,18 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <modules>
-        <module>admin-console-it</module>
+        <module>src-it/browser</module>
       </modules>
     </profile>
     <profile>
-      <!-- mvn -Pwire verify -pl wire-it -am: Wireshark's decoder on what goes over the network; needs tshark -->
+      <!-- mvn -Pwire verify -pl src-it/wire -am: Wireshark's decoder on what goes over the network; needs tshark -->
       <id>wire</id>
       <properties>
         <!-- of all other modules -->
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <modules>
-        <module>wire-it</module>
+        <module>src-it/wire</module>
       </modules>
     </profile>
     <profile>
@@ -434,7 +434,7 @@
       <!-- mvn -Pservers: builds what is deployed, without tests, and tests it on application servers -->
       <id>servers</id>
       <modules>
-        <module>servers-it</module>
+        <module>src-it/servers</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>

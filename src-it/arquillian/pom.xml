@@ -7,6 +7,7 @@
     <groupId>io.github.backstop</groupId>
     <artifactId>backstop</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>backstop-src-it</artifactId>

@@ -7,6 +7,7 @@
     <groupId>io.github.backstop</groupId>
     <artifactId>backstop</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>backstop-fuzz</artifactId>
@@ -56,7 +57,7 @@
         <directory>src/test/resources</directory>
       </testResource>
       <testResource>
-        <directory>../queue-manager/src/test/resources</directory>
+        <directory>../../queue-manager/src/test/resources</directory>
       </testResource>
     </testResources>
     <plugins>

@@ -7,12 +7,13 @@
     <groupId>io.github.backstop</groupId>
     <artifactId>backstop</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>backstop-servers-it</artifactId>
   <packaging>jar</packaging>
   <name>Backstop :: Tests on application servers</name>
-  <description>One contract on servers in processes of their own: mvn -Pservers -pl servers-it -am. The main
+  <description>One contract on servers in processes of their own: mvn -Pservers -pl src-it/servers -am. The main
     sources are the beans, orders.jar, the same file on every server.</description>
 
   <properties>

@@ -7,6 +7,7 @@
     <groupId>io.github.backstop</groupId>
     <artifactId>backstop</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>backstop-rar-builder</artifactId>
@@ -58,7 +59,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Prar -pl rar-builder -am package -DskipTests -Drar.groupId=.. -Drar.artifactId=.. -Drar.version=.. -->
+      <!-- mvn -Prar -pl tools/rar-builder -am package -DskipTests -Drar.groupId=.. -Drar.artifactId=.. -Drar.version=.. -->
       <id>rar</id>
       <dependencies>
         <dependency>

@@ -48,7 +48,7 @@ class SupportTableTest {
     /** Those whose sources have a text. */
     private static Set<String> tests(String text) throws IOException, URISyntaxException {
         Set<String> found = new HashSet<>();
-        for (String module : List.of("queue-manager", "queue-manager-javax")) {
+        for (String module : List.of("queue-manager", "src-it/javax-client")) {
             try (Stream<Path> files = Files.walk(root().resolve(module).resolve("src/test/java"))) {
                 for (Path file : files.filter(file -> file.toString().endsWith("Test.java")).toList()) {
                     if (Files.readString(file).contains(text)) {

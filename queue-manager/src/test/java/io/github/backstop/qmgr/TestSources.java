@@ -18,7 +18,7 @@ final class TestSources {
     private final Map<String, List<String>> byName = new HashMap<>();
 
     TestSources() throws IOException, URISyntaxException {
-        try (Stream<Path> modules = Files.list(root())) {
+        try (Stream<Path> modules = Files.walk(root(), 2)) {
             modules.map(module -> module.resolve("src/test/java")).filter(Files::isDirectory).forEach(this::read);
         }
     }

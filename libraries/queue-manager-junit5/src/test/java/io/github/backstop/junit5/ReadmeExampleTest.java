@@ -18,7 +18,7 @@ class ReadmeExampleTest {
     @Test
     void theReadmePrintsTheTestThatRunsAndItIsShort() throws Exception {
         String source = Files.readString(root().resolve(
-                "queue-manager-junit5/src/test/java/io/github/backstop/junit5/OrdersTest.java"));
+                "libraries/queue-manager-junit5/src/test/java/io/github/backstop/junit5/OrdersTest.java"));
         String runs = source.substring(source.indexOf(MARK) + MARK.length());
 
         String readme = Files.readString(root().resolve("README.md"));
@@ -29,9 +29,9 @@ class ReadmeExampleTest {
         assertThat(runs.lines()).hasSizeLessThanOrEqualTo(25);
     }
 
-    /** Of the sources; the classes are in queue-manager-junit5/target/test-classes. */
+    /** Of the sources; the classes are in libraries/queue-manager-junit5/target/test-classes. */
     private static Path root() throws Exception {
         return Path.of(ReadmeExampleTest.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-                .getParent().getParent().getParent();
+                .getParent().getParent().getParent().getParent();
     }
 }

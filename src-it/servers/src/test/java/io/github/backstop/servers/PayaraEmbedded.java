@@ -13,7 +13,8 @@ import org.glassfish.embeddable.GlassFishRuntime;
 /** Payara embedded in a program, {@link #main}, which gives it the commands of the guide. */
 final class PayaraEmbedded implements Server {
 
-    private static final Path DOMAIN = Path.of("../demo/src/main/resources/io/github/backstop/demo/server/domain.xml");
+    private static final Path DOMAIN =
+            Path.of("../../examples/demo/src/main/resources/io/github/backstop/demo/server/domain.xml");
     private static final String READY = "the commands were run";
     private static final Path TESTS = Path.of(System.getProperty("servers.target", "target"), "test-classes");
     private static final List<String> OPENED = List.of("java.base/jdk.internal.loader", "java.base/java.lang",

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** docs/servers.md prints the files that the servers are configured with. */
 class ServersChapterTest {
 
-    private static final Path CHAPTER = Path.of("../docs/servers.md");
+    private static final Path CHAPTER = Path.of("../../docs/servers.md");
 
     @ParameterizedTest
     @ValueSource(strings = {"payara/first-port.asadmin", "wildfly/first-port.cli", "liberty/server.xml"})

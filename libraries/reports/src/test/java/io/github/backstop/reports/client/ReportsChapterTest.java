@@ -18,7 +18,7 @@ class ReportsChapterTest {
     @Test
     void theChapterPrintsTheTestThatRuns() throws Exception {
         String source = Files.readString(root().resolve(
-                "reports/src/test/java/io/github/backstop/reports/client/TrackOrderTest.java"));
+                "libraries/reports/src/test/java/io/github/backstop/reports/client/TrackOrderTest.java"));
 
         List<String> printed = JAVA.matcher(Files.readString(root().resolve("docs/reports.md"))).results()
                 .map(block -> block.group(1)).filter(block -> block.contains("class TrackOrderTest")).toList();
@@ -26,9 +26,9 @@ class ReportsChapterTest {
         assertThat(printed).containsExactly(source.substring(source.indexOf(MARK) + MARK.length()));
     }
 
-    /** Of the sources; the classes are in reports/target/test-classes. */
+    /** Of the sources; the classes are in libraries/reports/target/test-classes. */
     private static Path root() throws Exception {
         return Path.of(ReportsChapterTest.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-                .getParent().getParent().getParent();
+                .getParent().getParent().getParent().getParent();
     }
 }
