@@ -46,6 +46,11 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-11-29T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- Test JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <argLine>${test.jvm}</argLine>
+    <next-client.phase>none</next-client.phase>
+
     <!-- What Backstop runs on -->
     <jakartaee-api.version>10.0.0</jakartaee-api.version>
     <ibm-mq-client.version>9.4.5.0</ibm-mq-client.version>
@@ -397,6 +402,13 @@
         <module>src-it/fuzz</module>
         <module>src-it/arquillian</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- repeats the tests tagged "client" with the second version of IBM's client -->
+      <id>next-client</id>
+      <properties>
+        <next-client.phase>test</next-client.phase>
+      </properties>
     </profile>
     <profile>
       <!-- mvn -Pbrowser verify: an administrator at Payara's admin console; needs chromium and chromium-driver -->

@@ -79,7 +79,7 @@
           <workingDirectory>${project.build.directory}</workingDirectory>
           <!-- Tests wait for peers most of their time. -->
           <forkCount>3</forkCount>
-          <argLine>-Xmx512m -Dio.netty.leakDetection.level=paranoid ${test.arguments}</argLine>
+          <argLine>${test.jvm} -Xmx512m -Dio.netty.leakDetection.level=paranoid ${test.arguments}</argLine>
           <systemPropertyVariables>
             <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms-${surefire.forkNumber}.log</com.ibm.msg.client.commonservices.log.outputName>
             <com.ibm.msg.client.commonservices.ffst.outputName>${project.build.directory}/FFDC</com.ibm.msg.client.commonservices.ffst.outputName>
@@ -98,6 +98,7 @@
           </execution>
           <execution>
             <id>next-client</id>
+            <phase>${next-client.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>

@@ -111,6 +111,7 @@
           </execution>
           <execution>
             <id>next-client</id>
+            <phase>${next-client.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>

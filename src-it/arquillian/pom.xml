@@ -341,7 +341,7 @@
         </executions>
         <configuration>
           <jvm>${java.home}/bin/java</jvm>
-          <argLine>-Xmx768m ${payara.options}</argLine>
+          <argLine>${test.jvm} -Xmx768m ${payara.options}</argLine>
           <!-- one server for all classes -->
           <forkCount>1</forkCount>
           <reuseForks>true</reuseForks>

@@ -30,6 +30,8 @@ final class Command {
                 .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(output().toFile())
                 .redirectInput(new File("/dev/null"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // these JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
     }
 
     Command with(Map<String, String> environment) {

@@ -48,6 +48,7 @@
       <asadmin-recorder-configuration/>
       <request-tracing-service-configuration/>
       <notification-service-configuration/>
+      <phone-home-runtime-configuration enabled="false"/>
       <hazelcast-config-specific-configuration enabled="false"/>
       <monitoring-service-configuration/>
       <microprofile-metrics-configuration/>
