@@ -58,6 +58,7 @@
     <ibm-mq-client.next.version>10.0.0.0</ibm-mq-client.next.version>
     <netty.version>4.2.18.Final</netty.version>
     <artemis-journal.version>2.50.0</artemis-journal.version>
+    <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <payara-embedded.version>6.2024.8</payara-embedded.version>
 
@@ -208,6 +209,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-jdk14</artifactId>
         <version>${slf4j.version}</version>
@@ -317,6 +323,13 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${maven-jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-war-plugin</artifactId>
