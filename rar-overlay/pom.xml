@@ -97,6 +97,8 @@
           <systemPropertyVariables>
             <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms-${surefire.forkNumber}.log</com.ibm.msg.client.commonservices.log.outputName>
             <com.ibm.msg.client.commonservices.ffst.outputName>${project.build.directory}/FFDC</com.ibm.msg.client.commonservices.ffst.outputName>
+            <!-- So do transaction decisions: the tests stand in for Payara. -->
+            <com.sun.aas.instanceRoot>${project.build.directory}/server-${surefire.forkNumber}</com.sun.aas.instanceRoot>
           </systemPropertyVariables>
         </configuration>
         <executions>

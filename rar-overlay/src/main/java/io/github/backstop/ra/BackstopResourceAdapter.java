@@ -12,7 +12,8 @@ import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateRecovery;
 import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.log.AdapterMessage;
-import io.github.backstop.ra.mq.RecoveryResource;
+import io.github.backstop.ra.xa.BranchCompleter;
+import io.github.backstop.ra.xa.RecoveryResource;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
@@ -47,6 +48,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
 
     @Override
     public void start(BootstrapContext context) {
+        BranchCompleter.shared().start(this);
         startPorts(context);
         IbmProperties.ADAPTER.forEach(property -> {
             if (given().containsKey(property.name())) {
@@ -91,6 +93,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             adapters.close();
             ending.close();
         }
+        BranchCompleter.shared().stop(this);
         AdapterMessage.ADAPTER_STOPPED.log(open);
     }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.mq;
+package io.github.backstop.ra.xa;
 
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
 import javax.transaction.xa.XAException;
@@ -20,6 +22,7 @@ public final class RecoveryResource implements XAResource {
     public RecoveryResource(ConnectionSettings settings) {
         this.settings = settings;
         connections = new MqConnections(settings);
+        BranchCompleter.shared().offer(settings);
     }
 
     /** Whole list at the start of the scan, nothing after it. */
@@ -91,7 +94,8 @@ public final class RecoveryResource implements XAResource {
         XAConnection connection = null;
         try {
             connection = connections.xaConnection();
-            return call.call(connection.createXASession().getXAResource());
+            BranchGuard guard = new BranchGuard(settings, connection, "transaction recovery");
+            return call.call(guard.wrap(connection.createXASession().getXAResource()));
         } catch (JMSException e) {
             AdapterMessage.RECOVERY_RESOURCE.log(settings, MqFailure.of(e).text());
             XAException failure = new XAException(XAException.XAER_RMFAIL);

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.xa;
+
+import io.github.backstop.ra.config.ConnectionSettings;
+import jakarta.jms.XAConnection;
+import java.time.Instant;
+import java.util.function.Consumer;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+
+/** Protects the transaction branches of one connection against its being closed or breaking. Thread-safe. */
+public final class BranchGuard {
+    private final BranchCompleter completer;
+    private final ConnectionSettings settings;
+    private final String qmid;
+    private final String owner;
+    private final OpenBranches open = new OpenBranches();
+    private volatile Consumer<XAException> brokenListener = failure -> { };
+
+    /** Guards a connection that was made with the given settings. {@code owner} names its user in the log. */
+    public BranchGuard(ConnectionSettings settings, XAConnection connection, String owner) {
+        this(BranchCompleter.shared(), settings, connection, owner);
+    }
+
+    BranchGuard(BranchCompleter completer, ConnectionSettings settings, XAConnection connection, String owner) {
+        this.completer = completer;
+        this.settings = settings;
+        this.owner = owner;
+        qmid = Routes.qmid(connection);
+        completer.routes().reached(settings, qmid);
+    }
+
+    /** Wraps the client's resource of one of the connection's sessions. */
+    public CompletingXaResource wrap(XAResource resource) {
+        return new CompletingXaResource(resource, this, completer);
+    }
+
+    /** Returns whether no branch is running or prepared. */
+    public boolean isIdle() {
+        return open.isEmpty();
+    }
+
+    /** Runs {@code close} now if the connection is idle, or else on the thread that ends its last branch. */
+    public void closeWhenIdle(Runnable close) {
+        open.whenEmpty(close);
+    }
+
+    /** Sets who is told that completing a branch met a dead connection. The call itself may still succeed. */
+    public void onBroken(Consumer<XAException> listener) {
+        brokenListener = listener;
+    }
+
+    void broken(XAException failure) {
+        try {
+            brokenListener.accept(failure);
+        } catch (RuntimeException e) { // the transaction manager would take it for a failed commit
+            XaMessage.CLEANUP_FAILED.log(e);
+        }
+    }
+
+    OpenBranches branches() {
+        return open;
+    }
+
+    String qmid() {
+        return qmid;
+    }
+
+    Decision decision(BranchId branch, Decision.Outcome outcome) {
+        return new Decision(branch, outcome, qmid, settings.toString(), owner, Instant.now());
+    }
+}

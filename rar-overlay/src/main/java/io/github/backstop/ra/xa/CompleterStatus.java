@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.xa;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
+
+/** Reports the completer's progress in the log and in JMX. */
+final class CompleterStatus implements TransactionsMXBean {
+    private static final Duration REMINDER = Duration.ofMinutes(5);
+
+    private record Failure(String text, Instant logged) { }
+
+    private final String name = "io.github.backstop:type=Transactions,id=" + UUID.randomUUID();
+    private final DecisionStore store;
+    private final AtomicLong completed = new AtomicLong();
+    private final Map<BranchId, Failure> failures = new ConcurrentHashMap<>();
+    private final Map<Path, Instant> unreadableSince = new ConcurrentHashMap<>();
+
+    CompleterStatus(DecisionStore store) {
+        this.store = store;
+    }
+
+    void register() {
+        try {
+            ManagementFactory.getPlatformMBeanServer()
+                    .registerMBean(new StandardMBean(this, TransactionsMXBean.class, true), new ObjectName(name));
+        } catch (JMException e) {
+            XaMessage.NOT_IN_JMX.log(name, e);
+        }
+    }
+
+    void unregister() {
+        try {
+            ManagementFactory.getPlatformMBeanServer().unregisterMBean(new ObjectName(name));
+        } catch (JMException e) {
+            XaMessage.NOT_IN_JMX.log(name, e);
+        }
+    }
+
+    void warnUnlessWritable() {
+        Path existing = store.directory().toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+            XaMessage.NOT_WRITABLE.log(store.directory());
+        }
+    }
+
+    void scanned(DecisionStore.Contents contents) {
+        failures.keySet().retainAll(contents.decisions().stream().map(Decision::branch).collect(Collectors.toSet()));
+        unreadableSince.keySet().retainAll(contents.unreadable().keySet());
+        contents.unreadable().forEach((file, cause) -> {
+            if (unreadableSince.putIfAbsent(file, Instant.now()) == null) {
+                XaMessage.UNREADABLE.log(file, cause);
+            }
+        });
+    }
+
+    void completed(Decision decision) {
+        completed.incrementAndGet();
+        XaMessage.COMPLETED.log(decision.owner(), decision.outcome(), decision.branch(), decision.address());
+    }
+
+    void failed(Decision decision, Exception cause) {
+        String text = XaErrors.describe(cause);
+        Failure before = failures.get(decision.branch());
+        Instant now = Instant.now();
+        boolean due = before == null || now.isAfter(before.logged().plus(REMINDER));
+        if (due) {
+            XaMessage.PENDING.log(decision.owner(), decision.outcome(), decision.branch(), decision.since(), text,
+                    decision.address(), decision.qmid());
+        }
+        failures.put(decision.branch(), new Failure(text, due ? now : before.logged()));
+    }
+
+    @Override
+    public List<PendingBranch> getPendingBranches() {
+        DecisionStore.Contents contents = store.scan();
+        List<PendingBranch> pending = new ArrayList<>();
+        for (Decision decision : contents.decisions()) {
+            Failure failure = failures.get(decision.branch());
+            pending.add(new PendingBranch(decision.branch().toString(), decision.outcome().name(), decision.address(),
+                    decision.owner(), age(decision.since()), failure == null ? "" : failure.text()));
+        }
+        contents.unreadable().forEach((file, cause) -> pending.add(new PendingBranch(file.toString(), "UNKNOWN", "",
+                "", age(unreadableSince.getOrDefault(file, Instant.now())), cause)));
+        return pending;
+    }
+
+    private static long age(Instant since) {
+        return Math.max(0, Duration.between(since, Instant.now()).toSeconds());
+    }
+
+    @Override
+    public long getCompletedBranchCount() {
+        return completed.get();
+    }
+
+    @Override
+    public String getDirectory() {
+        return store.directory().toString();
+    }
+}

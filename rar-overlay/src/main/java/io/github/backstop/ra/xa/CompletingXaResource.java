@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.xa;
+
+import io.github.backstop.ra.xa.Decision.Outcome;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+/**
+ * Tracks the branches of one session, and hands a prepared branch to the {@link BranchCompleter} when its commit or
+ * rollback gets no answer. Branches that were never prepared need no help: they roll back with their connection.
+ */
+public final class CompletingXaResource implements XAResource {
+    private final XAResource resource;
+    private final BranchGuard guard;
+    private final BranchCompleter completer;
+    private final OpenBranches open = new OpenBranches();
+    private final Set<BranchId> prepared = ConcurrentHashMap.newKeySet();
+    /** The manager completes a joined branch through the resource that began it, so here it is over at its end. */
+    private final Set<BranchId> joined = ConcurrentHashMap.newKeySet();
+    /** The last branch that failed before it was prepared. The manager may or may not follow with a rollback. */
+    private volatile BranchId failed;
+
+    CompletingXaResource(XAResource resource, BranchGuard guard, BranchCompleter completer) {
+        this.resource = resource;
+        this.guard = guard;
+        this.completer = completer;
+    }
+
+    /** Returns whether no branch of this session is running or prepared. */
+    public boolean isIdle() {
+        return open.isEmpty();
+    }
+
+    /** Runs {@code close} now if the session is idle, or else on the thread that ends its last branch. */
+    public void closeWhenIdle(Runnable close) {
+        open.whenEmpty(close);
+    }
+
+    @Override
+    public void start(Xid xid, int flags) throws XAException {
+        BranchId branch = BranchId.of(xid);
+        boolean added = open.add(branch);
+        if (added && flags == TMNOFLAGS) {
+            guard.branches().add(branch);
+        } else if (added) {
+            joined.add(branch);
+        }
+        try {
+            resource.start(xid, flags);
+        } catch (XAException | RuntimeException e) {
+            if (added) {
+                abandon(branch);
+            }
+            throw XaErrors.checked(e);
+        }
+    }
+
+    @Override
+    public void end(Xid xid, int flags) throws XAException {
+        try {
+            resource.end(xid, flags);
+        } catch (XAException | RuntimeException e) {
+            XAException failure = XaErrors.checked(e);
+            if (failure.errorCode != XAException.XAER_PROTO) {
+                abandon(BranchId.of(xid));
+            }
+            throw failure;
+        }
+        if (!joined.isEmpty() && flags != TMSUSPEND && joined.contains(BranchId.of(xid))) {
+            release(BranchId.of(xid));
+        }
+    }
+
+    @Override
+    public int prepare(Xid xid) throws XAException {
+        BranchId branch = BranchId.of(xid);
+        try {
+            int vote = resource.prepare(xid);
+            if (vote == XA_RDONLY) {
+                release(branch);
+            } else {
+                prepared.add(branch);
+            }
+            return vote;
+        } catch (XAException | RuntimeException e) {
+            XAException failure = XaErrors.checked(e);
+            if (!prepared.contains(branch)) {
+                if (!XaErrors.isFinal(failure)) {
+                    // Only the reply may be lost. This exception is a vote against, so the manager cannot commit.
+                    completer.takeOver(guard.decision(branch, Outcome.ROLLBACK), failure);
+                    reportIfBroken(failure);
+                }
+                abandon(branch);
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public void commit(Xid xid, boolean onePhase) throws XAException {
+        BranchId branch = BranchId.of(xid);
+        try {
+            if (onePhase || !completer.acknowledge(branch)) {
+                resource.commit(xid, onePhase);
+            }
+        } catch (XAException | RuntimeException e) {
+            XAException failure = XaErrors.checked(e);
+            if (onePhase) {
+                failed = branch;
+                reportIfBroken(failure);
+                throw failure;
+            }
+            handOver(branch, Outcome.COMMIT, failure);
+        } finally {
+            release(branch);
+        }
+    }
+
+    @Override
+    public void rollback(Xid xid) throws XAException {
+        BranchId branch = BranchId.of(xid);
+        boolean recovered = !open.contains(branch) && !branch.equals(failed);
+        if (recovered && completer.overrulesRollback(branch)) {
+            return;
+        }
+        try {
+            resource.rollback(xid);
+        } catch (XAException | RuntimeException e) {
+            XAException failure = XaErrors.checked(e);
+            if (!recovered && !prepared.contains(branch)) {
+                failed = branch;
+                reportIfBroken(failure);
+                throw failure;
+            }
+            handOver(branch, Outcome.ROLLBACK, failure);
+        } finally {
+            release(branch);
+        }
+    }
+
+    /** IBM's client reports a broken connection as XAER_RMERR, which from a live one means "rolled back". So ask. */
+    private void handOver(BranchId branch, Outcome outcome, XAException failure) throws XAException {
+        if (XaErrors.isFinal(failure)) {
+            throw failure;
+        }
+        Optional<Set<BranchId>> inDoubt = inDoubt(failure);
+        if (inDoubt.isPresent() && !inDoubt.get().contains(branch)) {
+            throw failure;
+        }
+        boolean assured = completer.takeOver(guard.decision(branch, outcome), failure);
+        if (inDoubt.isEmpty()) {
+            guard.broken(failure);
+        }
+        if (!assured) {
+            throw XaErrors.unavailable(failure);
+        }
+    }
+
+    private void reportIfBroken(XAException failure) {
+        if (!XaErrors.isFinal(failure) && inDoubt(failure).isEmpty()) {
+            guard.broken(failure);
+        }
+    }
+
+    /** Empty if the connection is dead. */
+    private Optional<Set<BranchId>> inDoubt(XAException failure) {
+        try {
+            return failure.errorCode == XAException.XAER_RMFAIL ? Optional.empty()
+                    : Optional.of(BranchId.preparedAt(resource));
+        } catch (XAException | RuntimeException dead) {
+            return Optional.empty();
+        }
+    }
+
+    private void abandon(BranchId branch) {
+        failed = branch;
+        release(branch);
+    }
+
+    private void release(BranchId branch) {
+        prepared.remove(branch);
+        open.remove(branch);
+        if (!joined.remove(branch)) {
+            guard.branches().remove(branch);
+        }
+    }
+
+    @Override
+    public void forget(Xid xid) throws XAException {
+        resource.forget(xid);
+    }
+
+    @Override
+    public Xid[] recover(int flag) throws XAException {
+        Xid[] found = resource.recover(flag);
+        List<BranchId> completed = (flag & TMSTARTRSCAN) == 0 ? List.of() : completer.unacknowledged(guard.qmid());
+        return completed.isEmpty() ? found
+                : Stream.concat(Stream.ofNullable(found).flatMap(Arrays::stream), completed.stream())
+                        .toArray(Xid[]::new);
+    }
+
+    @Override
+    public boolean isSameRM(XAResource other) throws XAException {
+        return resource.isSameRM(other instanceof CompletingXaResource completing ? completing.resource : other);
+    }
+
+    @Override
+    public int getTransactionTimeout() throws XAException {
+        return resource.getTransactionTimeout();
+    }
+
+    @Override
+    public boolean setTransactionTimeout(int seconds) throws XAException {
+        return resource.setTransactionTimeout(seconds);
+    }
+}

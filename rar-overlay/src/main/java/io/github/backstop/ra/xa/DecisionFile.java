@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.xa;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Properties;
+
+/** The file that holds one decision. The format is described in docs/design/transactions.md. */
+final class DecisionFile {
+    static final String SUFFIX = ".decision";
+    private static final String FORMAT = "1";
+    private static final int LARGEST = 1 << 16;
+
+    private DecisionFile() { }
+
+    /** A digest, because an Xid can be longer than a file name. */
+    static String name(BranchId branch) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
+                    .digest(branch.toString().getBytes(StandardCharsets.US_ASCII))) + SUFFIX;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+
+    static Decision read(Path file) throws IOException {
+        if (Files.size(file) > LARGEST) {
+            throw new IOException("larger than " + LARGEST + " bytes");
+        }
+        try {
+            Properties values = new Properties();
+            values.load(new StringReader(Files.readString(file)));
+            if (!FORMAT.equals(required(values, "format"))) {
+                throw new IOException("this version reads format " + FORMAT + " only");
+            }
+            BranchId branch = BranchId.parse(required(values, "xid"));
+            if (!file.endsWith(name(branch))) {
+                throw new IOException("the xid does not match the file name");
+            }
+            return new Decision(branch, Decision.Outcome.valueOf(required(values, "outcome")),
+                    required(values, "qmid"), required(values, "address"), required(values, "owner"),
+                    Instant.parse(required(values, "since")));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static String required(Properties values, String key) throws IOException {
+        String value = values.getProperty(key);
+        if (value == null) {
+            throw new IOException(key + " is missing");
+        }
+        return value.strip();
+    }
+
+    /** Returns when the file is on disk. After a crash it is either complete or absent. */
+    static void write(Path directory, Decision decision) throws IOException {
+        Properties values = new Properties();
+        values.putAll(Map.of("format", FORMAT, "xid", decision.branch().toString(),
+                "outcome", decision.outcome().name(), "qmid", decision.qmid(), "address", decision.address(),
+                "owner", decision.owner(), "since", decision.since().toString()));
+        StringWriter text = new StringWriter();
+        values.store(text, "Backstop deletes this file when the queue manager has confirmed the outcome.");
+        create(directory.toAbsolutePath());
+        Path draft = Files.createTempFile(directory, "draft", ".tmp");
+        try {
+            // not a channel: that would fail on a thread that the server has interrupted
+            try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
+                out.write(text.toString().getBytes(StandardCharsets.UTF_8));
+                out.getFD().sync();
+            }
+            Files.move(draft, directory.resolve(name(decision.branch())), StandardCopyOption.ATOMIC_MOVE);
+            sync(directory);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    private static void create(Path directory) throws IOException {
+        if (!Files.isDirectory(directory) && directory.getParent() != null) {
+            create(directory.getParent());
+            Files.createDirectories(directory);
+            sync(directory.getParent());
+        }
+    }
+
+    private static void sync(Path directory) {
+        boolean interrupted = Thread.interrupted();
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        } catch (IOException unsupported) {
+            // Windows cannot open a directory
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

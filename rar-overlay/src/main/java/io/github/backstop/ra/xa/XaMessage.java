@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.xa;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+
+/** What the branch completer logs. The ids are stable. */
+enum XaMessage {
+    INTERRUPTED("BSTP0430W", "%s: %s of transaction branch %s was not confirmed by %s: %s; Backstop repeats it on a "
+            + "new connection until it succeeds"),
+    COMPLETED("BSTP0431I", "%s: %s of transaction branch %s is complete at %s"),
+    PENDING("BSTP0432W", "%s: %s of transaction branch %s has been pending since %s: %s; its messages stay locked "
+            + "until %s (QMID %s) is reachable"),
+    NOT_SAVED("BSTP0433E", "%s: the decision to %s transaction branch %s could not be saved: %s; make the directory "
+            + "writable, and do not restart the server until BSTP0431I reports the branch complete"),
+    UNREADABLE("BSTP0434E", "cannot read transaction decisions from %s: %s; restore it, or resolve the branch with "
+            + "rsvmqtrn as its BSTP0430W line says and delete the file"),
+    HEURISTIC("BSTP0435E", "%s: the decision for transaction branch %s was %s, but %s answered %s; compare the "
+            + "queue with the other resources of the transaction and correct the difference"),
+    COMMIT_STANDS("BSTP0436I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "
+            + "decided to commit; Backstop commits it"),
+    SAVED_ELSEWHERE("BSTP0437W", "the decision for transaction branch %s was saved in %s because of %s; make "
+            + "stateDirectory writable"),
+    NOT_IN_JMX("BSTP0438W", "%s could not be updated in JMX: %s; follow pending transaction branches in the log"),
+    CLEANUP_FAILED("BSTP0439W", "cleaning up after a transaction failed: %s; the outcome is not affected; check the "
+            + "queue manager for a connection that stays open"),
+    NOT_WRITABLE("BSTP0440W", "transaction decisions cannot be saved in %s; set stateDirectory of the resource "
+            + "adapter to a writable directory that survives a restart");
+
+    private static final Logger LOG = System.getLogger("io.github.backstop.ra");
+
+    private final String id;
+    private final String pattern;
+
+    XaMessage(String id, String pattern) {
+        this.id = id;
+        this.pattern = pattern;
+    }
+
+    void log(Object... facts) {
+        Level level = switch (id.charAt(id.length() - 1)) {
+            case 'E' -> Level.ERROR;
+            case 'W' -> Level.WARNING;
+            default -> Level.INFO;
+        };
+        LOG.log(level, id + " " + String.format(Locale.ROOT, pattern, facts).replaceAll("\\p{Cc}", " "));
+    }
+}
