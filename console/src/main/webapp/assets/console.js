@@ -192,7 +192,8 @@ function say(text, bad) {
 
 // With a path of its own, an action on many has what the page's form says besides.
 function ownTarget(given, action, query) {
-  const fields = new URLSearchParams(action === "redrive" ? {} : new FormData(document.getElementById("redrive")));
+  const form = ["redrive-all", "try-redrive"].includes(action) ? [...new FormData(document.getElementById("redrive"))] : [];
+  const fields = new URLSearchParams(form.filter(([name, value]) => name !== "name" && value.trim() !== ""));
   new URLSearchParams(query).forEach((value, name) => fields.set(name, value));
   return `${given.split("/").map(encodeURIComponent).join("/")}?${fields}`;
 }

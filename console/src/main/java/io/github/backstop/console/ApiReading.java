@@ -90,8 +90,8 @@ final class ApiReading {
     }
 
     private int number(String name, int otherwise) {
-        String value = request.getParameter(name);
-        return value != null && value.matches("\\d{1,6}") ? Integer.parseInt(value) : otherwise;
+        String value = RedriveWish.text(request, name);
+        return value.matches("\\d{1,6}") ? Integer.parseInt(value) : otherwise;
     }
 
     private static JsonArrayBuilder array(CompositeData[] rows) {

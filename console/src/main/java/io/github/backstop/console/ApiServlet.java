@@ -35,19 +35,28 @@ public class ApiServlet extends HttpServlet {
             describe(response);
             return;
         }
-        answer(call, found -> new ApiReading(ports, request).answer(found)).send(request, response);
+        answer(call, request, found -> new ApiReading(ports, request).answer(found)).send(request, response);
     }
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        answer(ApiRoute.of("POST", request.getPathInfo()), found -> new ApiAction(ports, request, found).perform())
-                .send(request, response);
+        answer(ApiRoute.of("POST", request.getPathInfo()), request,
+                found -> new ApiAction(ports, request, found).perform()).send(request, response);
     }
 
-    private static ApiAnswer answer(Optional<ApiRoute.Call> call, Function<ApiRoute.Call, ApiAnswer> work) {
+    private static ApiAnswer answer(Optional<ApiRoute.Call> call, HttpServletRequest request,
+            Function<ApiRoute.Call, ApiAnswer> work) throws IOException {
         if (call.isEmpty()) {
             return ApiAnswer.message(HttpServletResponse.SC_NOT_FOUND,
                     "there is nothing here; api/openapi.json tells what there is");
+        }
+        Optional<String> problem = ApiParameters.problem(call.get().route(), request);
+        if (problem.isPresent()) {
+            if (call.get().route().method().equals("POST")) {
+                ConsoleMessage.ACTION_REFUSED.log(Caller.of(request).at(request),
+                        "port " + call.get().port() + ": " + call.get().verb(), problem.get());
+            }
+            return ApiAnswer.message(HttpServletResponse.SC_BAD_REQUEST, problem.get());
         }
         try {
             return work.apply(call.get());

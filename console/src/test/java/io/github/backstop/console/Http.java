@@ -27,7 +27,8 @@ final class Http {
     private final String servletPath;
     private final String pathInfo;
     private final Map<String, String> headers = new HashMap<>(Map.of("Host", "mq.example:8080"));
-    private final Map<String, String> parameters = new HashMap<>();
+    private final Map<String, String[]> parameters = new HashMap<>();
+    private String content = "";
     private final Map<String, Object> attributes = new HashMap<>();
     private Map<String, Object> session;
     private String loggedIn;
@@ -51,8 +52,13 @@ final class Http {
         return this;
     }
 
-    Http parameter(String name, String value) {
-        parameters.put(name, value);
+    Http parameter(String name, String... values) {
+        parameters.put(name, values);
+        return this;
+    }
+
+    Http content(String text) {
+        content = text;
         return this;
     }
 
@@ -73,7 +79,9 @@ final class Http {
                 new Class<?>[] {HttpServletRequest.class}, (self, called, arguments) -> switch (called.getName()) {
                     case "getMethod" -> method;
                     case "getHeader" -> headers.get((String) arguments[0]);
-                    case "getParameter" -> parameters.get((String) arguments[0]);
+                    case "getParameter" -> parameters.getOrDefault((String) arguments[0], new String[1])[0];
+                    case "getParameterMap" -> parameters;
+                    case "getInputStream" -> new RequestBody(content);
                     case "getServletPath" -> servletPath;
                     case "getPathInfo" -> pathInfo;
                     case "getContextPath" -> "/backstop";
