@@ -2,7 +2,7 @@
 package io.github.backstop.cli;
 
 /** How a command ended, for scripts. */
-enum ExitCode {
+public enum ExitCode {
     DONE(0),
     /** The port, or the server, said no; what it said is on the standard error. */
     REFUSED(1),
@@ -19,7 +19,7 @@ enum ExitCode {
         this.number = number;
     }
 
-    int number() {
+    public int number() {
         return number;
     }
 }

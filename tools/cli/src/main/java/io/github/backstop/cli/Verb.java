@@ -2,31 +2,31 @@
 package io.github.backstop.cli;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** The commands. */
 enum Verb {
-    PORTS("", "", false, "what each port does, those that need somebody first"),
-    SHOW("PORT", "", false, "everything of one port, and where each setting came from"),
-    EVENTS("PORT", "/history", false, "what happened to it, the latest first"),
-    MESSAGES("PORT", "/messages", false, "the first messages on one of its queues"),
-    MESSAGE("PORT ID", "", false, "one message: headers, why it failed, the beginning of its body"),
-    START("PORT", "/start", true, "start the port"),
-    STOP("PORT", "/stop", true, "stop the port"),
-    START_EVERYWHERE("PORT", "/start-everywhere", true, "start it, and on each server that was stopped with it"),
-    STOP_EVERYWHERE("PORT", "/stop-everywhere", true, "stop it, and on each server that stops with it"),
-    MOVE("PORT ID", "/move", true, "move the message to the backout queue, else to the dead-letter queue"),
-    SKIP("PORT ID", "/skip", true, "put it to the end of its queue"),
-    DELETE("PORT ID", "/delete", true, "delete it for good"),
-    RESEND("PORT ID", "/resend", true, "put it back from the backout queue (or --place DEAD_LETTER)"),
-    DEAD_LETTERS("PORT", "/dead-letters", false, "all dead letters of its queue manager, and why (--filter)"),
-    DEAD_LETTER("PORT ID", "", false, "one of them: its headers in words, the beginning of its body"),
-    REDRIVE("PORT ID", "/redrive", true, "send a dead letter back to where it should have gone"),
-    REDRIVE_ALL("PORT", "/redrive", true, "send those back that match --filter (--per-second, --dry-run)"),
-    REDRIVE_STATE("PORT", "/redrive", false, "how far that is"),
-    REDRIVE_CANCEL("PORT", "/redrive/cancel", true, "end it; nothing is lost"),
-    QUEUE_WORK("PORT VERB QUEUE [TARGET]", "/queue-work", true, "browse, export, import, copy, move or delete (--id)");
+    PORTS("", "", false, "List the ports, those that need attention first."),
+    SHOW("PORT", "", false, "Show a port's state, and its settings with their sources."),
+    EVENTS("PORT", "/history", false, "List a port's events, newest first."),
+    MESSAGES("PORT", "/messages", false, "List the first messages on one of a port's queues."),
+    MESSAGE("PORT ID", "", false, "Show a message's headers, body and cause of failure."),
+    START("PORT", "/start", true, "Start a port."),
+    STOP("PORT", "/stop", true, "Stop a port."),
+    START_EVERYWHERE("PORT", "/start-everywhere", true, "Start a port on all servers of its cluster."),
+    STOP_EVERYWHERE("PORT", "/stop-everywhere", true, "Stop a port on all servers of its cluster."),
+    MOVE("PORT ID", "/move", true, "Move a message to the backout or dead-letter queue."),
+    SKIP("PORT ID", "/skip", true, "Move a message to the end of its queue."),
+    DELETE("PORT ID", "/delete", true, "Delete a message permanently."),
+    RESEND("PORT ID", "/resend", true, "Put a failed message back on its input queue."),
+    DEAD_LETTERS("PORT", "/dead-letters", false, "List the queue manager's dead letters."),
+    DEAD_LETTER("PORT ID", "", false, "Show a dead letter's headers and body."),
+    REDRIVE("PORT ID", "/redrive", true, "Send a dead letter to its original destination."),
+    REDRIVE_ALL("PORT", "/redrive", true, "Start redriving all matching dead letters."),
+    REDRIVE_STATE("PORT", "/redrive", false, "Show the progress of the current or last redrive."),
+    REDRIVE_CANCEL("PORT", "/redrive/cancel", true, "Cancel the current redrive."),
+    QUEUE_WORK("PORT VERB QUEUE [TARGET]", "/queue-work", true, "Browse, export, import, copy, move or delete.");
 
     private final String operands;
     private final String path;
@@ -38,11 +38,6 @@ enum Verb {
         this.path = path;
         this.changes = changes;
         this.meaning = meaning;
-    }
-
-    static Verb of(String text) {
-        return Arrays.stream(values()).filter(verb -> verb.toString().equals(text)).findFirst()
-                .orElseThrow(() -> new UsageException("there is no command " + text));
     }
 
     /** Whether so many words may follow the command. */
@@ -75,9 +70,23 @@ enum Verb {
         return this == RESEND ? "BACKOUT" : "";
     }
 
-    static String help() {
-        return Arrays.stream(values()).map(verb -> "  %-36s%s%n".formatted((verb + " " + verb.operands).strip(),
-                verb.meaning)).collect(Collectors.joining());
+    String meaning() {
+        return meaning;
+    }
+
+    /** The options that have an effect, in the order in which they are sent. */
+    List<VerbOption> options() {
+        return switch (this) {
+            case MESSAGES -> List.of(VerbOption.PLACE, VerbOption.MOST_LISTED);
+            case MESSAGE -> List.of(VerbOption.PLACE, VerbOption.BODY);
+            case MOVE, SKIP, DELETE, RESEND -> List.of(VerbOption.PLACE);
+            case DEAD_LETTERS -> List.of(VerbOption.FILTER, VerbOption.MOST_LISTED);
+            case DEAD_LETTER -> List.of(VerbOption.BODY);
+            case REDRIVE, REDRIVE_ALL ->
+                    List.of(VerbOption.DRY_RUN, VerbOption.FILTER, VerbOption.MOST, VerbOption.PER_SECOND);
+            case QUEUE_WORK -> List.of(VerbOption.BODY, VerbOption.ID, VerbOption.MOST);
+            default -> List.of();
+        };
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a socket; what the console itself answers is tested where the console runs. */
@@ -203,12 +204,45 @@ class BackstopCommandTest {
     @ParameterizedTest
     @CsvSource({"'', command is missing", "eat LP, no command eat", "start, takes PORT", "move LP, takes PORT ID",
         "queue-work LP browse, takes PORT VERB QUEUE [TARGET]",
-        "ports --colour red, no option --colour", "ports --most, needs a value",
+        "ports --colour red, no option --colour", "messages LP --most, Missing required parameter",
         "ports --password s3cret, seen by everybody", "ports --url ftp://x, no http"})
     void whatCannotBeUnderstoodIsSaidBeforeAnybodyIsAsked(String words, String why) throws Exception {
         assertThat(run(words.isEmpty() ? new String[0] : words.split(" "))).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains(why);
         assertThat(asked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Verb.class)
+    void eachOptionIsSentOrRefused(Verb verb) throws Exception {
+        String command = verb + (verb.takes(0) ? "" : verb.takes(1) ? " LP" : verb.takes(2) ? " LP ID" : " LP move Q");
+        for (VerbOption option : VerbOption.values()) {
+            String given = option.flag() + (option == VerbOption.DRY_RUN ? "" : "=7");
+            if (run((command + " " + given).split(" ")) == ExitCode.USAGE) {
+                assertThat(asked).as(given).isEmpty();
+                assertThat(err.toString()).contains(option.flag());
+            } else {
+                assertThat(asked).as(given).last().asString().containsPattern(option.parameter() + "=(7|true)");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue-work P delete Q --most 3 --dry-run", "delete P ID --place BACKOUT --dry-run",
+        "--dry-run queue-work P move Q R", "queue-work P delete Q --most 3 --filter DESTQ(NOTHING)",
+        "redrive-all P --id ID", "queue-work P move Q R --id ", "queue-work P move Q R --id=", "redrive P ",
+        "redrive-all P --filter ", "redrive-all P --filter --dry-run", "redrive-all P --dry-run=",
+        "redrive-all P --most 0.5", "redrive-all P --most 1 --most 9", "queue-work P import Q --id ID",
+        "messages P --filter X", "messages P --most abc", "messages P --place BACKOUT --most 3000"})
+    void aLimitThatWouldBeIgnoredIsRefusedBeforeAnyRequest(String words) throws Exception {
+        assertThat(run(words.split(" ", -1))).isEqualTo(ExitCode.USAGE);
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void optionsMayPrecedeTheCommand() throws Exception {
+        run("--place", "BACKOUT", "--json", "--most=7", "messages", "@stop");
+        assertThat(asked).containsExactly("GET /backstop/api/ports/%40stop/messages?place=BACKOUT&most=7");
     }
 
     @Test

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.cli;
+
+import java.io.Console;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** Where the console is and who logs in. An option overrides its environment variable. */
+final class ConsoleOptions {
+    private static final String DEFAULT_URL = "http://localhost:8080/backstop";
+
+    @Option(names = "--url", paramLabel = "URL",
+            description = "The console. Default: BACKSTOP_URL, or " + DEFAULT_URL + ".")
+    private String url;
+
+    @Option(names = "--user", paramLabel = "NAME", description = "A user of the server. Default: BACKSTOP_USER.")
+    private String user;
+
+    @Option(names = "--password-file", paramLabel = "FILE",
+            description = "Its first line is the password. Default: BACKSTOP_PASSWORD_FILE, or a prompt.")
+    private String passwordFile;
+
+    ConsoleOptions(Map<String, String> environment) {
+        url = environment.getOrDefault("BACKSTOP_URL", DEFAULT_URL);
+        user = environment.getOrDefault("BACKSTOP_USER", "");
+        passwordFile = environment.getOrDefault("BACKSTOP_PASSWORD_FILE", "");
+    }
+
+    /** Ends with a slash, so that paths resolve below it. */
+    URI url() {
+        try {
+            URI parsed = URI.create(url.endsWith("/") ? url : url + "/");
+            if (parsed.getHost() == null || !Set.of("http", "https").contains(String.valueOf(parsed.getScheme()))) {
+                throw new UsageException("--url " + url + " is no http or https address");
+            }
+            return parsed;
+        } catch (IllegalArgumentException malformed) {
+            throw new UsageException("--url " + url + " is invalid: " + malformed.getMessage());
+        }
+    }
+
+    ConsoleClient client(Console prompt, PrintWriter err) {
+        URI address = url();
+        if (user.isBlank()) {
+            throw new UsageException("who are you? --user, or BACKSTOP_USER");
+        }
+        if (!address.getScheme().equals("https") && !isLoopback(address.getHost())) {
+            err.println("warning: the password of " + user + " travels to " + address.getHost()
+                    + " in clear text; use https");
+        }
+        return new ConsoleClient(address, user, Password.read(passwordFile, user, prompt));
+    }
+
+    private static boolean isLoopback(String host) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(host)).allMatch(InetAddress::isLoopbackAddress);
+        } catch (UnknownHostException unknown) {
+            return false;
+        }
+    }
+}
