@@ -3,7 +3,6 @@ package io.github.backstop.bench.load;
 
 import io.github.backstop.bench.broker.Manner;
 import io.github.backstop.bench.broker.Provider;
-import io.github.backstop.bench.floor.Floors;
 import jakarta.jms.ConnectionFactory;
 
 /** The loads by name. */
@@ -28,9 +27,6 @@ public final class Loads {
     }
 
     public static Load open(String name, Provider provider, Terms terms) throws Exception {
-        if (provider == Provider.FLOOR) {
-            return Floors.open(name, terms);
-        }
         ConnectionFactory factory = provider.client(terms.port(), terms.manner());
         return switch (name) {
             case PUT_GET -> new PutGet(factory, provider, terms);

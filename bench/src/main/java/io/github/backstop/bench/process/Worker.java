@@ -5,7 +5,6 @@ import com.sun.management.OperatingSystemMXBean;
 import io.github.backstop.bench.broker.Broker;
 import io.github.backstop.bench.broker.Provider;
 import io.github.backstop.bench.load.Load;
-import io.github.backstop.bench.load.Loads;
 import io.github.backstop.bench.load.Terms;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -62,7 +61,7 @@ public final class Worker {
                 broker = Provider.valueOf(line.text("provider")).start(store.isEmpty() ? null : Path.of(store), QUEUES);
                 return Line.of("ok", "port", broker.port());
             }
-            case "open" -> loads.put(line.text("id"), Loads.open(line.text("load"),
+            case "open" -> loads.put(line.text("id"), LoadFactory.open(line.text("load"),
                     Provider.valueOf(line.text("provider")), Terms.of(line)));
             case "slice" -> {
                 Map<String, String> measured = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.bench.broker.Broker;
 import io.github.backstop.bench.broker.Manner;
 import io.github.backstop.bench.broker.Provider;
+import io.github.backstop.bench.process.LoadFactory;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
@@ -49,7 +50,7 @@ class LoadsTest {
         "FLOOR, request-reply, '', request-reply"})
     void aSliceCountsWhatItDid(Provider provider, String name, String part, String figure) throws Exception {
         try (Broker broker = provider.start(null, 10);
-                Load load = Loads.open(name, provider,
+                Load load = LoadFactory.open(name, provider,
                         new Terms("BENCH.", broker.port(), Manner.CONFIRMED, 100, 2, 20, false))) {
             Map<String, Measure> measured = load.slice(part, 20);
 
@@ -69,7 +70,7 @@ class LoadsTest {
         "FLOOR, request-reply, STREAMED"})
     void nothingIsLostOnOtherTermsEither(Provider provider, String name, Manner manner) throws Exception {
         try (Broker broker = provider.start(null, 10);
-                Load load = Loads.open(name, provider,
+                Load load = LoadFactory.open(name, provider,
                         new Terms("BENCH.", broker.port(), manner, 100, 2, 20, false))) {
             assertThat(load.slice("", 20).get(name).operations()).isPositive();
             assertThat(load.slice("", 20).get(name).operations()).isPositive();
