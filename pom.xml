@@ -424,6 +424,30 @@
       </properties>
     </profile>
     <profile>
+      <!-- writes the class paths that .ci/checks/lint.py compiles against -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint-class-path</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>compile</includeScope>
+                  <outputFile>${project.build.directory}/compile.classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn -Pbrowser verify: an administrator at Payara's admin console; needs chromium and chromium-driver -->
       <id>browser</id>
       <properties>

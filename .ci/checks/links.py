@@ -1,0 +1,38 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Fails if a Markdown link, or a docs page that a source file names, leads to no file or heading."""
+import re
+from pathlib import Path
+from urllib.parse import unquote
+
+from tools import ROOT, output, report
+
+
+def prose(page: Path) -> str:
+    return re.sub(r"^ *```.*?^ *```", "", page.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
+
+
+def anchors(page: Path) -> set[str]:
+    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
+            for heading in re.findall(r"^#+ (.*)", prose(page), re.MULTILINE)}
+
+
+def broken_links(page: Path) -> list[str]:
+    broken = []
+    for link in re.findall(r"\]\((?![a-z]+:)([^)\s]+)\)", re.sub(r"`[^`\n]*`", "", prose(page))):
+        name, _, anchor = unquote(link).partition("#")
+        target = page.parent / name if name else page
+        if not target.exists() or (anchor and target.suffix == ".md" and anchor not in anchors(target)):
+            broken.append(f"{page}: {link}")
+    return broken
+
+
+def main() -> None:
+    pages = [ROOT / name for name in output("git", "ls-files", "*.md").splitlines()]
+    named = output("git", "grep", "-oE", r"docs/[a-z0-9/-]+\.md", "--", "*.java", "*.xml").splitlines()
+    report(f"links of {len(pages)} pages", [link for page in pages for link in broken_links(page)]
+           + [line for line in named if not (ROOT / line.rpartition(":")[2]).exists()])
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Shows that each check passes good input and fails bad input."""
+import tempfile
+import unittest
+from pathlib import Path
+
+import compatibility
+import links
+import lint
+from tools import output
+
+HEADER = "// SPDX-License-Identifier: Apache-2.0\npackage sample;\n"
+
+
+class Checks(unittest.TestCase):
+    def file(self, name: str, text: str) -> Path:
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        file = Path(directory.name, name)
+        file.write_text(text, encoding="utf-8")
+        return file
+
+    def source(self, members: str) -> list[str]:
+        return [str(self.file("PortMXBean.java", f"{HEADER}public interface PortMXBean {{\n{members}\n}}\n"))]
+
+    def classes(self, members: str) -> list[Path]:
+        source = Path(self.source(members)[0])
+        output("javac", "-d", source.parent, source)
+        return [source.parent]
+
+    def test_checkstyle(self) -> None:
+        self.assertEqual([], lint.checkstyle(self.source("void start();")))
+        self.assertIn("MethodName", lint.checkstyle(self.source("void Start();"))[0])
+
+    def test_xlint_and_error_prone(self) -> None:
+        self.assertEqual([], lint.error_prone(self.source("void start();"), ""))
+        self.assertIn("rawtypes", lint.error_prone(self.source("java.util.List names();"), "")[0])
+        self.assertIn("DeadException", lint.error_prone(self.source("default void stop() { new Error(); }"), "")[0])
+
+    def test_moved_files_are_exempt(self) -> None:
+        names = {Path(name).name for name in lint.new_files()}
+        self.assertIn("CommandTree.java", names)
+        self.assertNotIn("PercentCode.java", names)
+
+    def test_japicmp_finds_a_removed_mxbean_member(self) -> None:
+        old = self.classes("void start(); int getDepth();")
+        self.assertEqual([], compatibility.japicmp(old, old, []))
+        self.assertIn("getDepth", compatibility.japicmp(old, self.classes("void start();"), [])[0])
+
+    def test_removed_names(self) -> None:
+        descriptor = ("<adminobject><adminobject-class>A</adminobject-class><config-property>"
+                      "<config-property-name>old</config-property-name></config-property></adminobject>")
+        for read, text in [(compatibility.adapter_properties, descriptor),
+                           (compatibility.routes, '{"paths": {"/old": {"get": {}}}}'),
+                           (lambda usage: compatibility.flags("cli", usage), "  --old N  --json")]:
+            with self.subTest(text):
+                self.assertEqual([], compatibility.removed(read(text), read(text)))
+                self.assertIn("old", compatibility.removed(read(text), read(text.replace("old", "new")))[0])
+
+    def test_links(self) -> None:
+        self.assertEqual([], links.broken_links(self.file("a.md", "# A port's state\n[x](a.md#a-ports-state)")))
+        self.assertEqual(2, len(links.broken_links(self.file("a.md", "[x](b.md) [y](#none)"))))
+
+
+if __name__ == "__main__":
+    unittest.main()
