@@ -1,0 +1,35 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
+  <enterprise-beans>
+    <message-driven>
+      <ejb-name>OrderBean</ejb-name>
+      <ejb-class>com.example.orders.OrderBean</ejb-class>
+      <messaging-type>jakarta.jms.MessageListener</messaging-type>
+      <transaction-type>Container</transaction-type>
+      <message-destination-type>jakarta.jms.Queue</message-destination-type>
+      <resource-ref>
+        <res-ref-name>jms/QCF</res-ref-name>
+        <res-type>jakarta.jms.QueueConnectionFactory</res-type>
+        <res-auth>Container</res-auth>
+      </resource-ref>
+      <resource-ref>
+        <res-ref-name>jdbc/Database</res-ref-name>
+        <res-type>javax.sql.DataSource</res-type>
+        <res-auth>Container</res-auth>
+      </resource-ref>
+      <resource-env-ref>
+        <resource-env-ref-name>jms/ReplyQueue</resource-env-ref-name>
+        <resource-env-ref-type>jakarta.jms.Queue</resource-env-ref-type>
+      </resource-env-ref>
+    </message-driven>
+  </enterprise-beans>
+  <assembly-descriptor>
+    <container-transaction>
+      <method>
+        <ejb-name>OrderBean</ejb-name>
+        <method-name>onMessage</method-name>
+      </method>
+      <trans-attribute>Required</trans-attribute>
+    </container-transaction>
+  </assembly-descriptor>
+</ejb-jar>

@@ -1,0 +1,29 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<glassfish-ejb-jar>
+  <enterprise-beans>
+    <ejb>
+      <ejb-name>OrderBean</ejb-name>
+      <resource-ref>
+        <res-ref-name>jms/QCF</res-ref-name>
+        <jndi-name>jms/OrdersQCF</jndi-name>
+      </resource-ref>
+      <resource-ref>
+        <res-ref-name>jdbc/Database</res-ref-name>
+        <jndi-name>jdbc/Orders</jndi-name>
+      </resource-ref>
+      <resource-env-ref>
+        <resource-env-ref-name>jms/ReplyQueue</resource-env-ref-name>
+        <jndi-name>jms/OrderReplies</jndi-name>
+      </resource-env-ref>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>backstop</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property>
+            <activation-config-property-name>listenerPortJndi</activation-config-property-name>
+            <activation-config-property-value>lp/OrderPort</activation-config-property-value>
+          </activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+  </enterprise-beans>
+</glassfish-ejb-jar>
