@@ -12,6 +12,7 @@ import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateRecovery;
 import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.outbound.TransactionRegistrySource;
 import io.github.backstop.ra.xa.BranchCompleter;
 import io.github.backstop.ra.xa.RecoveryResource;
 import jakarta.resource.ResourceException;
@@ -19,6 +20,7 @@ import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +38,7 @@ import javax.transaction.xa.XAResource;
  * <p>The trap: a server that meets an exception in {@link #start} takes the whole adapter away, some without a word. So
  * a wrong value only counts where it is used.
  */
-public class BackstopResourceAdapter extends AdapterBean implements ResourceAdapter {
+public class BackstopResourceAdapter extends AdapterBean implements ResourceAdapter, TransactionRegistrySource {
     private static final long serialVersionUID = 1L;
 
     private transient volatile ServerThreads threads;
@@ -45,10 +47,12 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     private final transient List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
     private final transient LeftEndpoints left = new LeftEndpoints();
     private transient volatile Restoration restoration;
+    private transient volatile BootstrapContext server;
 
     @Override
     public void start(BootstrapContext context) {
         BranchCompleter.shared().start(this);
+        server = context;
         startPorts(context);
         IbmProperties.ADAPTER.forEach(property -> {
             if (given().containsKey(property.name())) {
@@ -62,6 +66,11 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             AdapterMessage.ADAPTER_DEFAULT_REFUSED.log(e.getMessage());
         }
         putBack(spec -> spec);
+    }
+
+    @Override
+    public Optional<TransactionSynchronizationRegistry> transactionRegistry() {
+        return Optional.ofNullable(server).map(BootstrapContext::getTransactionSynchronizationRegistry);
     }
 
     /** What a former adapter has left. @param rebound makes its specification one of this adapter */

@@ -51,18 +51,11 @@ public final class RaXml {
                     <resourceadapter-class>%sBackstopResourceAdapter</resourceadapter-class>
                 """.formatted(RA));
         properties("    ", AdapterProperties.RESOURCE_ADAPTER);
+        line("    ", "<outbound-resourceadapter>");
+        connectionDefinition("");
+        connectionDefinition("Queue");
+        connectionDefinition("Topic");
         xml.append("""
-                    <outbound-resourceadapter>
-                      <connection-definition>
-                        <managedconnectionfactory-class>%1$s</managedconnectionfactory-class>
-                """.formatted(OUT + "BackstopManagedConnectionFactory"));
-        properties("        ", AdapterProperties.CONNECTION);
-        xml.append("""
-                        <connectionfactory-interface>jakarta.jms.ConnectionFactory</connectionfactory-interface>
-                        <connectionfactory-impl-class>%1$sBackstopConnectionFactory</connectionfactory-impl-class>
-                        <connection-interface>jakarta.jms.Connection</connection-interface>
-                        <connection-impl-class>%1$sConnectionHandle</connection-impl-class>
-                      </connection-definition>
                       <transaction-support>XATransaction</transaction-support>
                       <authentication-mechanism>
                         <authentication-mechanism-type>BasicPassword</authentication-mechanism-type>
@@ -75,8 +68,8 @@ public final class RaXml {
                         <messagelistener>
                           <messagelistener-type>jakarta.jms.MessageListener</messagelistener-type>
                           <activationspec>
-                            <activationspec-class>%2$sBackstopActivationSpec</activationspec-class>
-                """.formatted(OUT, RA));
+                            <activationspec-class>%sBackstopActivationSpec</activationspec-class>
+                """.formatted(RA));
         properties("            ", AdapterProperties.ACTIVATION_SPEC);
         xml.append("""
                           </activationspec>
@@ -94,6 +87,22 @@ public final class RaXml {
                 </connector>
                 """);
         return xml.toString();
+    }
+
+    /** @param domain Queue, Topic, or empty for the interfaces that serve both */
+    private void connectionDefinition(String domain) {
+        xml.append("""
+                      <connection-definition>
+                        <managedconnectionfactory-class>%s</managedconnectionfactory-class>
+                """.formatted(OUT + "BackstopManaged" + domain + "ConnectionFactory"));
+        properties("        ", AdapterProperties.CONNECTION);
+        xml.append("""
+                        <connectionfactory-interface>jakarta.jms.%2$sConnectionFactory</connectionfactory-interface>
+                        <connectionfactory-impl-class>%1$sBackstop%2$sConnectionFactory</connectionfactory-impl-class>
+                        <connection-interface>jakarta.jms.%2$sConnection</connection-interface>
+                        <connection-impl-class>%1$sConnectionHandle</connection-impl-class>
+                      </connection-definition>
+                """.formatted(OUT, domain));
     }
 
     private void properties(String indent, PropertyTable table) {

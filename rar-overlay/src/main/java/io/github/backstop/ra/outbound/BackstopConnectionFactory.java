@@ -5,6 +5,10 @@ import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.QueueConnection;
+import jakarta.jms.QueueConnectionFactory;
+import jakarta.jms.TopicConnection;
+import jakarta.jms.TopicConnectionFactory;
 import jakarta.resource.Referenceable;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
@@ -12,13 +16,15 @@ import java.io.Serializable;
 import java.util.Map;
 import javax.naming.Reference;
 
-/** The connection factory that applications look up or inject. */
-public class BackstopConnectionFactory implements ConnectionFactory, Serializable, Referenceable {
+/** The connection factory that applications look up or inject. It serves the interfaces of both domains. */
+public class BackstopConnectionFactory
+        implements ConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, Serializable, Referenceable {
     private static final long serialVersionUID = 1L;
 
     private final BackstopManagedConnectionFactory factory;
     private final ConnectionManager manager; // the specification has it serializable
     private Reference reference;
+    private transient volatile UserRequest lastAccepted;
 
     BackstopConnectionFactory(BackstopManagedConnectionFactory factory, ConnectionManager manager) {
         this.factory = factory;
@@ -32,12 +38,32 @@ public class BackstopConnectionFactory implements ConnectionFactory, Serializabl
 
     @Override
     public Connection createConnection() throws JMSException {
-        return allocate(null);
+        return connect(null, null);
     }
 
     @Override
     public Connection createConnection(String userName, String password) throws JMSException {
-        return allocate(new UserRequest(userName, password));
+        return connect(userName, password);
+    }
+
+    @Override
+    public QueueConnection createQueueConnection() throws JMSException {
+        return connect(null, null);
+    }
+
+    @Override
+    public QueueConnection createQueueConnection(String userName, String password) throws JMSException {
+        return connect(userName, password);
+    }
+
+    @Override
+    public TopicConnection createTopicConnection() throws JMSException {
+        return connect(null, null);
+    }
+
+    @Override
+    public TopicConnection createTopicConnection(String userName, String password) throws JMSException {
+        return connect(userName, password);
     }
 
     @Override
@@ -47,7 +73,7 @@ public class BackstopConnectionFactory implements ConnectionFactory, Serializabl
 
     @Override
     public JMSContext createContext(int sessionMode) {
-        return Unchecked.call(() -> new ContextHandle(allocate(null), sessionMode));
+        return createContext(null, null, sessionMode);
     }
 
     @Override
@@ -57,18 +83,35 @@ public class BackstopConnectionFactory implements ConnectionFactory, Serializabl
 
     @Override
     public JMSContext createContext(String userName, String password, int sessionMode) {
-        return Unchecked.call(() -> new ContextHandle(allocate(new UserRequest(userName, password)), sessionMode));
+        ConnectionHandle connection = new ConnectionHandle(this, new UserRequest(userName, password));
+        return Unchecked.call(() -> new ContextHandle(connection, sessionMode));
     }
 
-    private ConnectionHandle allocate(UserRequest request) throws JMSException {
-        try {
-            return (ConnectionHandle) manager.allocateConnection(factory, request);
-        } catch (ResourceException e) {
-            JMSException failure = new JMSException("no connection: " + e.getMessage());
-            failure.setLinkedException(e);
-            failure.initCause(e);
-            throw failure;
+    /**
+     * Borrows a pooled connection for a moment, so that a wrong password or an unreachable queue manager shows here.
+     * A transaction may keep what was borrowed, so there the check is skipped for a user who was just accepted.
+     */
+    private ConnectionHandle connect(String userName, String password) throws JMSException {
+        UserRequest user = new UserRequest(userName, password);
+        if (!user.equals(lastAccepted) || !transaction().exists()) {
+            allocate(user).close();
         }
+        return new ConnectionHandle(this, user);
+    }
+
+    Lease allocate(UserRequest user) throws JMSException {
+        try {
+            Lease lease = (Lease) manager.allocateConnection(factory, user);
+            lastAccepted = user;
+            return lease;
+        } catch (ResourceException e) {
+            lastAccepted = null;
+            throw AllocationFailure.of(e);
+        }
+    }
+
+    ThreadTransaction transaction() {
+        return factory.transaction();
     }
 
     @Override

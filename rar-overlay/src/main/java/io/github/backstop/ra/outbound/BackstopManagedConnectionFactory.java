@@ -4,7 +4,7 @@ package io.github.backstop.ra.outbound;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.ConnectionBean;
 import io.github.backstop.ra.config.ConnectionSettings;
-import jakarta.resource.NotSupportedException;
+import io.github.backstop.ra.xa.BranchCompleter;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
 import jakarta.resource.spi.ConnectionRequestInfo;
@@ -13,9 +13,10 @@ import jakarta.resource.spi.ManagedConnectionFactory;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.ResourceAdapterAssociation;
 import jakarta.resource.spi.ValidatingManagedConnectionFactory;
-import jakarta.resource.spi.security.PasswordCredential;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.PrintWriter;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import javax.security.auth.Subject;
 
@@ -29,21 +30,37 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
 
     private transient ResourceAdapter adapter;
     private transient PrintWriter logWriter;
+    private transient volatile Configuration configuration;
+    private transient volatile TransactionSynchronizationRegistry registry;
+    private transient volatile boolean registryFailureLogged;
+
+    /** Parsed settings with the properties they came from: the pool asks for them at every allocation. */
+    private record Configuration(Map<String, String> own, Map<String, String> inherited,
+                                 ConnectionSettings settings) { }
 
     @Override
     public Object createConnectionFactory(ConnectionManager manager) {
+        try {
+            BranchCompleter.shared().offer(configured());
+        } catch (ResourceException e) {
+            // an invalid property is reported by each createConnection; here it would fail the whole adapter
+        }
+        return connectionFactory(manager);
+    }
+
+    BackstopConnectionFactory connectionFactory(ConnectionManager manager) {
         return new BackstopConnectionFactory(this, manager);
     }
 
     @Override
     public Object createConnectionFactory() throws ResourceException {
-        throw new NotSupportedException("connections are made in an application server only");
+        return connectionFactory(new UnpooledConnectionManager());
     }
 
     @Override
     public ManagedConnection createManagedConnection(Subject subject, ConnectionRequestInfo request)
             throws ResourceException {
-        return new ManagedMqConnection(settings(subject, request));
+        return new ManagedMqConnection(this, settings(subject, request));
     }
 
     @Override
@@ -63,28 +80,48 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     public Set getInvalidConnections(Set candidates) {
         Set<Object> invalid = new HashSet<>();
         for (Object candidate : candidates) {
-            if (candidate instanceof ManagedMqConnection connection && connection.isBroken()) {
+            if (candidate instanceof ManagedMqConnection connection && !connection.isUsable()) {
                 invalid.add(connection);
             }
         }
         return invalid;
     }
 
-    private ConnectionSettings settings(Subject subject, ConnectionRequestInfo request) throws ResourceException {
-        ConnectionSettings settings;
-        try {
-            settings = ConnectionSettings.of(this, adapter instanceof ConnectionBean bean ? bean : null);
-        } catch (InvalidPropertyException e) {
-            throw new jakarta.resource.spi.InvalidPropertyException(e.getMessage(), e);
+    ConnectionSettings settings(Subject subject, ConnectionRequestInfo request) throws ResourceException {
+        ConnectionSettings settings = configured();
+        return SignOn.user(this, subject, request).map(user -> settings.withUser(user.userName(), user.password()))
+                .orElse(settings);
+    }
+
+    private ConnectionSettings configured() throws ResourceException {
+        ConnectionBean parent = adapter instanceof ConnectionBean bean ? bean : null;
+        Map<String, String> own = given();
+        Map<String, String> inherited = parent == null ? Map.of() : parent.given();
+        Configuration known = configuration;
+        if (known == null || !known.own().equals(own) || !known.inherited().equals(inherited)) {
+            try {
+                known = new Configuration(own, inherited, ConnectionSettings.of(this, parent));
+            } catch (InvalidPropertyException e) {
+                throw new jakarta.resource.spi.InvalidPropertyException(e.getMessage(), e);
+            }
+            configuration = known;
         }
-        if (subject != null) {
-            for (PasswordCredential credential : subject.getPrivateCredentials(PasswordCredential.class)) {
-                if (equals(credential.getManagedConnectionFactory())) {
-                    return settings.withUser(credential.getUserName(), new String(credential.getPassword()));
+        return known.settings();
+    }
+
+    /** The registry is fetched on first use: Payara looks it up in JNDI, which can fail while the server starts. */
+    ThreadTransaction transaction() {
+        if (registry == null && adapter instanceof TransactionRegistrySource source) {
+            try {
+                source.transactionRegistry().ifPresent(found -> registry = found);
+            } catch (RuntimeException e) {
+                if (!registryFailureLogged) {
+                    registryFailureLogged = true;
+                    OutboundMessage.NO_REGISTRY.log(e);
                 }
             }
         }
-        return request instanceof UserRequest user ? settings.withUser(user.userName(), user.password()) : settings;
+        return registry == null ? ThreadTransaction.UNKNOWN : ThreadTransaction.of(registry);
     }
 
     @Override
@@ -109,7 +146,8 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof BackstopManagedConnectionFactory factory && given().equals(factory.given());
+        return other instanceof BackstopManagedConnectionFactory factory && getClass() == factory.getClass()
+                && given().equals(factory.given());
     }
 
     @Override

@@ -2,12 +2,14 @@
 package io.github.backstop.ra.outbound;
 
 import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageListener;
 
 /** {@link MessageConsumer} in the simplified API. */
-record ContextConsumer(MessageConsumer consumer) implements JMSConsumer {
+record ContextConsumer(ConsumerHandle consumer) implements JMSConsumer {
 
     @Override
     public String getMessageSelector() {
@@ -31,21 +33,28 @@ record ContextConsumer(MessageConsumer consumer) implements JMSConsumer {
 
     @Override
     public <T> T receiveBody(Class<T> type) {
-        return body(receive(), type);
+        return Unchecked.call(() -> body(ConsumerHandle.FOREVER, type));
     }
 
     @Override
     public <T> T receiveBody(Class<T> type, long timeout) {
-        return body(receive(timeout), type);
+        return Unchecked.call(() -> body(ConsumerHandle.validTimeout(timeout), type));
     }
 
     @Override
     public <T> T receiveBodyNoWait(Class<T> type) {
-        return body(receiveNoWait(), type);
+        return Unchecked.call(() -> body(ConsumerHandle.NO_WAIT, type));
     }
 
-    private static <T> T body(Message message, Class<T> type) {
-        return message == null ? null : Unchecked.call(() -> message.getBody(type));
+    private <T> T body(long timeout, Class<T> type) throws JMSException {
+        return consumer.receive(timeout, message -> {
+            T body = message.getBody(type);
+            if (body == null) {
+                // null would look like a timeout, and the message would be gone unnoticed
+                throw new MessageFormatException("the message has no body: use receive instead of receiveBody");
+            }
+            return body;
+        });
     }
 
     @Override

@@ -11,11 +11,9 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
-import jakarta.jms.MessageConsumer;
 import jakarta.jms.ObjectMessage;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
-import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
@@ -26,11 +24,12 @@ import java.io.Serializable;
 /** A connection and its session in the simplified API. */
 final class ContextHandle implements JMSContext {
     private final ConnectionHandle connection;
-    private final Session session;
+    private final SessionHandle session;
+    private boolean autoStart = true;
 
     ContextHandle(ConnectionHandle connection, int sessionMode) throws JMSException {
         this.connection = connection;
-        session = connection.createSession(sessionMode);
+        session = connection.openSession(SessionHandle.Api.SIMPLIFIED, sessionMode);
     }
 
     @Override
@@ -38,8 +37,10 @@ final class ContextHandle implements JMSContext {
         return Unchecked.call(() -> new ContextProducer(session));
     }
 
-    private JMSConsumer started(MessageConsumer consumer) {
-        start(); // autoStart cannot be switched off here
+    private JMSConsumer started(ConsumerHandle consumer) {
+        if (autoStart) {
+            start();
+        }
         return new ContextConsumer(consumer);
     }
 
@@ -190,7 +191,24 @@ final class ContextHandle implements JMSContext {
 
     @Override
     public boolean getAutoStart() {
-        return true;
+        return autoStart;
+    }
+
+    @Override
+    public void setAutoStart(boolean value) {
+        Unchecked.run(session.binding()::checkOpen);
+        autoStart = value;
+    }
+
+    /** Has no effect, as in any session without client acknowledgement. */
+    @Override
+    public void acknowledge() {
+        Unchecked.run(session.binding()::checkOpen);
+    }
+
+    @Override
+    public void recover() {
+        Unchecked.run(session::recover);
     }
 
     @Override
@@ -199,11 +217,6 @@ final class ContextHandle implements JMSContext {
     }
 
     // ---- the server's business
-
-    @Override
-    public void setAutoStart(boolean value) {
-        throw Forbidden.methodOfContext("JMSContext.setAutoStart");
-    }
 
     @Override
     public JMSContext createContext(int sessionMode) {
@@ -231,11 +244,6 @@ final class ContextHandle implements JMSContext {
     }
 
     @Override
-    public void acknowledge() {
-        throw Forbidden.methodOfContext("JMSContext.acknowledge");
-    }
-
-    @Override
     public void commit() {
         throw Forbidden.methodOfContext("JMSContext.commit");
     }
@@ -243,10 +251,5 @@ final class ContextHandle implements JMSContext {
     @Override
     public void rollback() {
         throw Forbidden.methodOfContext("JMSContext.rollback");
-    }
-
-    @Override
-    public void recover() {
-        throw Forbidden.methodOfContext("JMSContext.recover");
     }
 }

@@ -16,10 +16,6 @@ final class Forbidden {
         return new IllegalStateRuntimeException(text(name));
     }
 
-    static IllegalStateException notSupported(String name, String instead) {
-        return new IllegalStateException(name + " is not supported: use " + instead);
-    }
-
     private static String text(String name) {
         return name + " must not be called in an application server (Jakarta EE platform, EE.6.7)";
     }

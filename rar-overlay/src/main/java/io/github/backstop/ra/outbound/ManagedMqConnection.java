@@ -4,7 +4,9 @@ package io.github.backstop.ra.outbound;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionEvent;
 import jakarta.resource.spi.ConnectionEventListener;
@@ -12,8 +14,11 @@ import jakarta.resource.spi.ConnectionRequestInfo;
 import jakarta.resource.spi.LocalTransaction;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionMetaData;
+import jakarta.resource.spi.ResourceAdapterInternalException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.security.auth.Subject;
@@ -21,29 +26,35 @@ import javax.transaction.xa.XAResource;
 
 /** A pooled connection to the queue manager. Connectors 2.1, chapters 6 and 7. */
 final class ManagedMqConnection implements ManagedConnection {
+    private final BackstopManagedConnectionFactory factory;
     private final ConnectionSettings settings;
     private final PhysicalConnection physical;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
-    private final List<ConnectionHandle> handles = new CopyOnWriteArrayList<>();
+    private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean broken = new AtomicBoolean();
+    private volatile boolean reported;
     private PrintWriter logWriter;
 
-    ManagedMqConnection(ConnectionSettings settings) throws ResourceException {
+    ManagedMqConnection(BackstopManagedConnectionFactory factory, ConnectionSettings settings)
+            throws ResourceException {
+        this.factory = factory;
         this.settings = settings;
         try {
-            physical = new PhysicalConnection(settings, this::failed);
+            physical = new PhysicalConnection(settings, factory::transaction, this::lost, this::retire);
         } catch (JMSException e) {
-            throw new jakarta.resource.spi.ResourceAdapterInternalException("cannot connect to " + settings + ": "
-                    + MqFailure.of(e).text(), e);
+            String text = "cannot connect to " + settings + ": " + MqFailure.of(e).text();
+            throw e instanceof JMSSecurityException ? new jakarta.resource.spi.SecurityException(text, e)
+                    : new ResourceAdapterInternalException(text, e);
         }
     }
 
     boolean matches(ConnectionSettings wanted) {
-        return !isBroken() && settings.equals(wanted);
+        return isUsable() && settings.equals(wanted);
     }
 
-    boolean isBroken() {
-        return broken.get();
+    /** A queue manager that quiesces lets an open transaction finish. */
+    boolean isUsable() {
+        return !broken.get() || physical.hasOpenTransaction();
     }
 
     PhysicalConnection physical() {
@@ -53,67 +64,99 @@ final class ManagedMqConnection implements ManagedConnection {
     // ---- handles
 
     @Override
-    public Object getConnection(Subject subject, ConnectionRequestInfo request) {
-        ConnectionHandle handle = new ConnectionHandle(this);
-        handles.add(handle);
-        return handle;
+    public Object getConnection(Subject subject, ConnectionRequestInfo request) throws ResourceException {
+        ConnectionSettings wanted = factory.settings(subject, request);
+        // recovery may pass neither, whichever user it has connected as
+        if ((subject != null || request != null)
+                && !(wanted.userName().equals(settings.userName()) && wanted.password().equals(settings.password()))) {
+            throw new jakarta.resource.spi.SecurityException("the pool offered a connection that was opened with "
+                    + "other credentials: enable match-connections (Payara) or security-application (WildFly)");
+        }
+        Lease lease = new Lease(this, () -> { });
+        leases.add(lease);
+        return lease;
     }
 
     @Override
     public void associateConnection(Object connection) throws ResourceException {
-        if (!(connection instanceof ConnectionHandle handle)) {
+        if (!(connection instanceof Lease lease)) {
             throw new ResourceException("not a connection of this adapter");
         }
-        handle.moveTo(this);
-        handles.add(handle);
+        lease.moveTo(this);
+        leases.add(lease);
     }
 
-    void left(ConnectionHandle handle) {
-        handles.remove(handle);
+    void left(Lease lease) {
+        leases.remove(lease);
     }
 
-    /** The application closed the handle. */
-    void closed(ConnectionHandle handle) {
-        if (handles.remove(handle)) {
-            fire(ConnectionEvent.CONNECTION_CLOSED, handle, null);
+    /** The session has no more use for the lease. */
+    void closed(Lease lease) {
+        if (leases.remove(lease)) {
+            fire(ConnectionEvent.CONNECTION_CLOSED, lease, null);
         }
     }
 
-    /** Every exception of the client passes here, to find out whether the connection is still of use. */
-    void failed(JMSException cause) {
-        MqFailure failure = MqFailure.of(cause);
-        // 2016 says something about a queue, not about this connection
-        if (failure.kind() == MqFailure.Kind.CONNECTION_LOST && failure.reason() != MqFailure.GET_INHIBITED
-                && broken.compareAndSet(false, true)) {
-            AdapterMessage.OUTBOUND_BROKEN.log(settings, failure.text());
+    // ---- failures
+
+    /** The connection is broken, or its queue manager is ending. */
+    private void lost(JMSException cause) {
+        if (physical == null) {
+            return; // still being constructed: its first use will fail and come here again
+        }
+        // marked first, so that a transaction that completes right now finds it in cleanup
+        if (!broken.compareAndSet(false, true)) {
+            return;
+        }
+        if (physical.hasOpenTransaction()) {
+            closeAfterTransaction(cause);
+        } else {
+            AdapterMessage.OUTBOUND_BROKEN.log(settings, MqFailure.of(cause).text());
+            reported = true;
             fire(ConnectionEvent.CONNECTION_ERROR_OCCURRED, null, cause);
+            physical.closeWhenIdle();
+        }
+    }
+
+    /**
+     * Leaves the pool after the open transaction. An error event would make the server fail or abandon the branch, so
+     * it learns of the failure from {@link #cleanup} instead.
+     */
+    private void closeAfterTransaction(Exception cause) {
+        OutboundMessage.RETIRING.log(settings, MqFailure.of(cause).text());
+        if (physical.mode() != Mode.LOCAL) {
+            physical.closeWhenIdle();
+        }
+    }
+
+    /** Completing a transaction has failed. The server is the caller, so it is not called back. */
+    private void retire(Exception cause) {
+        if (broken.compareAndSet(false, true)) {
+            closeAfterTransaction(cause);
         }
     }
 
     @Override
     public void cleanup() throws ResourceException {
-        handles.forEach(ConnectionHandle::invalidate);
-        handles.clear();
+        leases.forEach(broken.get() ? Lease::invalidate : Lease::revoke);
+        leases.clear();
         try {
             physical.cleanup();
         } catch (JMSException e) {
-            failed(e);
-            throw new ResourceException("the connection is of no use any more: " + MqFailure.of(e).text(), e);
+            retire(e);
+        }
+        if (broken.get() && !reported) {
+            throw new ResourceException("the connection to " + settings + " has ended and cannot be pooled");
         }
     }
 
     @Override
-    public void destroy() throws ResourceException {
-        handles.forEach(ConnectionHandle::invalidate);
-        handles.clear();
-        try {
-            physical.close();
-        } catch (JMSException e) {
-            // a broken connection cannot be closed in good order, and need not be
-            if (!isBroken()) {
-                throw new ResourceException("the connection did not close: " + MqFailure.of(e).text(), e);
-            }
-        }
+    public void destroy() {
+        reported = true;
+        broken.set(true);
+        leases.forEach(Lease::invalidate);
+        leases.clear();
+        physical.closeWhenIdle();
     }
 
     // ---- transactions
@@ -123,7 +166,7 @@ final class ManagedMqConnection implements ManagedConnection {
         try {
             return physical.xaResource();
         } catch (JMSException e) {
-            failed(e);
+            physical.client().failed(e);
             throw new ResourceException("no XA session: " + MqFailure.of(e).text(), e);
         }
     }
@@ -135,7 +178,7 @@ final class ManagedMqConnection implements ManagedConnection {
 
     // ---- events and data
 
-    private void fire(int id, ConnectionHandle handle, Exception cause) {
+    private void fire(int id, Lease handle, Exception cause) {
         ConnectionEvent event = cause == null ? new ConnectionEvent(this, id) : new ConnectionEvent(this, id, cause);
         event.setConnectionHandle(handle);
         for (ConnectionEventListener listener : listeners) {
@@ -158,8 +201,12 @@ final class ManagedMqConnection implements ManagedConnection {
     }
 
     @Override
-    public ManagedConnectionMetaData getMetaData() {
-        return new MqMetaData(settings);
+    public ManagedConnectionMetaData getMetaData() throws ResourceException {
+        try {
+            return new MqMetaData(settings, physical.client().get().getMetaData().getProviderVersion());
+        } catch (JMSException e) {
+            throw new ResourceException("no metadata: " + MqFailure.of(e).text(), e);
+        }
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.github.backstop.ra.config.ConnectionSettings;
 import jakarta.resource.spi.ManagedConnectionMetaData;
 
 /** What a server may show of a connection. */
-record MqMetaData(ConnectionSettings settings) implements ManagedConnectionMetaData {
+record MqMetaData(ConnectionSettings settings, String version) implements ManagedConnectionMetaData {
 
     @Override
     public String getEISProductName() {
@@ -14,7 +14,7 @@ record MqMetaData(ConnectionSettings settings) implements ManagedConnectionMetaD
 
     @Override
     public String getEISProductVersion() {
-        return "";
+        return version;
     }
 
     @Override

@@ -3,48 +3,43 @@ package io.github.backstop.ra.outbound;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
-import java.util.IdentityHashMap;
-import java.util.Map;
 
 /**
- * A producer or consumer that follows the application from transaction to transaction: one of the client's for each
- * session that is used. Used by one thread at a time, as sessions are.
+ * A producer, consumer or browser of the client that follows the application from transaction to transaction. Only one
+ * is open at a time: two would lock each other out of an exclusive queue or a durable subscription.
  */
 final class PerSession<T extends AutoCloseable> {
-    private final SessionHandle session;
-    private final Factory<T> factory;
-    private final Map<Session, T> made = new IdentityHashMap<>();
+    private record Opened<T>(Lease lease, Session session, T resource) { }
 
-    PerSession(SessionHandle session, Factory<T> factory) {
-        this.session = session;
+    private final Factory<T> factory;
+    private volatile Opened<T> opened;
+
+    PerSession(Factory<T> factory) {
         this.factory = factory;
     }
 
     /** The one of the present transaction. */
-    T get() throws JMSException {
-        Session physical = session.physical();
-        T one = made.get(physical);
-        if (one == null) {
-            one = session.call(() -> factory.create(physical));
-            made.put(physical, one);
+    T get(Lease lease) throws JMSException {
+        return get(lease, lease.physical().session());
+    }
+
+    T get(Lease lease, Session session) throws JMSException {
+        if (!isOpenOn(session)) {
+            close();
+            opened = new Opened<>(lease, session, factory.create(session));
+            lease.add(opened.resource());
         }
-        return one;
+        return opened.resource();
+    }
+
+    boolean isOpenOn(Session session) {
+        return opened != null && opened.session() == session && opened.lease().holds(opened.resource());
     }
 
     void close() {
-        for (T one : made.values()) {
-            Quietly.run(() -> closeOne(one));
-        }
-        made.clear();
-    }
-
-    private void closeOne(T one) throws JMSException {
-        try {
-            one.close();
-        } catch (JMSException | RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalStateException("the client closes with JMSException only", e);
+        Opened<T> last = opened;
+        if (last != null && last.lease().holds(last.resource())) {
+            last.lease().discard(last.resource());
         }
     }
 

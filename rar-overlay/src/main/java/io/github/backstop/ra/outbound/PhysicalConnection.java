@@ -3,15 +3,20 @@ package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.mq.MqConnections;
-import jakarta.jms.ConnectionMetaData;
+import io.github.backstop.ra.xa.BranchGuard;
+import jakarta.jms.ExceptionListener;
+import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
-import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.LocalTransactionException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 
 /**
@@ -22,129 +27,152 @@ final class PhysicalConnection {
     /** Which transaction the application's calls belong to at the moment. */
     enum Mode { NONE, LOCAL, GLOBAL }
 
-    private final XAConnection connection;
-    private final Consumer<JMSException> failures;
+    private final ClientConnection client;
+    private final ExceptionListener listener;
+    private final Supplier<ThreadTransaction> transactions;
+    private final BranchGuard branches;
+    private final Map<Mode, Session> sessions = new ConcurrentHashMap<>();
+    // fair, so that a timeout thread gets its turn between two waits of a receive
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private volatile boolean closed;
 
-    // guarded by this
-    private Mode mode = Mode.NONE;
-    private Session plain;
-    private Session local;
-    private XASession global;
-    private XAResource resource;
+    // written under lock
+    private volatile Mode mode = Mode.NONE;
+    private volatile ThreadTransaction enlistedIn = ThreadTransaction.UNKNOWN;
+    private volatile boolean aborted;
+    private volatile XAResource resource;
 
-    PhysicalConnection(ConnectionSettings settings, Consumer<JMSException> failures) throws JMSException {
-        this.failures = failures;
-        connection = new MqConnections(settings).xaConnection();
-        connection.setExceptionListener(failures::accept);
+    PhysicalConnection(ConnectionSettings settings, Supplier<ThreadTransaction> transactions,
+                       ExceptionListener listener, Consumer<XAException> xaFailures) throws JMSException {
+        this.transactions = transactions;
+        this.listener = listener;
+        client = ClientConnection.open(settings, listener);
+        branches = new BranchGuard(settings, client.get(), "connection factory");
+        branches.onBroken(xaFailures);
     }
 
-    /** The session of the present transaction. */
-    synchronized Session session() throws JMSException {
-        return session(mode);
+    /** Runs a call during which no transaction starts or ends on this connection. It must not call the pool. */
+    <T, E extends Exception> T exclusively(ContextLoader.Call<T, E> call) throws E {
+        lock.lock();
+        try {
+            return call.call();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    synchronized Mode mode() {
+    ClientConnection client() {
+        return client;
+    }
+
+    Mode mode() {
         return mode;
     }
 
-    synchronized void mode(Mode present) {
-        mode = present;
+    ThreadTransaction enlistedIn() {
+        return enlistedIn;
     }
 
-    private Session session(Mode wanted) throws JMSException {
-        return ContextLoader.callAsAdapter(() -> {
-            switch (wanted) {
-                case GLOBAL -> {
-                    return global().getSession();
-                }
-                case LOCAL -> {
-                    local = local == null ? connection.createSession(true, Session.SESSION_TRANSACTED) : local;
-                    return local;
-                }
-                default -> {
-                    plain = plain == null ? connection.createSession(false, Session.AUTO_ACKNOWLEDGE) : plain;
-                    return plain;
-                }
+    /** Whether the present user's last branch was ended as failed. */
+    boolean isAborted() {
+        return aborted;
+    }
+
+    /** Whether a transaction is running or prepared. */
+    boolean hasOpenTransaction() {
+        return mode == Mode.LOCAL || !branches.isIdle();
+    }
+
+    /** The session of the present transaction. */
+    Session session() throws JMSException {
+        return session(mode);
+    }
+
+    Session session(Mode wanted) throws JMSException {
+        return exclusively(() -> {
+            if (closed) {
+                throw new IllegalStateException("the connection to the queue manager is closed");
             }
+            if (!sessions.containsKey(wanted)) {
+                sessions.put(wanted, ContextLoader.callAsAdapter(() -> switch (wanted) {
+                    case GLOBAL -> client.get().createXASession();
+                    case LOCAL -> client.get().createSession(true, Session.SESSION_TRANSACTED);
+                    case NONE -> client.get().createSession(false, Session.AUTO_ACKNOWLEDGE);
+                }));
+            }
+            return sessions.get(wanted);
         });
     }
 
-    private XASession global() throws JMSException {
-        if (global == null) {
-            global = connection.createXASession();
-        }
-        return global;
+    XAResource xaResource() throws JMSException {
+        return resource != null ? resource : exclusively(() -> {
+            if (resource == null) {
+                XASession global = (XASession) session(Mode.GLOBAL);
+                resource = new SwitchingXaResource(branches.wrap(global.getXAResource()), this);
+            }
+            return resource;
+        });
     }
 
-    synchronized XAResource xaResource() throws JMSException {
-        if (resource == null) {
-            resource = new SwitchingXaResource(ContextLoader.callAsAdapter(this::global).getXAResource(), this);
-        }
-        return resource;
+    // ---- transactions
+
+    void enter(Mode transactional) {
+        ThreadTransaction transaction = transactions.get();
+        exclusively(() -> {
+            enlistedIn = transaction;
+            aborted = false;
+            mode = transactional;
+            return null;
+        });
     }
 
-    // ---- local transactions
+    /** Waits for the application's call in progress, which would otherwise run outside its transaction. */
+    void leave(boolean failed) {
+        exclusively(() -> {
+            aborted = failed;
+            mode = Mode.NONE;
+            enlistedIn = ThreadTransaction.UNKNOWN;
+            return null;
+        });
+    }
 
-    synchronized void beginLocal() throws ResourceException {
+    void beginLocal() throws ResourceException {
         if (mode != Mode.NONE) {
             throw new LocalTransactionException("a transaction is under way already: " + mode);
         }
-        mode = Mode.LOCAL;
+        enter(Mode.LOCAL);
     }
 
-    synchronized void commitLocal() throws JMSException {
-        mode = Mode.NONE;
-        if (local != null) {
-            local.commit();
+    void commitLocal() throws JMSException {
+        leave(false);
+        if (sessions.containsKey(Mode.LOCAL)) {
+            sessions.get(Mode.LOCAL).commit();
         }
     }
 
-    synchronized void rollbackLocal() throws JMSException {
-        mode = Mode.NONE;
-        if (local != null) {
-            local.rollback();
+    void rollbackLocal() throws JMSException {
+        leave(false);
+        if (sessions.containsKey(Mode.LOCAL)) {
+            sessions.get(Mode.LOCAL).rollback();
         }
     }
 
     // ---- life
 
-    /** Runs a call of the client, and has a look at the exception if it fails. */
-    <T> T call(ContextLoader.JmsCall<T> call) throws JMSException {
-        try {
-            return call.call();
-        } catch (JMSException e) {
-            failures.accept(e);
-            throw e;
-        }
-    }
-
-    void start() throws JMSException {
-        call(() -> {
-            connection.start();
-            return null;
-        });
-    }
-
-    ConnectionMetaData metaData() throws JMSException {
-        return call(connection::getMetaData);
-    }
-
-    String clientId() throws JMSException {
-        return call(connection::getClientID);
-    }
-
     /** Back to the pool: an unfinished local transaction must not leak into the next user's. */
-    synchronized void cleanup() throws JMSException {
+    void cleanup() throws JMSException {
         if (mode == Mode.LOCAL) {
             rollbackLocal();
         }
-        mode = Mode.NONE;
+        aborted = false;
     }
 
-    void close() throws JMSException {
-        ContextLoader.callAsAdapter(() -> {
-            connection.close();
-            return null;
+    /** Closes now, or as soon as no branch is running or prepared. */
+    void closeWhenIdle() {
+        branches.closeWhenIdle(() -> {
+            closed = true;
+            sessions.values().forEach(Quietly::close);
+            client.release(listener);
         });
     }
 }

@@ -8,13 +8,17 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
+import jakarta.jms.QueueSender;
+import jakarta.jms.Topic;
+import jakarta.jms.TopicPublisher;
 
 /** A producer whose messages belong to the transaction in which they are sent. */
-final class ProducerHandle implements MessageProducer {
-    private final SessionHandle session;
+final class ProducerHandle implements QueueSender, TopicPublisher {
+    private final SessionBinding binding;
     private final Destination destination; // null = named at each send
     private final PerSession<MessageProducer> producers;
-    private boolean closed;
+    private volatile boolean closed;
 
     private boolean disableMessageId;
     private boolean disableTimestamp;
@@ -23,16 +27,28 @@ final class ProducerHandle implements MessageProducer {
     private long timeToLive = Message.DEFAULT_TIME_TO_LIVE;
     private long deliveryDelay = Message.DEFAULT_DELIVERY_DELAY;
 
-    ProducerHandle(SessionHandle session, Destination destination) throws JMSException {
-        this.session = session;
+    ProducerHandle(SessionBinding binding, Destination destination, PerSession<MessageProducer> producers)
+            throws JMSException {
+        this.binding = binding;
         this.destination = destination;
-        producers = new PerSession<>(session, physical -> physical.createProducer(destination));
-        producers.get(); // a wrong destination shows here
+        this.producers = producers;
+        binding.call(producers::get); // a wrong destination shows here
     }
 
-    private MessageProducer ready() throws JMSException {
+    private interface ProducerCall {
+        void run(MessageProducer producer) throws JMSException;
+    }
+
+    private void onProducer(ProducerCall call) throws JMSException {
         checkOpen();
-        MessageProducer producer = producers.get();
+        binding.call(lease -> {
+            call.run(ready(lease));
+            return null;
+        });
+    }
+
+    private MessageProducer ready(Lease lease) throws JMSException {
+        MessageProducer producer = producers.get(lease);
         producer.setDisableMessageID(disableMessageId);
         producer.setDisableMessageTimestamp(disableTimestamp);
         producer.setDeliveryDelay(deliveryDelay);
@@ -40,7 +56,7 @@ final class ProducerHandle implements MessageProducer {
     }
 
     private void checkOpen() throws IllegalStateException {
-        if (closed) {
+        if (closed || binding.isClosed()) {
             throw new IllegalStateException("the producer is closed");
         }
     }
@@ -52,11 +68,7 @@ final class ProducerHandle implements MessageProducer {
 
     @Override
     public void send(Message message, int mode, int level, long life) throws JMSException {
-        MessageProducer producer = ready();
-        session.call(() -> {
-            producer.send(message, mode, level, life);
-            return null;
-        });
+        onProducer(producer -> producer.send(message, mode, level, life));
     }
 
     @Override
@@ -66,11 +78,7 @@ final class ProducerHandle implements MessageProducer {
 
     @Override
     public void send(Destination to, Message message, int mode, int level, long life) throws JMSException {
-        MessageProducer producer = ready();
-        session.call(() -> {
-            producer.send(to, message, mode, level, life);
-            return null;
-        });
+        onProducer(producer -> producer.send(to, message, mode, level, life));
     }
 
     @Override
@@ -121,7 +129,7 @@ final class ProducerHandle implements MessageProducer {
 
     @Override
     public void setDeliveryMode(int mode) throws JMSException {
-        producers.get().setDeliveryMode(mode); // the client knows what is allowed
+        onProducer(producer -> producer.setDeliveryMode(mode)); // the client knows what is allowed
         deliveryMode = mode;
     }
 
@@ -133,7 +141,7 @@ final class ProducerHandle implements MessageProducer {
 
     @Override
     public void setPriority(int level) throws JMSException {
-        producers.get().setPriority(level);
+        onProducer(producer -> producer.setPriority(level));
         priority = level;
     }
 
@@ -145,7 +153,7 @@ final class ProducerHandle implements MessageProducer {
 
     @Override
     public void setTimeToLive(long life) throws JMSException {
-        producers.get().setTimeToLive(life);
+        onProducer(producer -> producer.setTimeToLive(life));
         timeToLive = life;
     }
 
@@ -157,7 +165,7 @@ final class ProducerHandle implements MessageProducer {
 
     @Override
     public void setDeliveryDelay(long delay) throws JMSException {
-        producers.get().setDeliveryDelay(delay);
+        onProducer(producer -> producer.setDeliveryDelay(delay));
         deliveryDelay = delay;
     }
 
@@ -175,10 +183,51 @@ final class ProducerHandle implements MessageProducer {
 
     @Override
     public void close() {
-        if (!closed) {
-            closed = true;
+        closed = true;
+        if (destination != null) { // the others share one producer, which closes with the session
             producers.close();
-            session.left(this);
         }
+    }
+
+    // ---- QueueSender and TopicPublisher
+
+    @Override
+    public Queue getQueue() throws JMSException {
+        return (Queue) getDestination();
+    }
+
+    @Override
+    public Topic getTopic() throws JMSException {
+        return (Topic) getDestination();
+    }
+
+    @Override
+    public void send(Queue to, Message message) throws JMSException {
+        send((Destination) to, message);
+    }
+
+    @Override
+    public void send(Queue to, Message message, int mode, int level, long life) throws JMSException {
+        send((Destination) to, message, mode, level, life);
+    }
+
+    @Override
+    public void publish(Message message) throws JMSException {
+        send(message);
+    }
+
+    @Override
+    public void publish(Message message, int mode, int level, long life) throws JMSException {
+        send(message, mode, level, life);
+    }
+
+    @Override
+    public void publish(Topic to, Message message) throws JMSException {
+        send(to, message);
+    }
+
+    @Override
+    public void publish(Topic to, Message message, int mode, int level, long life) throws JMSException {
+        send(to, message, mode, level, life);
     }
 }

@@ -1,219 +1,217 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.ra.loader.ContextLoader.JmsCall;
-import jakarta.jms.BytesMessage;
+import io.github.backstop.ra.outbound.ConsumerHandle.Source;
+import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.Destination;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
-import jakarta.jms.MapMessage;
-import jakarta.jms.Message;
-import jakarta.jms.MessageConsumer;
-import jakarta.jms.MessageListener;
 import jakarta.jms.MessageProducer;
-import jakarta.jms.ObjectMessage;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
+import jakarta.jms.QueueReceiver;
+import jakarta.jms.QueueSender;
+import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
-import jakarta.jms.StreamMessage;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
-import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
+import jakarta.jms.TopicPublisher;
+import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
-import java.io.Serializable;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A session as the application holds it: part of the global transaction where there is one, else acknowledging by
  * itself, whatever was asked for. Jakarta Messaging 3.1, {@code Connection.createSession} in an application server.
  */
-final class SessionHandle implements Session {
-    private final ConnectionHandle connection;
-    private final int acknowledgeMode;
-    private final List<AutoCloseable> children = new CopyOnWriteArrayList<>();
-    private volatile boolean closed;
+final class SessionHandle extends AbstractSession implements QueueSession, TopicSession {
+    /** The API through which the session was created. */
+    enum Api { CLASSIC, SIMPLIFIED, QUEUE, TOPIC }
 
-    SessionHandle(ConnectionHandle connection, int acknowledgeMode) {
+    private final ConnectionHandle connection;
+    private final SessionBinding binding;
+    private final Api api;
+    private final int acknowledgeMode;
+    // shared, because a JMSProducer has no close and applications create one per message
+    private final PerSession<MessageProducer> anonymous = new PerSession<>(session -> session.createProducer(null));
+
+    SessionHandle(ConnectionHandle connection, SessionBinding binding, Api api, int acknowledgeMode) {
         this.connection = connection;
+        this.binding = binding;
+        this.api = api;
         this.acknowledgeMode = acknowledgeMode == DUPS_OK_ACKNOWLEDGE ? DUPS_OK_ACKNOWLEDGE : AUTO_ACKNOWLEDGE;
     }
 
-    Session physical() throws JMSException {
-        if (closed) {
-            throw new IllegalStateException("the session is closed");
+    ConnectionHandle connection() {
+        return connection;
+    }
+
+    SessionBinding binding() {
+        return binding;
+    }
+
+    Api api() {
+        return api;
+    }
+
+    @Override
+    <T> T onSession(PerSession.Factory<T> use) throws JMSException {
+        return binding.call(lease -> use.create(lease.physical().session()));
+    }
+
+    private void refuseOn(Api domain, String method) throws IllegalStateException {
+        if (api == domain) {
+            throw new IllegalStateException(method + " must not be called on a "
+                    + (api == Api.QUEUE ? "QueueSession" : "TopicSession"));
         }
-        return connection.physical().session();
-    }
-
-    <T> T call(JmsCall<T> call) throws JMSException {
-        return connection.physical().call(call);
-    }
-
-    private <T> T onSession(PerSession.Factory<T> use) throws JMSException {
-        Session session = physical();
-        return call(() -> use.create(session));
-    }
-
-    void left(AutoCloseable child) {
-        children.remove(child);
-    }
-
-    // ---- messages
-
-    @Override
-    public BytesMessage createBytesMessage() throws JMSException {
-        return onSession(Session::createBytesMessage);
-    }
-
-    @Override
-    public MapMessage createMapMessage() throws JMSException {
-        return onSession(Session::createMapMessage);
-    }
-
-    @Override
-    public Message createMessage() throws JMSException {
-        return onSession(Session::createMessage);
-    }
-
-    @Override
-    public ObjectMessage createObjectMessage() throws JMSException {
-        return onSession(Session::createObjectMessage);
-    }
-
-    @Override
-    public ObjectMessage createObjectMessage(Serializable object) throws JMSException {
-        return onSession(session -> session.createObjectMessage(object));
-    }
-
-    @Override
-    public StreamMessage createStreamMessage() throws JMSException {
-        return onSession(Session::createStreamMessage);
-    }
-
-    @Override
-    public TextMessage createTextMessage() throws JMSException {
-        return onSession(Session::createTextMessage);
-    }
-
-    @Override
-    public TextMessage createTextMessage(String text) throws JMSException {
-        return onSession(session -> session.createTextMessage(text));
     }
 
     // ---- destinations
 
     @Override
     public Queue createQueue(String name) throws JMSException {
+        refuseOn(Api.TOPIC, "createQueue");
         return onSession(session -> session.createQueue(name));
     }
 
     @Override
     public Topic createTopic(String name) throws JMSException {
+        refuseOn(Api.QUEUE, "createTopic");
         return onSession(session -> session.createTopic(name));
     }
 
     @Override
     public TemporaryQueue createTemporaryQueue() throws JMSException {
-        TemporaryQueue queue = onSession(Session::createTemporaryQueue);
-        connection.remember(queue);
-        return queue;
+        refuseOn(Api.TOPIC, "createTemporaryQueue");
+        return binding.call(connection.temporaries()::createQueue);
     }
 
     @Override
     public TemporaryTopic createTemporaryTopic() throws JMSException {
-        TemporaryTopic topic = onSession(Session::createTemporaryTopic);
-        connection.remember(topic);
-        return topic;
+        refuseOn(Api.QUEUE, "createTemporaryTopic");
+        return binding.call(connection.temporaries()::createTopic);
     }
 
     // ---- producers and consumers
 
     @Override
-    public MessageProducer createProducer(Destination destination) throws JMSException {
-        ProducerHandle producer = new ProducerHandle(this, destination);
-        children.add(producer);
-        return producer;
-    }
-
-    private ConsumerHandle consumer(PerSession.Factory<MessageConsumer> factory) throws JMSException {
-        ConsumerHandle consumer = new ConsumerHandle(this, factory);
-        children.add(consumer);
-        return consumer;
+    public ProducerHandle createProducer(Destination destination) throws JMSException {
+        return new ProducerHandle(binding, destination,
+                destination == null ? anonymous : new PerSession<>(session -> session.createProducer(destination)));
     }
 
     @Override
-    public MessageConsumer createConsumer(Destination destination) throws JMSException {
-        return consumer(session -> session.createConsumer(destination));
+    public QueueSender createSender(Queue queue) throws JMSException {
+        return createProducer(queue);
     }
 
     @Override
-    public MessageConsumer createConsumer(Destination destination, String selector) throws JMSException {
-        return consumer(session -> session.createConsumer(destination, selector));
+    public TopicPublisher createPublisher(Topic topic) throws JMSException {
+        return createProducer(topic);
     }
 
     @Override
-    public MessageConsumer createConsumer(Destination destination, String selector, boolean noLocal)
+    public ConsumerHandle createConsumer(Destination destination) throws JMSException {
+        return createConsumer(destination, null, false);
+    }
+
+    @Override
+    public ConsumerHandle createConsumer(Destination destination, String selector) throws JMSException {
+        return createConsumer(destination, selector, false);
+    }
+
+    @Override
+    public ConsumerHandle createConsumer(Destination destination, String selector, boolean noLocal)
             throws JMSException {
-        return consumer(session -> session.createConsumer(destination, selector, noLocal));
+        return new ConsumerHandle(this, new Source(destination, false, noLocal), session -> connection.temporaries()
+                .open(session, destination, from -> session.createConsumer(from, selector, noLocal)));
     }
 
     @Override
-    public MessageConsumer createSharedConsumer(Topic topic, String name) throws JMSException {
-        return consumer(session -> session.createSharedConsumer(topic, name));
+    public QueueReceiver createReceiver(Queue queue) throws JMSException {
+        return createConsumer(queue);
     }
 
     @Override
-    public MessageConsumer createSharedConsumer(Topic topic, String name, String selector) throws JMSException {
-        return consumer(session -> session.createSharedConsumer(topic, name, selector));
+    public QueueReceiver createReceiver(Queue queue, String selector) throws JMSException {
+        return createConsumer(queue, selector);
     }
 
     @Override
-    public MessageConsumer createDurableConsumer(Topic topic, String name) throws JMSException {
-        return consumer(session -> session.createDurableConsumer(topic, name));
+    public TopicSubscriber createSubscriber(Topic topic) throws JMSException {
+        return createConsumer(topic);
     }
 
     @Override
-    public MessageConsumer createDurableConsumer(Topic topic, String name, String selector, boolean noLocal)
+    public TopicSubscriber createSubscriber(Topic topic, String selector, boolean noLocal) throws JMSException {
+        return createConsumer(topic, selector, noLocal);
+    }
+
+    @Override
+    public ConsumerHandle createSharedConsumer(Topic topic, String name) throws JMSException {
+        return createSharedConsumer(topic, name, null);
+    }
+
+    @Override
+    public ConsumerHandle createSharedConsumer(Topic topic, String name, String selector) throws JMSException {
+        refuseOn(Api.QUEUE, "createSharedConsumer");
+        return new ConsumerHandle(this, new Source(topic, false, false),
+                session -> session.createSharedConsumer(topic, name, selector));
+    }
+
+    @Override
+    public ConsumerHandle createSharedDurableConsumer(Topic topic, String name) throws JMSException {
+        return createSharedDurableConsumer(topic, name, null);
+    }
+
+    @Override
+    public ConsumerHandle createSharedDurableConsumer(Topic topic, String name, String selector) throws JMSException {
+        refuseOn(Api.QUEUE, "createSharedDurableConsumer");
+        return new ConsumerHandle(this, new Source(topic, true, false),
+                session -> session.createSharedDurableConsumer(topic, name, selector));
+    }
+
+    @Override
+    public ConsumerHandle createDurableConsumer(Topic topic, String name) throws JMSException {
+        return createDurableConsumer(topic, name, null, false);
+    }
+
+    @Override
+    public ConsumerHandle createDurableConsumer(Topic topic, String name, String selector, boolean noLocal)
             throws JMSException {
-        return consumer(session -> session.createDurableConsumer(topic, name, selector, noLocal));
+        refuseOn(Api.QUEUE, "createDurableConsumer");
+        return new ConsumerHandle(this, new Source(topic, true, noLocal),
+                session -> session.createDurableConsumer(topic, name, selector, noLocal));
     }
 
     @Override
-    public MessageConsumer createSharedDurableConsumer(Topic topic, String name) throws JMSException {
-        return consumer(session -> session.createSharedDurableConsumer(topic, name));
+    public ConsumerHandle createDurableSubscriber(Topic topic, String name) throws JMSException {
+        return createDurableSubscriber(topic, name, null, false);
     }
 
     @Override
-    public MessageConsumer createSharedDurableConsumer(Topic topic, String name, String selector)
+    public ConsumerHandle createDurableSubscriber(Topic topic, String name, String selector, boolean noLocal)
             throws JMSException {
-        return consumer(session -> session.createSharedDurableConsumer(topic, name, selector));
-    }
-
-    @Override
-    public TopicSubscriber createDurableSubscriber(Topic topic, String name) throws JMSException {
-        throw Forbidden.notSupported("Session.createDurableSubscriber", "createDurableConsumer");
-    }
-
-    @Override
-    public TopicSubscriber createDurableSubscriber(Topic topic, String name, String selector, boolean noLocal)
-            throws JMSException {
-        throw Forbidden.notSupported("Session.createDurableSubscriber", "createDurableConsumer");
+        refuseOn(Api.QUEUE, "createDurableSubscriber");
+        return new ConsumerHandle(this, new Source(topic, true, noLocal),
+                session -> session.createDurableSubscriber(topic, name, selector, noLocal));
     }
 
     @Override
     public QueueBrowser createBrowser(Queue queue) throws JMSException {
-        return onSession(session -> session.createBrowser(queue));
+        return createBrowser(queue, null);
     }
 
     @Override
     public QueueBrowser createBrowser(Queue queue, String selector) throws JMSException {
-        return onSession(session -> session.createBrowser(queue, selector));
+        refuseOn(Api.TOPIC, "createBrowser");
+        return new BrowserHandle(binding, queue, session -> connection.temporaries()
+                .open(session, queue, from -> session.createBrowser((Queue) from, selector)));
     }
 
     @Override
     public void unsubscribe(String name) throws JMSException {
+        refuseOn(Api.QUEUE, "unsubscribe");
         onSession(session -> {
             session.unsubscribe(name);
             return null;
@@ -224,8 +222,7 @@ final class SessionHandle implements Session {
 
     @Override
     public boolean getTransacted() throws JMSException {
-        physical();
-        return connection.physical().mode() != PhysicalConnection.Mode.NONE;
+        return binding.call(lease -> lease.physical().mode() != Mode.NONE);
     }
 
     /** 0 inside a transaction, as {@link Session#getAcknowledgeMode} says for transacted sessions. */
@@ -234,51 +231,16 @@ final class SessionHandle implements Session {
         return getTransacted() ? SESSION_TRANSACTED : acknowledgeMode;
     }
 
-    @Override
-    public void close() {
-        if (closed) {
-            return;
-        }
-        for (AutoCloseable child : children) {
-            if (child instanceof ProducerHandle producer) {
-                producer.close();
-            } else if (child instanceof ConsumerHandle consumer) {
-                consumer.close();
-            }
-        }
-        closed = true;
-        connection.left(this);
-    }
-
-    // ---- the server's business
-
-    @Override
-    public void commit() throws JMSException {
-        throw Forbidden.method("Session.commit");
-    }
-
-    @Override
-    public void rollback() throws JMSException {
-        throw Forbidden.method("Session.rollback");
-    }
-
+    /** Outside a transaction each receive is acknowledged before it returns, so there is nothing to redeliver. */
     @Override
     public void recover() throws JMSException {
-        throw Forbidden.method("Session.recover");
+        if (getTransacted()) {
+            throw new IllegalStateException("recover must not be called inside a transaction");
+        }
     }
 
     @Override
-    public MessageListener getMessageListener() throws JMSException {
-        throw Forbidden.method("Session.getMessageListener");
-    }
-
-    @Override
-    public void setMessageListener(MessageListener listener) throws JMSException {
-        throw Forbidden.method("Session.setMessageListener");
-    }
-
-    @Override
-    public void run() {
-        throw Forbidden.methodOfContext("Session.run");
+    public void close() {
+        binding.close();
     }
 }

@@ -19,12 +19,12 @@ final class SwitchingXaResource implements XAResource {
     @Override
     public void start(Xid xid, int flags) throws XAException {
         resource.start(xid, flags);
-        physical.mode(Mode.GLOBAL);
+        physical.enter(Mode.GLOBAL);
     }
 
     @Override
     public void end(Xid xid, int flags) throws XAException {
-        physical.mode(Mode.NONE);
+        physical.leave((flags & TMFAIL) != 0);
         resource.end(xid, flags);
     }
 
@@ -53,9 +53,10 @@ final class SwitchingXaResource implements XAResource {
         return resource.recover(flag);
     }
 
+    /** Never joins another connection's branch: it would not be told the outcome, and so could never close. */
     @Override
-    public boolean isSameRM(XAResource other) throws XAException {
-        return resource.isSameRM(other instanceof SwitchingXaResource switching ? switching.resource : other);
+    public boolean isSameRM(XAResource other) {
+        return other == this;
     }
 
     @Override

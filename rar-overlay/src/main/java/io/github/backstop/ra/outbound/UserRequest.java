@@ -2,9 +2,19 @@
 package io.github.backstop.ra.outbound;
 
 import jakarta.resource.spi.ConnectionRequestInfo;
+import java.util.Objects;
 
-/** A connection for a user whom the application names. */
+/** The user whom the application names, if any. Never passed as null: Payara refuses that for application sign-on. */
 record UserRequest(String userName, String password) implements ConnectionRequestInfo {
+
+    UserRequest {
+        userName = Objects.requireNonNullElse(userName, "");
+        password = Objects.requireNonNullElse(password, "");
+    }
+
+    boolean namesUser() {
+        return !userName.isBlank();
+    }
 
     @Override
     public String toString() {

@@ -94,7 +94,7 @@ class DescriptorTest {
     @Test
     void passwordsAndWhatMayHoldThemAreConfidentialEverywhere() throws Exception {
         assertThat(document().getElementsByTagName("config-property-confidential").getLength())
-                .as("password 3 times, delegateProperties twice, delegateActivationProperties").isEqualTo(6);
+                .as("password 5 times, delegateProperties twice, delegateActivationProperties").isEqualTo(8);
         assertThat(AdapterProperties.PASSWORD.show("secret")).isEqualTo("***");
     }
 

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.outbound;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The connection handle that the server sees: one session's use of a pooled connection. It owns the client's producers,
+ * consumers and browsers, so that none of them stays open when the connection returns to the pool.
+ */
+final class Lease implements AutoCloseable {
+    // by identity: the client's objects compare as maps of their properties
+    private final Set<AutoCloseable> resources = Collections.synchronizedSet(
+            Collections.newSetFromMap(new IdentityHashMap<>()));
+    private final Runnable afterClose;
+    private volatile ManagedMqConnection managed;
+    private volatile boolean valid = true;
+
+    Lease(ManagedMqConnection managed, Runnable afterClose) {
+        this.managed = managed;
+        this.afterClose = afterClose;
+    }
+
+    PhysicalConnection physical() {
+        return managed.physical();
+    }
+
+    boolean isUsable() {
+        return valid && managed.isUsable();
+    }
+
+    void add(AutoCloseable resource) {
+        resources.add(resource);
+    }
+
+    boolean holds(AutoCloseable resource) {
+        return valid && resources.contains(resource);
+    }
+
+    void discard(AutoCloseable resource) {
+        physical().exclusively(() -> {
+            if (resources.remove(resource)) {
+                Quietly.close(resource);
+            }
+            return null;
+        });
+    }
+
+    void moveTo(ManagedMqConnection other) {
+        if (other != managed) {
+            revoke();
+            managed.left(this);
+            managed = other;
+        }
+        valid = true;
+    }
+
+    /** Ends the lease without waiting: for a connection that is about to close with all that it has. */
+    void invalidate() {
+        valid = false;
+    }
+
+    /** Ends the lease and closes its resources, after the call in progress. */
+    void revoke() {
+        if (valid) {
+            physical().exclusively(() -> {
+                valid = false;
+                List.copyOf(resources).forEach(this::discard);
+                return null;
+            });
+        }
+    }
+
+    @Override
+    public void close() {
+        revoke();
+        managed.closed(this);
+        afterClose.run();
+    }
+}

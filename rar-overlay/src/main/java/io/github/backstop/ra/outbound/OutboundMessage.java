@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.outbound;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+
+/** The warnings that connection factories log. */
+enum OutboundMessage {
+    RETIRING("BSTP0330W", "connection factory: the connection to %s is ending: %s; it leaves the pool when its "
+            + "transaction has completed; if the queue manager was not stopped on purpose, check it and the network"),
+    NO_REGISTRY("BSTP0331W", "connection factory: the server's transaction registry is not available: %s; create "
+            + "each session inside the transaction that uses it");
+
+    private static final Logger LOG = System.getLogger("io.github.backstop.ra");
+
+    private final String id;
+    private final String pattern;
+
+    OutboundMessage(String id, String pattern) {
+        this.id = id;
+        this.pattern = pattern;
+    }
+
+    void log(Object... arguments) {
+        LOG.log(Level.WARNING, id + " " + String.format(Locale.ROOT, pattern, arguments));
+    }
+}

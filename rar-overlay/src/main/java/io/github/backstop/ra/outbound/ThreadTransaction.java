@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.outbound;
+
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Objects;
+
+/**
+ * The calling thread's transaction, as the server sees it.
+ *
+ * @param key identifies the transaction; null if there is none
+ */
+record ThreadTransaction(State state, Object key) {
+    static final ThreadTransaction UNKNOWN = new ThreadTransaction(State.UNKNOWN, null);
+    private static final ThreadTransaction NONE = new ThreadTransaction(State.NONE, null);
+
+    /** UNKNOWN means that there is no registry to ask. */
+    enum State { UNKNOWN, NONE, RUNNING, ROLLED_BACK }
+
+    static ThreadTransaction of(TransactionSynchronizationRegistry registry) {
+        return switch (registry.getTransactionStatus()) {
+            // an afterCompletion callback may still see the committed transaction, but cannot take part in it
+            case Status.STATUS_NO_TRANSACTION, Status.STATUS_COMMITTED -> NONE;
+            case Status.STATUS_ROLLING_BACK, Status.STATUS_ROLLEDBACK ->
+                    new ThreadTransaction(State.ROLLED_BACK, registry.getTransactionKey());
+            default -> new ThreadTransaction(State.RUNNING, registry.getTransactionKey());
+        };
+    }
+
+    boolean exists() {
+        return state == State.RUNNING || state == State.ROLLED_BACK;
+    }
+
+    boolean isSameAs(ThreadTransaction other) {
+        return exists() == other.exists() && Objects.equals(key, other.key);
+    }
+}
