@@ -60,9 +60,23 @@ public class HealthServlet extends HttpServlet {
             JsonObjectBuilder check = Json.createObjectBuilder().add("name", CHECK).add("status", status);
             checks.add(known && !down.isEmpty() ? check.add("data", data(down)) : check);
         }
+        if (known) {
+            addTransactions(checks);
+        }
         JsonObject answer = Json.createObjectBuilder().add("status", status).add("checks", checks).build();
         new ApiAnswer(down.isEmpty() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_SERVICE_UNAVAILABLE, answer)
                 .send(response);
+    }
+
+    /** Always UP: replacing the server would not help, and could lose the decisions on its disk. */
+    private void addTransactions(JsonArrayBuilder checks) {
+        List<PendingTransactions.Branch> pending = ports.transactions().branches();
+        if (!pending.isEmpty()) {
+            JsonObjectBuilder data = Json.createObjectBuilder();
+            pending.forEach(branch -> data.add(branch.xid(), branch.description()));
+            checks.add(Json.createObjectBuilder().add("name", "backstop-transactions").add("status", "UP")
+                    .add("data", data));
+        }
     }
 
     private static JsonObjectBuilder data(List<PortView> down) {

@@ -30,6 +30,6 @@ public class MetricsServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setContentType(OpenMetrics.CONTENT_TYPE);
-        response.getWriter().write(MetricsText.of(ports.signals(), Instant.now()));
+        response.getWriter().write(MetricsText.of(ports.signals(), ports.transactions(), Instant.now()));
     }
 }

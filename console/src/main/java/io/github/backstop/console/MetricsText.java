@@ -25,13 +25,14 @@ final class MetricsText {
         this.now = now;
     }
 
-    static String of(List<PortSignals> ports, Instant now) {
+    static String of(List<PortSignals> ports, PendingTransactions transactions, Instant now) {
         MetricsText text = new MetricsText(ports, now);
         text.deliveries();
         text.moves();
         text.states();
         text.failingMessages();
         text.queues();
+        text.transactions(transactions);
         return text.metrics.toString();
     }
 
@@ -85,6 +86,20 @@ final class MetricsText {
         ports.forEach(port -> port.queues().stream().filter(queue -> queue.oldest() != null || queue.depth() == 0)
                 .forEach(queue -> metrics.sample(labels(port, queue), queue.oldest() == null ? 0
                         : Math.max(0, Duration.between(queue.oldest(), now).toSeconds()))));
+    }
+
+    private void transactions(PendingTransactions pending) {
+        metrics.gauge("backstop_xa_pending_branches", "", "Transaction branches whose outcome the queue manager has "
+                + "not confirmed.");
+        for (String outcome : List.of("commit", "rollback", "unknown")) {
+            metrics.sample(Map.of("outcome", outcome),
+                    pending.branches().stream().filter(branch -> branch.outcome().equalsIgnoreCase(outcome)).count());
+        }
+        metrics.gauge("backstop_xa_oldest_pending_branch_age_seconds", "seconds", "0 if no branch is pending.");
+        metrics.sample(Map.of(),
+                pending.branches().stream().mapToLong(PendingTransactions.Branch::ageSeconds).max().orElse(0));
+        metrics.counter("backstop_xa_completed_branches", "Branches that were completed on a new connection.");
+        metrics.sample(Map.of(), pending.completed());
     }
 
     private static Map<String, String> labels(PortSignals port, QueueSignal queue) {

@@ -43,6 +43,10 @@ final class Ports {
         return new DeadLetters(server);
     }
 
+    PendingTransactions transactions() {
+        return PendingTransactions.of(server);
+    }
+
     /** Every port: those that need an operator first, then by name. */
     List<PortView> list() {
         return read(PortAttributes::view, Function.identity());

@@ -20,7 +20,7 @@ class MetricsServletTest {
     private final Ports ports = new Ports(server);
 
     private String text(Instant now) {
-        return MetricsText.of(ports.signals(), now);
+        return MetricsText.of(ports.signals(), ports.transactions(), now);
     }
 
     @Test
