@@ -46,6 +46,7 @@ import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -66,6 +67,8 @@ final class EndpointActivation implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     // null on a topic of IBM MQ, or where the port was there before
     private QueueDepthWatch watch;
+    // null unless the bean consumes from a queue of IBM MQ
+    private final MqMessages queueMessages;
 
     /**
      * @param all      of the adapter, as they come and go; one with a port of the same name shares it
@@ -90,6 +93,9 @@ final class EndpointActivation implements AutoCloseable {
         sameQueue = new SameQueue(this, all);
         origin = config.delegate().isPresent() ? null
                 : new SourceQueue(name, config.connection().queueManager(), config.destination());
+        queueMessages = !hasQueue() ? null : new MqMessages(name, new MqConnections(config.connection()), origin,
+                () -> port().snapshot().settings(),
+                () -> all.stream().map(other -> other.queueMessages).filter(Objects::nonNull).toList());
         GatedEndpointFactory gated = new GatedEndpointFactory(factory, this::port);
         if (config.subscription().isPresent()) {
             gated.requeueWith(BackoutRequeue.refusing("only IBM's client knows the queue behind a subscription; send "
@@ -120,11 +126,9 @@ final class EndpointActivation implements AutoCloseable {
                     Clock.systemUTC()));
         }
         if (config.delegate().isEmpty() && config.subscription().isEmpty()) {
-            MqMessages messages = new MqMessages(identity.name(), new MqConnections(config.connection()),
-                    config.destination(), () -> port().snapshot().settings());
-            watch = watch(identity.name(), messages::look, threads);
-            messages.watchedBy(watch);
-            builder.messages(messages);
+            watch = watch(identity.name(), queueMessages::look, threads);
+            queueMessages.watchedBy(watch);
+            builder.messages(queueMessages);
         }
         config.stateDirectory().ifPresent(directory -> builder.memory(new StateFile(directory, identity.name())));
         return builder.settings(this::settings).configuration(config.inForce())
@@ -212,7 +216,7 @@ final class EndpointActivation implements AutoCloseable {
             watch.start();
         }
         if (config.delegate().isEmpty()) {
-            PortDeadLetters.register(port(), config.connection(), threads);
+            PortDeadLetters.register(port(), config.connection(), origin, threads);
         }
     }
 

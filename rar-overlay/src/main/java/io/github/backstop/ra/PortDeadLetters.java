@@ -8,6 +8,7 @@ import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.requeue.SourceQueue;
 
 /**
  * A port's view of its queue manager's dead-letter queue. It stands apart, since IBM's client may be absent where
@@ -19,9 +20,9 @@ final class PortDeadLetters {
     }
 
     /** Until the port closes. */
-    static void register(ListenerPort port, ConnectionSettings connection, ServerThreads threads) {
+    static void register(ListenerPort port, ConnectionSettings connection, SourceQueue origin, ServerThreads threads) {
         MqConnections connections = new MqConnections(connection);
-        ManagedDeadLetters letters = new ManagedDeadLetters(port.identity().name(), connections::baseConnection,
+        ManagedDeadLetters letters = new ManagedDeadLetters(port.identity().name(), () -> origin.connect(connections),
                 threads.work()::execute, () -> schedule(port.snapshot().settings()));
         port.onClose(DeadLetterRegistration.register(port.identity().name(), letters)::close);
     }

@@ -61,9 +61,8 @@ public final class DeadLetterHandler {
      */
     public HandlerResult run() throws MQException {
         say(HandlerMessage.STARTED, queue, table.rules().size());
-        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.AS_DEFINED);
-                Targets targets = new Targets(manager)) {
-            work(letters, targets, new LetterMove(manager, letters, targets));
+        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.AS_DEFINED)) {
+            work(letters);
         }
         say(HandlerMessage.ENDED, queue, cancelled ? "it was cancelled" : "there is nothing left to do", taken,
                 refused);
@@ -76,13 +75,11 @@ public final class DeadLetterHandler {
      * @throws MQException as {@link #run}
      */
     public HandlerResult pass() throws MQException {
-        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.AS_DEFINED);
-                Targets targets = new Targets(manager)) {
-            LetterMove move = new LetterMove(manager, letters, targets);
+        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.AS_DEFINED)) {
             int there = letters.depth();
             Optional<Letter> next = there > 0 ? letters.next(0) : Optional.empty();
             for (int i = 0; i < there && next.isPresent() && !cancelled; i++) {
-                handle(next.get(), move);
+                handle(next.get(), letters);
                 next = letters.next(0);
             }
             if (!cancelled) {
@@ -92,21 +89,21 @@ public final class DeadLetterHandler {
         return new HandlerResult(taken, refused, cancelled);
     }
 
-    private void work(DeadLetterQueue letters, Targets targets, LetterMove move) throws MQException {
+    private void work(DeadLetterQueue letters) throws MQException {
         long idleSince = System.nanoTime();
         long lookedFrom = idleSince;
         int wait = 0;
         while (!cancelled) {
             Optional<Letter> next = letters.next(wait);
             if (next.isPresent()) {
-                if (handle(next.get(), move)) {
+                if (handle(next.get(), letters)) {
                     idleSince = System.nanoTime();
                 }
                 continue;
             }
             if (wait == 0) { // the queue was looked through from its beginning
                 standing.wholeQueueSeen();
-                targets.close();
+                letters.closeTargets();
                 wait = LOOK;
             }
             long untilNext = standing.untilNext();
@@ -131,8 +128,8 @@ public final class DeadLetterHandler {
     }
 
     /** Whether the message has left the queue. */
-    private boolean handle(Letter letter, LetterMove move) throws MQException {
-        String key = letter.key();
+    private boolean handle(Letter letter, DeadLetterQueue letters) throws MQException {
+        String key = letter.key() + letters.currentName().qualifier();
         if (!standing.isDue(key)) {
             return false;
         }
@@ -151,8 +148,9 @@ public final class DeadLetterHandler {
                 standing.stays(key);
                 return false;
             }
-            Outcome outcome = move.perform(action, letter);
+            Outcome outcome = letters.perform(action, letter);
             if (outcome.kind() != Outcome.Kind.REFUSED) {
+                standing.left(key);
                 return leaves(letter, attempt, outcome);
             }
             refused++;
@@ -169,7 +167,6 @@ public final class DeadLetterHandler {
     }
 
     private boolean leaves(Letter letter, Attempt attempt, Outcome outcome) {
-        standing.left(letter.key());
         if (outcome.kind() == Outcome.Kind.GONE) {
             return false;
         }

@@ -2,12 +2,16 @@
 package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
-import com.ibm.mq.MQGetMessageOptions;
-import com.ibm.mq.MQMessage;
-import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.move.MoveResult;
+import io.github.backstop.dlq.move.Mover;
+import io.github.backstop.dlq.move.QueueCursor;
+import io.github.backstop.dlq.move.Target;
+import io.github.backstop.dlq.rules.Action;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A queue that is looked through from its beginning, and from which messages are taken where the look has stopped. Not
@@ -16,26 +20,29 @@ import java.util.Optional;
 public final class DeadLetterQueue implements AutoCloseable {
     /** Bytes: enough for an MQDLH in front. */
     static final int HEAD = 512;
-    /** The whole message, however long. */
-    static final int WHOLE = Integer.MAX_VALUE;
     /** Taken in the order of the queue, by as many as want to. */
     public static final int SHARED = CMQC.MQOO_INPUT_SHARED;
     /** As the queue's DEFSOPT says: what runmqdlq asks for. */
     public static final int AS_DEFINED = CMQC.MQOO_INPUT_AS_Q_DEF;
 
     private final String name;
-    private final MQQueue queue;
-    private int where = CMQC.MQGMO_BROWSE_FIRST;
+    private final QueueCursor cursor;
+    private final Mover mover;
 
-    private DeadLetterQueue(String name, MQQueue queue) {
+    private DeadLetterQueue(MQQueueManager manager, String name, int options) throws MQException {
         this.name = name;
-        this.queue = queue;
+        cursor = QueueCursor.open(manager, name, options | CMQC.MQOO_INQUIRE);
+        mover = new Mover(manager, cursor);
     }
 
     /** @param input {@link #SHARED} or {@link #AS_DEFINED} */
     public static DeadLetterQueue open(MQQueueManager manager, String name, int input) throws MQException {
-        return new DeadLetterQueue(name, manager.accessQueue(name, input | CMQC.MQOO_BROWSE
-                | CMQC.MQOO_SAVE_ALL_CONTEXT | CMQC.MQOO_INQUIRE | CMQC.MQOO_FAIL_IF_QUIESCING));
+        return new DeadLetterQueue(manager, name, input | CMQC.MQOO_SAVE_ALL_CONTEXT);
+    }
+
+    /** Opens it for looking only, which needs no get authority and works beside an exclusive consumer. */
+    public static DeadLetterQueue browse(MQQueueManager manager, String name) throws MQException {
+        return new DeadLetterQueue(manager, name, QueueCursor.BROWSE);
     }
 
     /** Name of the queue manager's dead-letter queue; empty if it has none. */
@@ -49,12 +56,12 @@ public final class DeadLetterQueue implements AutoCloseable {
 
     /** Messages on it now. */
     public int depth() throws MQException {
-        return queue.getCurrentDepth();
+        return cursor.depth();
     }
 
     /** The next look begins with the first message. */
     public void rewind() {
-        where = CMQC.MQGMO_BROWSE_FIRST;
+        cursor.rewind();
     }
 
     /**
@@ -64,70 +71,46 @@ public final class DeadLetterQueue implements AutoCloseable {
      * @return empty if there is none
      */
     public Optional<Letter> next(int milliseconds) throws MQException {
-        return next(null, HEAD, milliseconds);
+        return cursor.next(null, HEAD, milliseconds).map(Letter::of);
     }
 
-    /** @param messageId null for any; @param most bytes of data */
-    Optional<Letter> next(byte[] messageId, int most, int milliseconds) throws MQException {
-        MQGetMessageOptions options = new MQGetMessageOptions();
-        options.options = where | (most == WHOLE ? 0 : CMQC.MQGMO_ACCEPT_TRUNCATED_MSG)
-                | CMQC.MQGMO_PROPERTIES_FORCE_MQRFH2 | CMQC.MQGMO_FAIL_IF_QUIESCING
-                | (milliseconds > 0 ? CMQC.MQGMO_WAIT : CMQC.MQGMO_NO_WAIT);
-        options.waitInterval = milliseconds;
-        options.matchOptions = messageId == null ? CMQC.MQMO_NONE : CMQC.MQMO_MATCH_MSG_ID;
-        MQMessage seen = message();
-        if (messageId != null) {
-            seen.messageId = messageId;
+    /** The named message or, without a name, the next one. */
+    Optional<Letter> find(Optional<MessageName> wanted, int length, Predicate<Letter> eligible) throws MQException {
+        return (wanted.isEmpty() ? cursor.next(null, length, 0)
+                : cursor.seek(wanted.get(), length, message -> eligible.test(Letter.of(message)))).map(Letter::of);
+    }
+
+    /** Returns the name that tells the last message seen from others with its MsgId. */
+    public MessageName currentName() {
+        return cursor.currentName();
+    }
+
+    /** Applies a rule's action to the last message seen. */
+    Outcome perform(Action action, Letter seen) throws MQException {
+        if (!action.puts()) {
+            return delete();
         }
-        try {
-            if (most == WHOLE) {
-                queue.get(seen, options); // grows its buffer as it needs
-            } else {
-                queue.get(seen, options, most);
-            }
-        } catch (MQException e) {
-            if (e.getReason() == CMQC.MQRC_NO_MSG_AVAILABLE) {
-                return Optional.empty();
-            } else if (e.getCompCode() != CMQC.MQCC_WARNING) {
-                throw e;
-            }
-        }
-        where = CMQC.MQGMO_BROWSE_NEXT;
-        return Optional.of(Letter.of(seen));
+        Target target = new Target(action.queueFor(seen.facts()), action.managerFor(seen.facts()),
+                action.context() ? Optional.of(seen.facts().userIdentifier()) : Optional.empty());
+        return target.queue().isEmpty() ? Outcome.refused(0, action.queue()) : moveTo(target, action.header());
     }
 
-    /** Gets the message of the last look, in the unit of work; empty if another has got it meanwhile. */
-    Optional<Letter> take() throws MQException {
-        MQGetMessageOptions options = new MQGetMessageOptions();
-        options.options = CMQC.MQGMO_MSG_UNDER_CURSOR | CMQC.MQGMO_SYNCPOINT | CMQC.MQGMO_PROPERTIES_FORCE_MQRFH2
-                | CMQC.MQGMO_FAIL_IF_QUIESCING;
-        options.matchOptions = CMQC.MQMO_NONE;
-        MQMessage got = message();
-        try {
-            queue.get(got, options);
-            return Optional.of(Letter.of(got));
-        } catch (MQException e) {
-            if (e.getReason() == CMQC.MQRC_NO_MSG_UNDER_CURSOR || e.getReason() == CMQC.MQRC_NO_MSG_AVAILABLE) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+    Outcome delete() throws MQException {
+        MoveResult result = mover.delete();
+        return Outcome.of(result, result instanceof MoveResult.Refused ? name : "nowhere");
     }
 
-    /** Of version 2, or a group would come as an MQMDE in front of the data. */
-    private static MQMessage message() throws MQException {
-        MQMessage message = new MQMessage();
-        message.setVersion(CMQC.MQMD_VERSION_2);
-        return message;
+    Outcome moveTo(Target target, boolean keepHeader) throws MQException {
+        return Outcome.of(mover.moveTo(target, keepHeader), target.toString());
     }
 
-    /** The handle whose last message's context is passed on. */
-    MQQueue context() {
-        return queue;
+    void closeTargets() {
+        mover.close();
     }
 
     @Override
     public void close() throws MQException {
-        queue.close();
+        mover.close();
+        cursor.close();
     }
 }

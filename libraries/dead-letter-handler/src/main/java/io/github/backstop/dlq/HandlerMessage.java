@@ -17,7 +17,8 @@ public enum HandlerMessage {
     NO_DEAD_LETTER_QUEUE("BSTP0613E", "queue manager %s: it has no dead-letter queue (DEADQ); name a queue"),
     QUEUE_COMMAND_DONE("BSTP0607I", "queue %s: %s: %s messages"),
     MESSAGE_REFUSED("BSTP0615E", "%s; it is where it was"),
-    FAILED("BSTP0614E", "queue manager %s: completion code %s, %s; what was not committed is where it was");
+    FAILED("BSTP0614E", "queue manager %s: completion code %s, %s; what was not committed is where it was"),
+    DELETED("BSTP0410I", "queue %s: message %s was deleted");
 
     private final String id;
     private final String text;

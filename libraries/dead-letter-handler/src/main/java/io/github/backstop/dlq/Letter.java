@@ -2,14 +2,9 @@
 package io.github.backstop.dlq;
 
 import com.ibm.mq.MQMessage;
+import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.dlq.rules.DeadLetter;
-import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.DeadLetterHeader;
-import io.github.backstop.formats.Format;
-import io.github.backstop.formats.FormatException;
-import io.github.backstop.formats.StructureInput;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -24,33 +19,8 @@ public record Letter(MQMessage descriptor, byte[] data, Optional<DeadLetterHeade
     private static final HexFormat HEX = HexFormat.of();
 
     static Letter of(MQMessage got) {
-        try {
-            got.seek(0);
-            byte[] data = new byte[got.getDataLength()];
-            got.readFully(data);
-            return new Letter(got, data, header(got, data));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Optional<DeadLetterHeader> header(MQMessage got, byte[] data) {
-        if (!got.format.stripTrailing().equals(Format.DEAD_LETTER_HEADER.text())) {
-            return Optional.empty();
-        }
-        try {
-            DataRepresentation written = representation(got);
-            return Optional.of(DeadLetterHeader.read(StructureInput.of(data, 0, data.length, written.byteOrder(),
-                    written.headerCharset())));
-        } catch (FormatException damaged) {
-            return Optional.empty();
-        }
-    }
-
-    /** How the first header is written. */
-    private static DataRepresentation representation(MQMessage got) {
-        return new DataRepresentation(got.encoding, got.characterSet)
-                .inherit(new DataRepresentation(got.encoding, DataRepresentation.CCSID_LATIN_1));
+        byte[] data = MessageCopies.data(got);
+        return new Letter(got, data, MessageCopies.deadLetterHeader(got, data));
     }
 
     /** {@code ID:} and 48 hexadecimal digits. */
@@ -58,7 +28,7 @@ public record Letter(MQMessage descriptor, byte[] data, Optional<DeadLetterHeade
         return "ID:" + HEX.formatHex(descriptor.messageId);
     }
 
-    /** The same for the same message each time it is seen. Messages that are alike in all of it are taken for one. */
+    /** The same for the same message each time it is seen. */
     String key() {
         return HEX.formatHex(descriptor.messageId) + HEX.formatHex(descriptor.correlationId)
                 + header.map(one -> one.putDate() + one.putTime() + one.reason() + one.destinationQueue()).orElse("");

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
+import io.github.backstop.dlq.move.MoveResult;
+
 /**
  * What has come of an action on one message.
  *
@@ -19,8 +21,9 @@ public record Outcome(Kind kind, int reason, String where) {
         REFUSED
     }
 
-    static Outcome done(String where) {
-        return new Outcome(Kind.DONE, 0, where);
+    static Outcome of(MoveResult result, String where) {
+        return result instanceof MoveResult.Refused refused ? refused(refused.reason(), where)
+                : new Outcome(result instanceof MoveResult.Moved ? Kind.DONE : Kind.GONE, 0, where);
     }
 
     static Outcome refused(int reason, String where) {

@@ -7,6 +7,11 @@ import com.ibm.mq.MQPutMessageOptions;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.AmbiguousMessageException;
+import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.move.QueueCursor;
+import io.github.backstop.dlq.move.Target;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.Optional;
@@ -34,14 +39,14 @@ final class QueueTools {
 
     private final MQQueueManager manager;
     private final String queue;
-    private final Optional<byte[]> messageId;
+    private final Optional<MessageName> messageId;
     private final int most;
 
     /**
      * @param messageId of the only one; empty: all
      * @param most      at most so many
      */
-    QueueTools(MQQueueManager manager, String queue, Optional<byte[]> messageId, int most) {
+    QueueTools(MQQueueManager manager, String queue, Optional<MessageName> messageId, int most) {
         this.manager = manager;
         this.queue = queue;
         this.messageId = messageId;
@@ -57,14 +62,15 @@ final class QueueTools {
     }
 
     int export(Consumer<String> out) throws MQException {
-        return each(DeadLetterQueue.WHOLE, letter -> out.accept(MessageFile.write(letter)));
+        return each(QueueCursor.WHOLE, letter -> out.accept(MessageFile.write(letter)));
     }
 
     /** With all of its context: needs the authority to set it. */
     int copy(String target) throws MQException {
         MQQueue to = manager.accessQueue(target, SET);
         try {
-            return each(DeadLetterQueue.WHOLE, letter -> put(to, Restoration.withContext(letter), letter.messageId()));
+            return each(QueueCursor.WHOLE, letter -> put(to, MessageCopies.withContext(letter.descriptor()),
+                    letter.messageId()));
         } finally {
             to.close();
         }
@@ -72,7 +78,8 @@ final class QueueTools {
 
     private static void put(MQQueue to, MQMessage message, String id) throws MQException {
         MQPutMessageOptions options = new MQPutMessageOptions();
-        options.options = CMQC.MQPMO_NO_SYNCPOINT | CMQC.MQPMO_SET_ALL_CONTEXT | CMQC.MQPMO_FAIL_IF_QUIESCING;
+        options.options = CMQC.MQPMO_NO_SYNCPOINT | CMQC.MQPMO_SET_ALL_CONTEXT | CMQC.MQPMO_FAIL_IF_QUIESCING
+                | CMQC.MQPMO_SYNC_RESPONSE; // with DEFPRESP(ASYNC) a refusal would go unnoticed
         try {
             to.put(message, options);
         } catch (MQException e) {
@@ -83,11 +90,11 @@ final class QueueTools {
     }
 
     int move(String target) throws MQException {
-        return take((letters, move) -> move.put(new Targets.Target(target, "", ""), true));
+        return take(letters -> letters.moveTo(Target.local(target), true), moved -> { });
     }
 
-    int delete() throws MQException {
-        return take((letters, move) -> move.discard());
+    int delete(Consumer<Letter> deleted) throws MQException {
+        return take(DeadLetterQueue::delete, deleted);
     }
 
     /** All messages of a file; one that is refused ends it. */
@@ -108,18 +115,18 @@ final class QueueTools {
     }
 
     private int each(int bytes, Work work) throws MQException {
-        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
+        try (DeadLetterQueue letters = DeadLetterQueue.browse(manager, queue)) {
             int there = letters.depth();
             int count = 0;
             while (count < Math.min(there, most)) {
-                Optional<Letter> next = letters.next(messageId.orElse(null), bytes, 0);
+                Optional<Letter> next = next(letters, bytes);
                 if (next.isEmpty()) {
                     break;
                 }
                 work.on(next.get());
                 count++;
                 if (messageId.isPresent()) {
-                    break; // ids are not unique: the first of it
+                    break;
                 }
             }
             return count;
@@ -127,31 +134,40 @@ final class QueueTools {
     }
 
     private interface Taking {
-        Outcome of(DeadLetterQueue letters, LetterMove move) throws MQException;
+        Outcome of(DeadLetterQueue letters) throws MQException;
     }
 
-    private int take(Taking taking) throws MQException {
-        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED);
-                Targets targets = new Targets(manager)) {
-            LetterMove move = new LetterMove(manager, letters, targets);
+    private int take(Taking taking, Consumer<Letter> taken) throws MQException {
+        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
             int there = letters.depth();
             int count = 0;
             for (int seen = 0; seen < there && count < most; seen++) {
-                Optional<Letter> next = letters.next(messageId.orElse(null), DeadLetterQueue.HEAD, 0);
+                Optional<Letter> next = next(letters, DeadLetterQueue.HEAD);
                 if (next.isEmpty()) {
                     break;
                 }
-                Outcome outcome = taking.of(letters, move);
+                Outcome outcome = taking.of(letters);
                 if (outcome.kind() == Outcome.Kind.REFUSED) {
                     throw new RefusedException("message " + next.get().messageId() + ": " + outcome.where() + ": "
                             + Reasons.describe(outcome.reason()) + "; " + count + " before it are done");
                 }
-                count += outcome.kind() == Outcome.Kind.DONE ? 1 : 0;
+                if (outcome.kind() == Outcome.Kind.DONE) {
+                    taken.accept(next.get());
+                    count++;
+                }
                 if (messageId.isPresent()) {
                     break;
                 }
             }
             return count;
+        }
+    }
+
+    private Optional<Letter> next(DeadLetterQueue letters, int length) throws MQException {
+        try {
+            return letters.find(messageId, length, letter -> true);
+        } catch (AmbiguousMessageException e) {
+            throw new RefusedException(e.getMessage());
         }
     }
 }

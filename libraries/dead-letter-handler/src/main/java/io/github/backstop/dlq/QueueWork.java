@@ -3,8 +3,10 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.dlq.move.MessageName;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,8 +19,16 @@ import java.util.function.Consumer;
  * @param messageId of the only message; empty: all that are there
  * @param most      at most so many
  * @param body      bytes of each body that browse shows
+ * @param qualifier tells the message from others with its id, see {@link MessageName}; empty for none
  */
-public record QueueWork(Verb verb, String queue, String target, Optional<byte[]> messageId, int most, int body) {
+public record QueueWork(Verb verb, String queue, String target, Optional<byte[]> messageId, int most, int body,
+                        String qualifier) {
+    /** Callers that cannot leave {@code body} out pass this default, or 0. */
+    private static final int DEFAULT_BODY = 256;
+
+    public QueueWork(Verb verb, String queue, String target, Optional<byte[]> messageId, int most, int body) {
+        this(verb, queue, target, messageId, most, body, "");
+    }
 
     /** What can be done. */
     public enum Verb {
@@ -49,8 +59,9 @@ public record QueueWork(Verb verb, String queue, String target, Optional<byte[]>
      * @throws IllegalArgumentException for what is not allowed, with what is
      */
     public static QueueWork of(String verb, String queue, String target, String messageId, int most, int body) {
-        QueueWork work = new QueueWork(Verb.of(verb), queue.strip(), target.strip(), RedriveOrder.id(messageId),
-                most == 0 ? Integer.MAX_VALUE : most, body);
+        Optional<MessageName> name = RedriveOrder.name(messageId);
+        QueueWork work = new QueueWork(Verb.of(verb), queue.strip(), target.strip(), name.map(MessageName::bytes),
+                most == 0 ? Integer.MAX_VALUE : most, body, name.map(MessageName::qualifier).orElse(""));
         if (work.queue.isEmpty() || work.verb.hasTarget() == work.target.isEmpty()) {
             throw new IllegalArgumentException(verb + " needs a queue" + (work.verb.hasTarget() ? " and a target"
                     : ", and no target"));
@@ -60,6 +71,15 @@ public record QueueWork(Verb verb, String queue, String target, Optional<byte[]>
         }
         if (work.verb == Verb.DELETE && work.messageId.isEmpty() && most == 0) {
             throw new IllegalArgumentException("delete needs a message id, or how many at most: it is for good");
+        }
+        if (name.isPresent() && work.verb == Verb.IMPORT) {
+            throw new IllegalArgumentException("a message id has no effect on import");
+        }
+        if (name.isPresent() && most > 1) {
+            throw new IllegalArgumentException("most has no effect with a message id");
+        }
+        if (work.verb != Verb.BROWSE && body != 0 && body != DEFAULT_BODY) {
+            throw new IllegalArgumentException("body has no effect on " + verb);
         }
         return work;
     }
@@ -74,14 +94,20 @@ public record QueueWork(Verb verb, String queue, String target, Optional<byte[]>
      */
     public int perform(MQQueueManager manager, BufferedReader in, Consumer<String> out)
             throws MQException, IOException {
-        QueueTools tools = new QueueTools(manager, queue, messageId, most);
+        return perform(manager, in, out, line -> System.getLogger("io.github.backstop.dlq").log(Level.INFO, line));
+    }
+
+    /** Does the same, and gives {@code log} a line for each message as soon as it is deleted. */
+    public int perform(MQQueueManager manager, BufferedReader in, Consumer<String> out, Consumer<String> log)
+            throws MQException, IOException {
+        QueueTools tools = new QueueTools(manager, queue, messageId.map(id -> MessageName.of(id, qualifier)), most);
         return switch (verb) {
             case BROWSE -> tools.browse(body, line -> out.accept(line + '\n'));
             case EXPORT -> tools.export(out);
             case IMPORT -> tools.read(in);
             case COPY -> tools.copy(target);
             case MOVE -> tools.move(target);
-            case DELETE -> tools.delete();
+            case DELETE -> tools.delete(letter -> log.accept(HandlerMessage.DELETED.line(queue, letter.messageId())));
         };
     }
 }

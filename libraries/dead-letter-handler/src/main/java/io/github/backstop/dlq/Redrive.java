@@ -3,6 +3,7 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.rules.Action;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -58,9 +59,9 @@ public final class Redrive {
 
     /** @throws MQException if queue or connection do not serve any longer; nothing is lost or doubled by that */
     public RedriveProgress run() throws MQException {
-        try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED);
-                Targets targets = new Targets(manager)) {
-            work(letters, new LetterMove(manager, letters, targets));
+        try (DeadLetterQueue letters = order.dryRun() ? DeadLetterQueue.browse(manager, queue)
+                : DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
+            work(letters);
             progress = progress.ended(pace.isCancelled() ? RedriveProgress.State.CANCELLED
                     : RedriveProgress.State.DONE);
             return progress;
@@ -71,36 +72,40 @@ public final class Redrive {
         }
     }
 
-    private void work(DeadLetterQueue letters, LetterMove move) throws MQException {
-        byte[] id = order.messageId().orElse(null);
+    private void work(DeadLetterQueue letters) throws MQException {
+        Optional<MessageName> name = order.messageId().map(id -> MessageName.of(id, order.qualifier()));
         int there = letters.depth();
         while (!pace.isCancelled() && progress.seen() < there && progress.matched() < order.most()) {
-            Optional<Letter> next = letters.next(id, DeadLetterQueue.HEAD, 0);
+            Optional<Letter> next = letters.find(name, DeadLetterQueue.HEAD, this::matches);
             if (next.isEmpty()) {
                 return;
             }
             Letter letter = next.get();
-            boolean matches = letter.header().isPresent() && order.filter().matches(letter.facts());
+            boolean matches = matches(letter);
             if (matches && !order.dryRun() && !pace.next()) {
                 return;
             }
             progress = progress.looked(matches);
             if (matches) {
-                handle(letter, move);
-                if (id != null) {
-                    return; // ids are not unique: the first of it
+                handle(letter, letters);
+                if (name.isPresent()) {
+                    return;
                 }
             }
         }
     }
 
-    private void handle(Letter letter, LetterMove move) throws MQException {
+    private boolean matches(Letter letter) {
+        return letter.header().isPresent() && order.filter().matches(letter.facts());
+    }
+
+    private void handle(Letter letter, DeadLetterQueue letters) throws MQException {
         if (order.dryRun()) {
             progress = progress.moved();
             steps.accept(new Step(letter, Action.REDRIVE.queueFor(letter.facts()), null));
             return;
         }
-        Outcome outcome = move.perform(Action.REDRIVE, letter);
+        Outcome outcome = letters.perform(Action.REDRIVE, letter);
         if (outcome.kind() == Outcome.Kind.DONE) {
             progress = progress.moved();
         } else if (outcome.kind() == Outcome.Kind.REFUSED) {

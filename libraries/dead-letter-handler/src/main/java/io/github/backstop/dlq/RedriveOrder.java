@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
+import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.rules.InvalidRulesException;
 import io.github.backstop.dlq.rules.Pattern;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -14,8 +14,10 @@ import java.util.Optional;
  * @param most      at most so many, 1 or more
  * @param perSecond at most so many in a second; 0: as fast as it goes
  * @param dryRun    whether it is only told what would go where
+ * @param qualifier tells the message from others with its id, see {@link MessageName}; empty for none
  */
-public record RedriveOrder(Pattern filter, Optional<byte[]> messageId, int most, double perSecond, boolean dryRun) {
+public record RedriveOrder(Pattern filter, Optional<byte[]> messageId, int most, double perSecond, boolean dryRun,
+                           String qualifier) {
     private static final double FASTEST = 1_000_000;
 
     public RedriveOrder {
@@ -28,6 +30,10 @@ public record RedriveOrder(Pattern filter, Optional<byte[]> messageId, int most,
         }
     }
 
+    public RedriveOrder(Pattern filter, Optional<byte[]> messageId, int most, double perSecond, boolean dryRun) {
+        this(filter, messageId, most, perSecond, dryRun, "");
+    }
+
     /**
      * Of texts, as operators type them.
      *
@@ -37,7 +43,12 @@ public record RedriveOrder(Pattern filter, Optional<byte[]> messageId, int most,
      * @throws IllegalArgumentException for what is not allowed, with what is
      */
     public static RedriveOrder of(String filter, String messageId, int most, double perSecond, boolean dryRun) {
-        return new RedriveOrder(filter(filter), id(messageId), most == 0 ? Integer.MAX_VALUE : most, perSecond, dryRun);
+        Optional<MessageName> name = name(messageId);
+        if (name.isPresent() && (most > 1 || perSecond > 0)) {
+            throw new IllegalArgumentException("most and perSecond have no effect with a message id");
+        }
+        return new RedriveOrder(filter(filter), name.map(MessageName::bytes), most == 0 ? Integer.MAX_VALUE : most,
+                perSecond, dryRun, name.map(MessageName::qualifier).orElse(""));
     }
 
     static Pattern filter(String filter) {
@@ -48,15 +59,11 @@ public record RedriveOrder(Pattern filter, Optional<byte[]> messageId, int most,
         }
     }
 
-    /** Without an id (MQMI_NONE) a get would take any message. */
-    static Optional<byte[]> id(String messageId) {
+    static Optional<MessageName> name(String messageId) {
         if (messageId == null || messageId.isBlank()) {
             return Optional.empty();
         }
-        if (!messageId.matches("ID:[0-9a-fA-F]{48}") || messageId.matches("ID:0+")) {
-            throw new IllegalArgumentException("messageId " + messageId
-                    + ": ID: and 48 hexadecimal digits, not all of them 0, are allowed");
-        }
-        return Optional.of(HexFormat.of().parseHex(messageId.substring("ID:".length())));
+        return Optional.of(MessageName.parse(messageId).orElseThrow(() -> new IllegalArgumentException("messageId "
+                + messageId + ": ID: and 48 hexadecimal digits, not all of them 0, are allowed")));
     }
 }

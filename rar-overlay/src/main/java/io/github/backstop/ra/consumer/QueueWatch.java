@@ -98,7 +98,7 @@ final class QueueWatch implements Work {
             return false;
         }
         if (consumer.isAdmitting()) { // a port that is stopping keeps it (decision 4)
-            requeue.moveHeldBack(message.messageId());
+            requeue.moveHeldBack(requeue.reference(message.messageId(), message.backoutCount()));
         }
         times.hold(message, PAUSE); // in case nothing takes it
         return true;

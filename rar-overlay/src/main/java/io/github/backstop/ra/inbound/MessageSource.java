@@ -66,7 +66,7 @@ public record MessageSource(String port, String bean, MqConnections connections,
 
     private Requeue requeue(Activation activation, boolean keepsAll) {
         return destination instanceof PortQueue queue
-                ? Requeue.of(activation, connections, port, bean, queue.name(), keepsAll) : Requeue.NONE;
+                ? Requeue.of(activation, connections, port, bean, queue.origin(), keepsAll) : Requeue.NONE;
     }
 
     /** Before a start that may find another queue manager. */

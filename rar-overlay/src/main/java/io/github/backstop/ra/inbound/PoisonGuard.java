@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.requeue.Requeue;
-import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.Optional;
 
 /** Messages that failed too often, in one session: kept from the bean, and moved once their transaction is over. */
 public final class PoisonGuard {
     private final Requeue requeue;
-    private String heldBack; // id of a message that the bean must not see
+    private MessageReference current; // null until a message has been received
+    private boolean heldBack;
     private Optional<FailedDelivery> failure = Optional.empty();
 
     public PoisonGuard(Requeue requeue) {
@@ -20,22 +21,19 @@ public final class PoisonGuard {
 
     /** A delivery begins. */
     public void begin() {
-        heldBack = null;
+        current = null;
+        heldBack = false;
         failure = Optional.empty();
     }
 
     /** Whether the bean must not see the message; its transaction then cannot commit any more. */
     public boolean holdsBack(Message message, GatedEndpoint endpoint) {
-        try {
-            if (!requeue.holdsBack(message)) {
-                return false;
-            }
-            heldBack = message.getJMSMessageID();
+        current = requeue.reference(message);
+        heldBack = requeue.holdsBack(current);
+        if (heldBack) {
             endpoint.forbidCommit();
-            return true;
-        } catch (JMSException e) {
-            return false;
         }
+        return heldBack;
     }
 
     /** The delivery is over. */
@@ -45,15 +43,15 @@ public final class PoisonGuard {
 
     /** Whether the delivery that is over was rolled back, and the port goes on. */
     public boolean hasFailed() {
-        return heldBack != null || failure.isPresent();
+        return heldBack || failure.isPresent();
     }
 
     /** Before the session asks for its next message: it would else get the one that is to be moved. */
     public void requeue() {
-        if (heldBack != null) {
-            requeue.moveHeldBack(heldBack);
-        } else {
-            failure.ifPresent(requeue::afterFailure);
+        if (heldBack) {
+            requeue.moveHeldBack(current);
+        } else if (current != null) {
+            failure.ifPresent(failed -> requeue.afterFailure(current, failed));
         }
     }
 }

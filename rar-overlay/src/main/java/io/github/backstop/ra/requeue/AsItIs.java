@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * A message that no consumer selects is nobody's: it is put as it is, its id included. As IBM's client does it, byte
- * for byte, where it takes such messages away at all (migration mode, provider version 6).
+ * for byte, where it takes such messages away at all (migration mode, provider version 6). Segments and
+ * unreadable messages are put this way too.
  */
 final class AsItIs implements Writing {
     private static final DataRepresentation HEADER =

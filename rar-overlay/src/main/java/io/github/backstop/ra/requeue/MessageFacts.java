@@ -8,9 +8,9 @@ import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.formats.HeaderWalk;
+import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
-import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
 import java.util.Arrays;
@@ -32,13 +32,13 @@ record MessageFacts(PoisonedMessage message, int total) {
         return new MessageFacts(message, Math.max(seen.getTotalMessageLength(), message.data().length));
     }
 
-    QueuedMessage summary() {
+    QueuedMessage summary(String name, String origin) {
         MQMessage md = message.descriptor();
-        return new QueuedMessage(id(md), md.backoutCount, putTime(md), md.priority,
-                md.persistence != CMQC.MQPER_NOT_PERSISTENT, total, message.format());
+        return new QueuedMessage(name, md.backoutCount, putTime(md), md.priority,
+                md.persistence != CMQC.MQPER_NOT_PERSISTENT, total, message.format(), origin);
     }
 
-    MessageContent content(int longestBody) {
+    MessageContent content(String name, int longestBody) {
         HeaderWalk walk = HeaderWalk.of(message.format(), message.representation(), message.data());
         Map<String, String> headers = descriptor(message.descriptor());
         walk.headers().forEach(header -> describe(header, headers));
@@ -49,8 +49,8 @@ record MessageFacts(PoisonedMessage message, int total) {
         headers.put("body", length + " bytes, " + Format.nameOf(walk.format()) + ", CCSID "
                 + walk.representation().codedCharSetId());
         boolean text = walk.format().equals(Format.STRING.text());
-        return new MessageContent(summary(), headers, text ? text(beginning, walk) : SPACED.formatHex(beginning), text,
-                beginning.length >= length);
+        return new MessageContent(summary(name, ""), headers,
+                text ? text(beginning, walk) : SPACED.formatHex(beginning), text, beginning.length >= length);
     }
 
     private static String text(byte[] bytes, HeaderWalk walk) {
@@ -105,10 +105,6 @@ record MessageFacts(PoisonedMessage message, int total) {
         } catch (FormatException e) {
             fields.put(name, header.length() + " bytes that cannot be read: " + e.getMessage());
         }
-    }
-
-    private static String id(MQMessage md) {
-        return "ID:" + HEX.formatHex(md.messageId);
     }
 
     private static String putTime(MQMessage md) {

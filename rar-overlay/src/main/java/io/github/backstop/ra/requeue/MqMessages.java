@@ -4,6 +4,10 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.AmbiguousMessageException;
+import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
@@ -19,53 +23,104 @@ import io.github.backstop.ra.mq.MqFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** What operators do with messages on IBM MQ, as the port's own user, on a connection that is made for each call. */
 public final class MqMessages implements QueuedMessages {
     /** Messages that the age of the oldest is sought among. */
     private static final int OLDEST_OF = 100;
-    private static final Pattern ID = Pattern.compile("ID:([0-9a-fA-F]{48})");
 
     private final String port;
     private final MqConnections connections;
+    private final SourceQueue source;
     private final String queue;
+    private final Supplier<List<MqMessages>> ports;
     private final Supplier<PortSettings> settings;
     private volatile QueueDepthWatch watch;
 
     /**
      * @param port     for logs
-     * @param queue    that it delivers from
+     * @param source   that it delivers from
      * @param settings in force
+     * @param ports    of the adapter, which may share the backout queue
      */
-    public MqMessages(String port, MqConnections connections, String queue, Supplier<PortSettings> settings) {
+    public MqMessages(String port, MqConnections connections, SourceQueue source, Supplier<PortSettings> settings,
+                      Supplier<List<MqMessages>> ports) {
         this.port = port;
         this.connections = connections;
-        this.queue = queue;
+        this.source = source;
+        this.queue = source.name();
+        this.ports = ports;
         this.settings = settings;
     }
 
     @Override
     public List<QueuedMessage> browse(MessagePlace place, int most) {
-        return on(manager -> view(manager, place).browse(most));
+        return on(manager -> view(manager, place).browse(most, place == MessagePlace.INPUT ? message -> ""
+                : new MessageOrigin(manager, queue, backoutQueue(manager))::of));
     }
 
     @Override
     public Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody) {
-        byte[] id = id(messageId);
+        MessageName id = id(messageId);
         return on(manager -> view(manager, place).read(id, longestBody));
     }
 
     @Override
     public String perform(MessageVerb verb, MessagePlace place, String messageId) {
-        byte[] id = id(messageId);
-        return on(manager -> verb == MessageVerb.MOVE
-                ? new OperatorsMove(port, manager, connections.queueManager(), queue).move(id, backoutQueue(manager))
-                : new MessageTransfer(manager, view(manager, place)).perform(verb, id, queue));
+        MessageName id = id(messageId);
+        return on(manager -> {
+            QueueView view = view(manager, place);
+            try (QueueCursor cursor = QueueCursor.open(manager, view.queue(), QueueCursor.INPUT)) {
+                PoisonedMessage message = PoisonedMessage.of(view.find(cursor, id, 0)
+                        .orElseThrow(() -> OperatorsMove.notThere(view.queue())));
+                OperatorsMove move = new OperatorsMove(port, manager, cursor, view.queue());
+                return switch (verb) {
+                    case MOVE -> move.move(source, backoutQueue(manager));
+                    case SKIP -> move.skip();
+                    case DELETE -> move.delete();
+                    case RESEND -> resend(manager, move, message);
+                };
+            }
+        });
+    }
+
+    private String resend(MQQueueManager manager, OperatorsMove move, PoisonedMessage message) throws MQException {
+        MessageOrigin origin = new MessageOrigin(manager, queue, backoutQueue(manager));
+        origin.requireOwn(message, sharers(manager, origin));
+        // the backout queue may be the dead-letter queue too, and hold letters for this queue's namesake elsewhere
+        if (MessageCopies.deadLetterHeader(message.descriptor(), message.data()).isPresent()
+                && !QueueView.ofDeadLetters(manager, "", source, origin.backoutQueue()).concerns().test(message)) {
+            throw new MessageRefusedException("its dead-letter header names another destination; redrive it instead");
+        }
+        return move.resend(queue);
+    }
+
+    /** The input queues of other ports with the same backout queue. */
+    private Set<String> sharers(MQQueueManager manager, MessageOrigin origin) throws MQException {
+        Set<String> found = new TreeSet<>();
+        String shared = origin.resolve(origin.backoutQueue());
+        for (MqMessages other : ports.get()) {
+            if (other.source.mayShareQueueManager(source) && other.mayUse(manager, origin, shared)) {
+                found.add(origin.resolve(other.queue));
+            }
+        }
+        found.removeAll(List.of("", origin.resolve(queue)));
+        return found;
+    }
+
+    private boolean mayUse(MQQueueManager manager, MessageOrigin origin, String shared) {
+        try {
+            // with backoutRequeueQueue set, IBM's client may still move to BOQNAME
+            return origin.resolve(settings.get().backoutRequeueQueue().strip()).equals(shared)
+                    || origin.resolve(QueueInquiry.rule(manager, queue).backoutQueue()).equals(shared);
+        } catch (MQException e) {
+            return e.getReason() != CMQC.MQRC_UNKNOWN_OBJECT_NAME;
+        }
     }
 
     /** What {@link #depths} answers from then on. */
@@ -108,7 +163,7 @@ public final class MqMessages implements QueuedMessages {
     /** Messages of higher priority come first: the very oldest may be behind those that are looked at. */
     private static Instant oldest(MQQueueManager manager, String name) throws MQException {
         try {
-            return QueueView.of(manager, name).browse(OLDEST_OF).stream().map(QueuedMessage::putTime)
+            return QueueView.of(manager, name).browse(OLDEST_OF, message -> "").stream().map(QueuedMessage::putTime)
                     .filter(time -> !time.isBlank()).map(Instant::parse).min(Comparator.naturalOrder()).orElse(null);
         } catch (MQException e) {
             if (e.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
@@ -124,7 +179,7 @@ public final class MqMessages implements QueuedMessages {
             case BACKOUT -> QueueView.of(manager, named(backoutQueue(manager), "queue " + queue
                     + " has no backout queue (BOQNAME, or backoutRequeueQueue of the port)"));
             case DEAD_LETTER -> QueueView.ofDeadLetters(manager, named(QueueInquiry.deadLetterQueue(manager),
-                    "the queue manager has no dead-letter queue (DEADQ)"), queue, backoutQueue(manager));
+                    "the queue manager has no dead-letter queue (DEADQ)"), source, backoutQueue(manager));
         };
     }
 
@@ -141,12 +196,9 @@ public final class MqMessages implements QueuedMessages {
                 : new RequeueRule(0, own).backoutQueue();
     }
 
-    /** Without an id (MQMI_NONE) a get would take any message. */
-    private static byte[] id(String messageId) {
-        if (messageId == null || !ID.matcher(messageId).matches() || messageId.matches("ID:0+")) {
-            throw new MessageRefusedException("a message id is ID: and 48 hexadecimal digits, not all of them 0");
-        }
-        return HexFormat.of().parseHex(messageId.substring("ID:".length()));
+    private static MessageName id(String messageId) {
+        return MessageName.parse(messageId).orElseThrow(() ->
+                new MessageRefusedException("a message id is ID: and 48 hexadecimal digits, not all of them 0"));
     }
 
     private interface Call<T> {
@@ -156,7 +208,7 @@ public final class MqMessages implements QueuedMessages {
     private <T> T on(Call<T> call) {
         return ContextLoader.callAsAdapter(() -> {
             try {
-                MQQueueManager manager = connections.baseConnection();
+                MQQueueManager manager = source.connect(connections);
                 try {
                     return call.on(manager);
                 } finally {
@@ -165,6 +217,8 @@ public final class MqMessages implements QueuedMessages {
             } catch (MQException e) {
                 throw new MessageRefusedException("completion code " + e.getCompCode() + ", "
                         + MqFailure.of(e).text() + " on " + connections);
+            } catch (AmbiguousMessageException e) {
+                throw new MessageRefusedException(e.getMessage());
             }
         });
     }

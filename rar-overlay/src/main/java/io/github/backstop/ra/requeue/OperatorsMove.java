@@ -3,48 +3,82 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MoveResult;
+import io.github.backstop.dlq.move.Mover;
+import io.github.backstop.dlq.move.QueueCursor;
+import io.github.backstop.dlq.move.Target;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.ra.log.AdapterMessage;
-import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.requeue.FailureDetails;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The engine's move, at an operator's word: whatever the threshold, and never to nowhere. */
+/** What an operator does with the message under a cursor. Each method returns what was done, in words. */
 final class OperatorsMove {
     private final String port;
     private final MQQueueManager manager;
-    private final String queueManager;
+    private final QueueCursor cursor;
     private final String queue;
     private final List<String> refusals = new ArrayList<>();
 
-    OperatorsMove(String port, MQQueueManager manager, String queueManager, String queue) {
+    OperatorsMove(String port, MQQueueManager manager, QueueCursor cursor, String queue) {
         this.port = port;
         this.manager = manager;
-        this.queueManager = queueManager;
+        this.cursor = cursor;
         this.queue = queue;
     }
 
-    /** @param backoutQueue blank: to the dead-letter queue */
-    String move(byte[] messageId, String backoutQueue) throws MQException {
-        MoveResult result = new MessageMover(manager, queueManager, queue, this::refused, Clock.systemUTC())
-                .move(messageId, MoveOrder.operators(backoutQueue), FailureDetails.NONE);
-        if (result instanceof MoveResult.Moved moved) {
-            return text(moved.where());
-        } else if (result instanceof MoveResult.Kept kept) {
+    static MessageRefusedException notThere(String queue) {
+        return new MessageRefusedException("it is not on queue " + queue + ", or somebody works on it at this moment");
+    }
+
+    String delete() throws MQException {
+        try (Mover mover = new Mover(manager, cursor)) {
+            return done(mover.delete(), "was deleted from queue " + queue);
+        }
+    }
+
+    String skip() throws MQException {
+        return put(queue, true, "was put to the end of queue " + queue + ", its count begins again");
+    }
+
+    String resend(String input) throws MQException {
+        return put(input, false, "was sent again, from queue " + queue + " to queue " + input);
+    }
+
+    private String put(String target, boolean keepDeadLetterHeader, String text) throws MQException {
+        try (Mover mover = new Mover(manager, cursor)) {
+            return done(mover.moveTo(Target.local(target), keepDeadLetterHeader), text);
+        }
+    }
+
+    private String done(MoveResult result, String text) throws MQException {
+        if (result instanceof MoveResult.Refused refused) {
+            throw new MQException(CMQC.MQCC_FAILED, refused.reason(), this);
+        } else if (result instanceof MoveResult.Gone) {
+            throw notThere(queue);
+        }
+        return text;
+    }
+
+    /** Whatever the threshold, and never to nowhere. Without a backout queue it goes to the dead-letter queue. */
+    String move(SourceQueue source, String backoutQueue) throws MQException {
+        Step end = new LadderRoute(manager, source, MoveOrder.operators(backoutQueue), FailureDetails.NONE,
+                this::refused).move(cursor).orElseThrow(() -> notThere(queue));
+        if (end instanceof Step.Keep kept) {
             throw new MessageRefusedException(refusals.isEmpty() ? kept.why() + "; name a backout queue (BOQNAME of "
                     + queue + ", or backoutRequeueQueue of the port) or a dead-letter queue (DEADQ)"
                     : String.join(", ", refusals) + "; " + kept.why());
         }
-        throw MessageTransfer.notThere(queue);
+        return text((Step.Commit) end);
     }
 
-    private void refused(Step.Put put, String place, MqFailure failure) {
-        AdapterMessage.PUT_REFUSED.log(port, "a message that an operator moves", place, failure.text());
-        refusals.add("queue " + place + " answered " + failure.text());
+    private void refused(Step.Put put, String place, String why) {
+        AdapterMessage.PUT_REFUSED.log(port, "a message that an operator moves", place, why);
+        refusals.add("queue " + place + " answered " + why);
     }
 
     private static String text(Step.Commit where) {

@@ -20,6 +20,7 @@ import io.github.backstop.ra.mq.MqFailure;
 public final class PlacesCheck {
     private static final int OUTPUT = CMQC.MQOO_OUTPUT | CMQC.MQOO_PASS_ALL_CONTEXT | CMQC.MQOO_FAIL_IF_QUIESCING;
     private static final int INQUIRE = CMQC.MQOO_INQUIRE | CMQC.MQOO_FAIL_IF_QUIESCING;
+    private static final int HIGHEST_COUNT_ON_ZOS = 255;
     private static final int[] SELECTORS = {CMQC.MQIA_INHIBIT_PUT, CMQC.MQIA_CURRENT_Q_DEPTH, CMQC.MQIA_MAX_Q_DEPTH,
         CMQC.MQIA_MAX_MSG_LENGTH};
 
@@ -37,16 +38,17 @@ public final class PlacesCheck {
     /** Makes a connection of its own for a moment, unless nothing is to be asked. */
     public void run(PortSettings settings) {
         boolean neverMoves = settings.backoutThreshold() == 0;
-        if (neverMoves && source.isKnown()) {
+        if (neverMoves && source.isKnown() && settings.maximumRetries() <= HIGHEST_COUNT_ON_ZOS) {
             return;
         }
         ContextLoader.callAsAdapter(() -> {
             try {
-                MQQueueManager manager = connections.baseConnection();
+                MQQueueManager manager = source.connect(connections);
                 try {
                     if (!source.isKnown()) {
                         source.ask(manager);
                     }
+                    checkLimit(manager, "maximumRetries", settings.maximumRetries());
                     if (!neverMoves) {
                         check(manager, settings);
                     }
@@ -73,6 +75,7 @@ public final class PlacesCheck {
         if (rule.threshold() == 0) {
             return;
         }
+        checkLimit(manager, settings.backoutThreshold() < 0 ? "BOTHRESH" : "backoutThreshold", rule.threshold());
         String deadLetterQueue = QueueInquiry.deadLetterQueue(manager);
         if (rule.backoutQueue().isEmpty() && deadLetterQueue.isEmpty()) {
             AdapterMessage.NO_PLACE.log(port, rule.threshold(), source.baseName());
@@ -80,6 +83,16 @@ public final class PlacesCheck {
         int longest = longest(manager);
         check(manager, "backout queue", rule.backoutQueue(), longest);
         check(manager, "dead-letter queue", deadLetterQueue, longest);
+    }
+
+    void checkLimit(MQQueueManager manager, String setting, int limit) throws MQException {
+        if (limit > HIGHEST_COUNT_ON_ZOS) {
+            int[] platform = new int[1];
+            manager.inquire(new int[] {CMQC.MQIA_PLATFORM}, platform, new byte[0]);
+            if (platform[0] == CMQC.MQPL_ZOS) {
+                MoverMessage.LIMIT_UNREACHABLE.log(port, setting, limit);
+            }
+        }
     }
 
     private int longest(MQQueueManager manager) throws MQException {

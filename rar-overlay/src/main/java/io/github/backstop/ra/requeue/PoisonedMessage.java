@@ -4,6 +4,7 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.MessageDescriptor;
 import io.github.backstop.formats.ReportKind;
@@ -17,14 +18,7 @@ import java.io.UncheckedIOException;
 record PoisonedMessage(MQMessage descriptor, byte[] data) {
 
     static PoisonedMessage of(MQMessage got) {
-        try {
-            got.seek(0);
-            byte[] data = new byte[got.getDataLength()];
-            got.readFully(data);
-            return new PoisonedMessage(got, data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new PoisonedMessage(got, MessageCopies.data(got));
     }
 
     PoisonMessage facts(MoveOrder order) {

@@ -2,29 +2,30 @@
 package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
-import com.ibm.mq.MQQueueManager;
-import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.MQMessage;
+import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.MovedMessage;
 import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.PendingRejections;
+import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.requeue.RequeueDecision;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.requeue.FailureDetails;
 import io.github.backstop.requeue.FailureHistory;
 import io.github.backstop.requeue.RequeueText;
-import jakarta.jms.JMSException;
+import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import java.time.Clock;
-import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The port's engine: decides by the port's rule and moves on a connection of its own, which it makes when it first
@@ -39,28 +40,26 @@ final class PortRequeue implements Requeue {
      *
      * @param keepsAll see {@link MoveOrder}
      */
-    record Origin(String port, String bean, String queue, boolean keepsAll) { }
+    record Origin(String port, String bean, SourceQueue queue, boolean keepsAll) { }
 
-    private static final String ID = "ID:";
+    private static final RequeueRule NO_RULE = new RequeueRule(0, "");
 
     private final Activation activation;
     private final PortSettings settings;
-    private final MqConnections connections;
+    private final MoverConnection connection;
     private final Origin origin;
     private final Clock clock;
     private final FailureHistory history = new FailureHistory();
-    private final PendingRejections pending = new PendingRejections();
+    private final RejectedMessages rejected = new RejectedMessages();
+    private final MessageSearch search = new MessageSearch();
     private final boolean moves;
 
-    // guarded by this, as is the use of the connection
-    private MQQueueManager connection;
-    private boolean closed;
     private volatile RequeueRule rule;
     private volatile String inquiryFailure = "";
 
     PortRequeue(Activation activation, MqConnections connections, Origin origin, Clock clock) {
         this.activation = activation;
-        this.connections = connections;
+        connection = new MoverConnection(origin.port(), connections, origin.queue());
         this.origin = origin;
         this.clock = clock;
         settings = activation.settings();
@@ -68,53 +67,85 @@ final class PortRequeue implements Requeue {
     }
 
     @Override
-    public boolean holdsBack(Message message) {
-        try {
-            return holdsBack(message.getJMSMessageID(), message.getIntProperty("JMSXDeliveryCount"));
-        } catch (JMSException | NumberFormatException e) {
-            return false;
-        }
+    public void connectedTo(Connection consumer) {
+        origin.queue().consumedAt(MqConnections.queueManagerId(consumer));
     }
 
     @Override
-    public boolean holdsBack(String messageId, int deliveryCount) {
+    public MessageReference reference(Message message) {
+        return MessageTraits.reference(origin.queue().queueManagerId(), origin.queue().name(), message);
+    }
+
+    @Override
+    public MessageReference reference(MQMessage browsed, byte[] token) {
+        return MessageTraits.reference(origin.queue().queueManagerId(), origin.queue().name(), browsed, token);
+    }
+
+    @Override
+    public boolean holdsBack(MessageReference message) {
         // nothing is asked of the queue before a message has failed (A15)
-        return pending.of(messageId).isPresent() || moves && deliveryCount > 1 && rule() != null
-                && RequeueDecision.beforeDelivery(rule, deliveryCount) == RequeueDecision.MOVE;
+        return rejected.of(message).isPresent() || moves && message.backoutCount() > 0 && rule() != null
+                && RequeueDecision.beforeDelivery(rule, message.deliveryCount()) == RequeueDecision.MOVE;
     }
 
     @Override
-    public void moveHeldBack(String messageId) {
-        pending.of(messageId).ifPresentOrElse(rejection -> reject(messageId, rejection),
-                () -> move(messageId, rule));
-    }
-
-    @Override
-    public void moveUnwanted(String messageId, int backoutCount) {
-        move(messageId, MoveOrder.unwanted(backoutCount), new RequeueRule(0, ""));
-    }
-
-    @Override
-    public void afterFailure(FailedDelivery failure) {
-        history.failed(failure);
-        if (failure.rejection().isPresent()) {
-            reject(failure.messageId(), failure.rejection().get());
-        } else if (moves && rule() != null && RequeueDecision.MOVE
-                == RequeueDecision.afterFailure(rule, settings.requeueAt(), failure.deliveryCount())) {
-            move(failure.messageId(), rule);
+    public MoveOutcome moveHeldBack(MessageReference message) {
+        Optional<Rejection> rejection = rejected.of(message);
+        if (rejection.isPresent()) {
+            return reject(message, rejection.get());
         }
+        // no longer held back: it was rejected, and another session has moved it since
+        return holdsBack(message) && rule != null ? move(message, rule) : MoveOutcome.NOT_THERE;
+    }
+
+    @Override
+    public MoveOutcome moveUnwanted(MessageReference message) {
+        return move(message, MoveOrder.unwanted(message.backoutCount()), FailureDetails.NONE,
+                where -> RequeueText.of(where, NO_RULE));
+    }
+
+    @Override
+    public MoveOutcome moveUnreadable(MessageReference message, Throwable cause) {
+        String why = FailureCause.of(cause).text();
+        if (rule() == null) {
+            return noBackoutQueue(message, "cannot be read (" + why + ")");
+        }
+        return move(message, MoveOrder.unreadable(rule.backoutQueue(), origin.keepsAll()), FailureDetails.NONE,
+                where -> {
+                    String done = RequeueText.of(where, new RequeueRule(1, ""));
+                    MoverMessage.UNREADABLE.log(origin.port(), message, done, why);
+                    return done + "; cause: " + why;
+                });
+    }
+
+    @Override
+    public MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
+        history.failed(new FailedDelivery(historyKey(message), failure.deliveryCount(), failure.cause(), failure.at()));
+        if (failure.rejection().isPresent()) {
+            rejected.add(message, failure.rejection().get());
+            return reject(message, failure.rejection().get());
+        }
+        return moves && rule() != null && RequeueDecision.MOVE
+                == RequeueDecision.afterFailure(rule, settings.requeueAt(), failure.deliveryCount())
+                ? move(message, rule) : MoveOutcome.NOT_DUE;
+    }
+
+    /** What a received and a browsed message both know. */
+    private static String historyKey(MessageReference message) {
+        return message.messageId() + message.traits().getOrDefault(MessageTraits.PUT_TIME, "");
     }
 
     /** Whatever the threshold: the bean has asked for it. */
-    private void reject(String messageId, Rejection rejection) {
+    private MoveOutcome reject(MessageReference message, Rejection rejection) {
         RequeueRule asked = rejection.queue().isEmpty() ? rule() : new RequeueRule(1, rejection.queue());
-        if (asked == null) {
-            activation.consumerFailed("message " + messageId + ", which the bean rejected, cannot be moved, as queue "
-                    + origin.queue() + " could not be asked for its backout queue");
-            return;
-        }
-        pending.add(messageId, rejection);
-        move(messageId, new RequeueRule(1, asked.backoutQueue()));
+        return asked == null ? noBackoutQueue(message, "the bean rejected")
+                : move(message, new RequeueRule(1, asked.backoutQueue()));
+    }
+
+    private MoveOutcome noBackoutQueue(MessageReference message, String what) {
+        activation.consumerFailed("message " + message + ", which " + what + ", cannot be moved, as queue "
+                + origin.queue() + " could not be asked for its backout queue");
+        return MoveOutcome.FAILED;
     }
 
     /** Null while the queue cannot be asked. */
@@ -122,8 +153,8 @@ final class PortRequeue implements Requeue {
         if (rule == null) {
             try {
                 rule = RequeueRule.of(settings, RequeueRule.needsQueue(settings)
-                        ? call(manager -> QueueInquiry.rule(manager, origin.queue()))
-                        : new RequeueRule(0, ""));
+                        ? connection.call(manager -> QueueInquiry.rule(manager, origin.queue().name()))
+                        : NO_RULE);
             } catch (MQException e) {
                 notInquired(MqFailure.of(e).text());
             }
@@ -141,39 +172,63 @@ final class PortRequeue implements Requeue {
         inquiryFailure = why;
     }
 
-    private void move(String messageId, RequeueRule rule) {
-        move(messageId, MoveOrder.poison(rule, origin.keepsAll()), rule);
+    private MoveOutcome move(MessageReference message, RequeueRule rule) {
+        String key = historyKey(message);
+        String cause = history.causeText(key);
+        FailureDetails details = settings.failureDetails() ? history.details(key, rule.threshold(), origin.bean())
+                : FailureDetails.NONE;
+        return move(message, MoveOrder.poison(rule, origin.keepsAll()), details,
+                where -> RequeueText.of(where, rule) + cause);
     }
 
-    private void move(String messageId, MoveOrder order, RequeueRule rule) {
+    private MoveOutcome move(MessageReference message, MoveOrder order, FailureDetails details,
+                             Function<Step.Commit, String> describe) {
+        if (!origin.queue().holds(message)) {
+            return MoveOutcome.NOT_THERE;
+        }
+        Optional<Step> end;
         try {
-            byte[] id = HexFormat.of().parseHex(messageId.substring(ID.length()));
-            report(messageId, call(manager -> new MessageMover(manager, connections.queueManager(), origin.queue(),
-                    (put, queue, failure) -> refused(messageId, put, queue, failure), clock)
-                    .move(id, order, details(messageId, rule))), rule);
+            end = connection.call(manager -> {
+                try (QueueCursor cursor = QueueCursor.open(manager, origin.queue().name(), QueueCursor.INPUT)) {
+                    LadderRoute route = new LadderRoute(manager, origin.queue(), order, details,
+                            (put, queue, why) -> refused(message.messageId(), put, queue, why));
+                    return search.find(cursor, message, order.counts()) ? route.move(cursor) : Optional.empty();
+                }
+            });
         } catch (MQException e) {
-            failed(messageId, e);
+            failed(message.messageId(), e);
+            return MoveOutcome.FAILED;
         }
+        if (end.isEmpty()) {
+            return missed(message);
+        } else if (end.get() instanceof Step.Keep keep) {
+            activation.noPlaceForMessage("message " + message + ": " + keep.why());
+            return MoveOutcome.KEPT;
+        }
+        Step.Commit where = (Step.Commit) end.get();
+        history.forget(historyKey(message));
+        rejected.moved(message);
+        search.moved(message, settings.maximumSessions());
+        activation.moved(new MovedMessage(message.messageId(), where.disposition(), describe.apply(where),
+                clock.instant()));
+        return MoveOutcome.MOVED;
     }
 
-    private void report(String messageId, MoveResult result, RequeueRule rule) {
-        if (result instanceof MoveResult.Moved moved) {
-            String cause = history.causeText(messageId);
-            history.forget(messageId);
-            pending.moved(messageId);
-            activation.moved(new MovedMessage(messageId, moved.where().disposition(),
-                    RequeueText.of(moved.where(), rule) + cause, clock.instant()));
-        } else if (result instanceof MoveResult.Kept kept) {
-            activation.noPlaceForMessage("message " + messageId + ": " + kept.why());
-        } else {
-            AdapterMessage.MOVED_BY_ANOTHER.debug(origin.port(), messageId);
+    private MoveOutcome missed(MessageReference message) {
+        if (search.missed(message)) {
+            activation.consumerFailed("message " + message + " cannot be moved: it was received "
+                    + MessageSearch.MOST_MISSES + " times but never found on queue " + origin.queue()
+                    + "; check that all connections of the port reach the same queue manager");
+            return MoveOutcome.FAILED;
         }
+        AdapterMessage.MOVED_BY_ANOTHER.debug(origin.port(), message);
+        return MoveOutcome.NOT_THERE;
     }
 
-    private void refused(String messageId, Step.Put put, String queue, MqFailure failure) {
+    private void refused(String messageId, Step.Put put, String queue, String why) {
         String what = put instanceof Step.SendReport || put instanceof Step.PutReportOnDeadLetterQueue
                 ? "the exception report of message " + messageId : "message " + messageId;
-        AdapterMessage.PUT_REFUSED.log(origin.port(), what, queue, failure.text());
+        AdapterMessage.PUT_REFUSED.log(origin.port(), what, queue, why);
     }
 
     private void failed(String messageId, MQException e) {
@@ -183,68 +238,13 @@ final class PortRequeue implements Requeue {
             activation.connectionLost(e);
         } else {
             // it would come again and again, held back each time
-            activation.consumerFailed("message " + messageId + " cannot be moved: " + failure.text());
-        }
-    }
-
-    private FailureDetails details(String messageId, RequeueRule rule) {
-        return settings.failureDetails() ? history.details(messageId, rule.threshold(), origin.bean())
-                : FailureDetails.NONE;
-    }
-
-    // ---- the connection
-
-    private interface Call<T> {
-        T on(MQQueueManager manager) throws MQException;
-    }
-
-    /** Once more on a new connection if this one was broken, as an idle one may be after a failover. */
-    private synchronized <T> T call(Call<T> call) throws MQException {
-        return ContextLoader.callAsAdapter(() -> {
-            boolean fresh = connection == null;
-            try {
-                return call.on(connected());
-            } catch (MQException e) {
-                if (MqFailure.of(e).kind() != MqFailure.Kind.CONNECTION_LOST) {
-                    throw e;
-                }
-                disconnect();
-                if (fresh) {
-                    throw e;
-                }
-                return call.on(connected());
-            }
-        });
-    }
-
-    private MQQueueManager connected() throws MQException {
-        if (connection == null) {
-            if (closed) {
-                throw new MQException(CMQC.MQCC_FAILED, CMQC.MQRC_CONNECTION_STOPPING, this);
-            }
-            connection = connections.baseConnection();
-        }
-        return connection;
-    }
-
-    private void disconnect() {
-        MQQueueManager old = connection;
-        connection = null;
-        if (old != null) {
-            try {
-                old.disconnect();
-            } catch (MQException e) {
-                AdapterMessage.PROVIDER_ERROR.debug(origin.port(), MqFailure.of(e).text());
-            }
+            activation.consumerFailed("message " + messageId + " cannot be moved: " + failure.text()
+                    + origin.queue().remedy(failure.reason()));
         }
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        ContextLoader.callAsAdapter(() -> {
-            disconnect();
-            return null;
-        });
+    public void close() {
+        connection.close();
     }
 }

@@ -7,6 +7,7 @@ import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.requeue.RequeueRule;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * Asks for BOTHRESH and BOQNAME as IBM's client does: with the authority to inquire alone, and through an alias (A17,
@@ -73,5 +74,27 @@ public final class QueueInquiry {
     /** Blank if the queue manager has none. */
     static String deadLetterQueue(MQQueueManager queueManager) throws MQException {
         return queueManager.getAttributeString(CMQC.MQCA_DEAD_LETTER_Q_NAME, CMQC.MQ_Q_NAME_LENGTH).strip();
+    }
+
+    /** The command that would let a second handle get from the queue; empty if one can already. */
+    public static Optional<String> sharingRemedy(MQQueueManager queueManager, String queue) throws MQException {
+        String base = baseName(queueManager, queue);
+        MQQueue opened = queueManager.accessQueue(base, CMQC.MQOO_INQUIRE | CMQC.MQOO_FAIL_IF_QUIESCING);
+        int[] values = new int[2];
+        try {
+            opened.inquire(new int[] {CMQC.MQIA_SHAREABILITY, CMQC.MQIA_DEF_INPUT_OPEN_OPTION}, values, new byte[0]);
+        } finally {
+            opened.close();
+        }
+        return values[0] == CMQC.MQQA_NOT_SHAREABLE || values[1] == CMQC.MQOO_INPUT_EXCLUSIVE
+                ? Optional.of(shareCommand(base)) : Optional.empty();
+    }
+
+    static String shareCommand(String queue) {
+        return "ALTER QLOCAL('" + queue + "') SHARE DEFSOPT(SHARED)";
+    }
+
+    static String queueManagerName(MQQueueManager queueManager) throws MQException {
+        return queueManager.getAttributeString(CMQC.MQCA_Q_MGR_NAME, CMQC.MQ_Q_MGR_NAME_LENGTH).strip();
     }
 }

@@ -1,75 +1,87 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.requeue;
 
+import com.ibm.mq.MQMessage;
+import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.ra.mq.MqConnections;
+import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import java.time.Clock;
+import java.util.Map;
 
-/** What a delivery asks about messages that fail too often, and tells of its own. */
+/**
+ * Decides which messages the bean must not see, and moves them. The methods that move must be called after the
+ * message's transaction has ended. The defaults move nothing.
+ */
 public interface Requeue extends AutoCloseable {
-
     /** The provider's consumer moves messages; the port does not. */
-    Requeue NONE = new Requeue() {
-        @Override
-        public boolean holdsBack(Message message) {
-            return false;
-        }
-
-        @Override
-        public boolean holdsBack(String messageId, int deliveryCount) {
-            return false;
-        }
-
-        @Override
-        public void moveHeldBack(String messageId) { }
-
-        @Override
-        public void moveUnwanted(String messageId, int backoutCount) { }
-
-        @Override
-        public void afterFailure(FailedDelivery failure) { }
-
-        @Override
-        public void close() { }
-    };
+    Requeue NONE = () -> { };
 
     /**
      * For one activation of a port, by its settings.
      *
      * @param port     for logs
      * @param bean     that the port delivers to
-     * @param queue    name of the queue that it delivers from
+     * @param queue    that it delivers from
      * @param keepsAll whether a message stays where nothing takes it, even if it is not persistent (A30)
      */
-    static Requeue of(Activation activation, MqConnections connections, String port, String bean, String queue,
+    static Requeue of(Activation activation, MqConnections connections, String port, String bean, SourceQueue queue,
                       boolean keepsAll) {
         return new PortRequeue(activation, connections, new PortRequeue.Origin(port, bean, queue, keepsAll),
                 Clock.systemUTC());
     }
 
-    /**
-     * Whether the bean must not see the message, as it has failed often enough. Its transaction is then to be rolled
-     * back, and {@link #moveHeldBack} to be called.
-     */
-    boolean holdsBack(Message message);
+    /** Ties moves and operator actions to the queue manager that the consumer has reached. */
+    default void connectedTo(Connection consumer) { }
 
-    /** As {@link #holdsBack(Message)}, for a message that was only seen on its queue: nothing is to be rolled back. */
-    boolean holdsBack(String messageId, int deliveryCount);
+    /** Identifies a received message. Call it before the bean sees the message. Never throws. */
+    default MessageReference reference(Message message) {
+        return MessageTraits.reference("", "", message);
+    }
 
-    /** The transaction of a message that was held back is over. */
-    void moveHeldBack(String messageId);
+    /** Identifies a browsed message by its token. */
+    default MessageReference reference(MQMessage browsed, byte[] token) {
+        return MessageTraits.reference("", "", browsed, token);
+    }
 
-    /**
-     * Takes a message away that no consumer selects; not to a backout queue.
-     *
-     * @param backoutCount with which it was seen; with another one it stays
-     */
-    void moveUnwanted(String messageId, int backoutCount);
+    /** Identifies a message of which nothing else is known. */
+    default MessageReference reference(String messageId, int backoutCount) {
+        return new MessageReference("", "", messageId, "", backoutCount, Map.of());
+    }
 
-    /** A delivery has failed, its transaction is over, and the port goes on. */
-    void afterFailure(FailedDelivery failure);
+    /** Whether the bean must not see the message. Roll back, then call {@code moveHeldBack}. */
+    default boolean holdsBack(MessageReference message) {
+        return false;
+    }
+
+    default MoveOutcome moveHeldBack(MessageReference message) {
+        return MoveOutcome.NOT_DUE;
+    }
+
+    /** Dead-letters a message that no consumer selects, unless its backout count has changed. */
+    default MoveOutcome moveUnwanted(MessageReference message) {
+        return MoveOutcome.NOT_DUE;
+    }
+
+    /** Moves a message that the client cannot read, unchanged and whatever the threshold, and logs the cause. */
+    default MoveOutcome moveUnreadable(MessageReference message, Throwable cause) {
+        return MoveOutcome.NOT_DUE;
+    }
+
+    /** Records a failed delivery after which the port goes on, and moves the message if that is due. */
+    default MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
+        return MoveOutcome.NOT_DUE;
+    }
+
+    default boolean holdsBack(String messageId, int deliveryCount) {
+        return holdsBack(reference(messageId, deliveryCount - 1));
+    }
+
+    default void moveUnwanted(String messageId, int backoutCount) {
+        moveUnwanted(reference(messageId, backoutCount));
+    }
 
     @Override
     void close();

@@ -3,7 +3,10 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 
 /**
@@ -21,6 +24,7 @@ public final class SourceQueue {
     // blank = not known
     private volatile String identifier = "";
     private volatile String base = "";
+    private volatile String consumedAt = "";
 
     /**
      * @param port         for logs
@@ -37,6 +41,47 @@ public final class SourceQueue {
     public void forget() {
         identifier = "";
         base = "";
+        consumedAt = "";
+    }
+
+    /** The port's consumer has reached the queue manager with this QMID. */
+    void consumedAt(String queueManagerId) {
+        consumedAt = queueManagerId;
+    }
+
+    String queueManagerId() {
+        return consumedAt;
+    }
+
+    /** False for a message from a queue manager that the port has left since. */
+    boolean holds(MessageReference message) {
+        return message.queueManagerId().isEmpty() || message.queueManagerId().equals(consumedAt);
+    }
+
+    /** Connects to the consumer's queue manager: a connection name list or a CCDT may lead to others too. */
+    public MQQueueManager connect(MqConnections connections) throws MQException {
+        return connections.baseConnection(consumedAt);
+    }
+
+    /** As configured. */
+    String name() {
+        return queue;
+    }
+
+    /** As configured; may be blank. */
+    String queueManager() {
+        return queueManager;
+    }
+
+    /** What to add to the report of a failed move; may be empty. */
+    String remedy(int reason) {
+        return reason != CMQC.MQRC_OBJECT_IN_USE ? ""
+                : "; a consumer has the queue open exclusively: " + QueueInquiry.shareCommand(baseName());
+    }
+
+    @Override
+    public String toString() {
+        return queue;
     }
 
     /** Learns what it may: a user without the authority to inquire leaves the port in doubt, and no more. */
@@ -71,7 +116,7 @@ public final class SourceQueue {
     }
 
     /** A name that both give may be that of a queue-sharing group, so it counts before the identifiers. */
-    private boolean mayShareQueueManager(SourceQueue other) {
+    boolean mayShareQueueManager(SourceQueue other) {
         if (isNamed() && queueManager.equals(other.queueManager)) {
             return true;
         }

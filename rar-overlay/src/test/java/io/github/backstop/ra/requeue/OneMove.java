@@ -3,9 +3,10 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.port.requeue.Step;
 import io.github.backstop.requeue.FailureDetails;
-import java.time.Clock;
 
 /**
  * The engine moves a message that IBM's client would never let it see: one that cannot be parsed is moved by the client
@@ -19,9 +20,11 @@ public final class OneMove {
      * @return whether the message was moved, not kept or not found
      */
     public static boolean of(MQQueueManager connection, byte[] messageId, String backoutQueue) throws MQException {
-        MessageMover mover = new MessageMover(connection, "QM1", "Q1", (put, queue, failure) -> { },
-                Clock.systemUTC());
-        return mover.move(messageId, MoveOrder.poison(new RequeueRule(1, backoutQueue), false), FailureDetails.NONE)
-                instanceof MoveResult.Moved;
+        try (QueueCursor cursor = QueueCursor.open(connection, "Q1", QueueCursor.INPUT)) {
+            LadderRoute route = new LadderRoute(connection, new SourceQueue("port", "QM1", "Q1"),
+                    MoveOrder.poison(new RequeueRule(1, backoutQueue), false), FailureDetails.NONE,
+                    (put, queue, why) -> { });
+            return cursor.next(messageId, 0, 0).isPresent() && route.move(cursor).orElse(null) instanceof Step.Commit;
+        }
     }
 }

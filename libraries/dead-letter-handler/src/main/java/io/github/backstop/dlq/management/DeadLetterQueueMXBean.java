@@ -63,7 +63,7 @@ public interface DeadLetterQueueMXBean {
 
     /**
      * Works through the queue by a rules table, once. What has tries left and is not due by RETRYINT is left for a
-     * later call with the same table, which counts on. WAIT and INPUTQM of the table have no meaning here.
+     * later call with the same table, which counts on. WAIT does not apply; INPUTQM must be blank or the port's.
      *
      * @param rules the table
      * @return a sentence

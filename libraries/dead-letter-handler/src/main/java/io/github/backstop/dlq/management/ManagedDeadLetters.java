@@ -3,6 +3,7 @@ package io.github.backstop.dlq.management;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.ClientConstants;
 import io.github.backstop.dlq.DeadLetterHandler;
 import io.github.backstop.dlq.DeadLetterQueue;
@@ -14,6 +15,7 @@ import io.github.backstop.dlq.Redrive;
 import io.github.backstop.dlq.RedriveOrder;
 import io.github.backstop.dlq.RedriveProgress;
 import io.github.backstop.dlq.Standing;
+import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.rules.InvalidRulesException;
 import io.github.backstop.dlq.rules.Pattern;
 import io.github.backstop.dlq.rules.RulesTable;
@@ -25,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One dead-letter queue, on a connection that is made for each piece of work. Thread-safe. */
 public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
@@ -60,16 +63,20 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         }
         Pattern pattern = RedriveOrder.of(filter, "", 0, 0, true).filter();
         return on((manager, queue) -> {
-            List<OpenDeadLetter> found = new ArrayList<>();
-            try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
+            List<Letter> found = new ArrayList<>();
+            List<MessageName> names = new ArrayList<>();
+            try (DeadLetterQueue letters = DeadLetterQueue.browse(manager, queue)) {
                 Optional<Letter> next = letters.next(0);
                 while (next.isPresent() && found.size() < most) {
-                    next.filter(letter -> letter.header().isPresent() && pattern.matches(letter.facts()))
-                            .map(OpenDeadLetter::of).ifPresent(found::add);
+                    if (next.get().header().isPresent() && pattern.matches(next.get().facts())) {
+                        found.add(next.get());
+                        names.add(letters.currentName());
+                    }
                     next = letters.next(0);
                 }
             }
-            return found.toArray(new OpenDeadLetter[0]);
+            return IntStream.range(0, found.size()).mapToObj(i -> OpenDeadLetter.of(found.get(i),
+                    names.get(i).within(names))).toArray(OpenDeadLetter[]::new);
         });
     }
 
@@ -194,6 +201,11 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
 
     private String pass(MQQueueManager manager, RulesTable table, String rules, String queue, String operator)
             throws MQException {
+        String named = table.control().inputManager();
+        if (!named.isBlank() && !named.equals(manager.getAttributeString(CMQC.MQCA_Q_MGR_NAME,
+                CMQC.MQ_Q_MGR_NAME_LENGTH).strip())) {
+            throw new IllegalArgumentException("rules: INPUTQM(" + named + ") is not the port's queue manager");
+        }
         DeadLetterHandler one = new DeadLetterHandler(manager, table.control().inputQueue().isEmpty() ? queue
                 : table.control().inputQueue(), table, standing(rules), OperatorMessage::log);
         begun(one);
@@ -260,6 +272,8 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             }
         } catch (MQException e) {
             throw refused(e);
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(e.getMessage()); // a JMX client does not have our subclasses
         }
     }
 

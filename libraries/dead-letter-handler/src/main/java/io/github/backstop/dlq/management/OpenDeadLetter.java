@@ -47,10 +47,10 @@ public final class OpenDeadLetter {
     }
 
     /** Of a message with an MQDLH. */
-    static OpenDeadLetter of(Letter letter) {
+    static OpenDeadLetter of(Letter letter, String name) {
         DeadLetterHeader dead = letter.header().orElseThrow();
         MQMessage descriptor = letter.descriptor();
-        return new OpenDeadLetter(letter.messageId(), Reasons.describe(dead.reason()),
+        return new OpenDeadLetter(name, Reasons.describe(dead.reason()),
                 Reasons.inWords(dead.reason()), dead.destinationQueue().strip(),
                 dead.destinationQueueManager().strip(), putTime(dead), dead.putApplName().strip(),
                 dead.format().strip(), Math.max(descriptor.getTotalMessageLength(), letter.data().length)

@@ -14,6 +14,12 @@ record OperatorsWork(String port, QueueWork work, String input, String operator)
     /** Characters of an answer: more is for the program. */
     private static final int LONGEST = 8_000_000;
 
+    OperatorsWork {
+        if (work.verb() != QueueWork.Verb.IMPORT && !input.isBlank()) {
+            throw new IllegalArgumentException("input has no effect on " + work.verb());
+        }
+    }
+
     /** What a browse of a single message shows; nothing is logged of it here. */
     static String shown(MQQueueManager manager, QueueWork browse) throws MQException {
         StringBuilder shown = new StringBuilder();
@@ -36,7 +42,8 @@ record OperatorsWork(String port, QueueWork work, String input, String operator)
                     throw new IllegalStateException("there is more than can be shown here; ask for fewer messages");
                 }
                 shown.append(part);
-            });
+            }, line -> OperatorMessage.log((line + " on port " + port + " by " + operator)
+                    .replaceAll("\\p{Cntrl}", " ")));
             OperatorMessage.WORKED_ON.log(port, operator, work.verb(), work.queue(),
                     work.target().isEmpty() ? "" : " to " + work.target(), count);
             return shown.isEmpty() ? work.verb() + " of queue " + work.queue() + ": " + count + " messages"

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.requeue;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MoveResult;
+import io.github.backstop.dlq.move.Mover;
+import io.github.backstop.dlq.move.QueueCursor;
+import io.github.backstop.dlq.move.Target;
+import io.github.backstop.formats.FormatException;
+import io.github.backstop.formats.ReportOption;
+import io.github.backstop.port.requeue.DispositionLadder;
+import io.github.backstop.port.requeue.Places;
+import io.github.backstop.port.requeue.Step;
+import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.requeue.FailureDetails;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Sends one message down the disposition ladder: backout queue, dead-letter queue, exception report. */
+final class LadderRoute implements Mover.Route {
+    /** What IBM's client writes as Dst of a dead letter where there is no backout queue. */
+    private static final String NO_DESTINATION = "x";
+
+    /** Hears of each refused put, also if a later one succeeds. */
+    interface Refusals {
+        void refused(Step.Put put, String queue, String why);
+    }
+
+    private final MQQueueManager manager;
+    private final SourceQueue source;
+    private final MoveOrder order;
+    private final FailureDetails details;
+    private final Refusals refusals;
+    private Step last;
+
+    LadderRoute(MQQueueManager manager, SourceQueue source, MoveOrder order, FailureDetails details,
+                Refusals refusals) {
+        this.manager = manager;
+        this.source = source;
+        this.order = order;
+        this.details = details;
+        this.refusals = refusals;
+    }
+
+    /** Moves the message under the cursor. Returns the final Commit or Keep; empty if another consumer was faster. */
+    Optional<Step> move(QueueCursor cursor) throws MQException {
+        try (Mover mover = new Mover(manager, cursor)) {
+            if (mover.move(this) instanceof MoveResult.Refused refused && last != null
+                    && !(last instanceof Step.Keep)) {
+                throw new MQException(CMQC.MQCC_FAILED, refused.reason(), this); // the queue manager backed it out
+            }
+            return Optional.ofNullable(last);
+        }
+    }
+
+    @Override
+    public int send(MQMessage got, Mover.Output output) throws MQException {
+        if (!order.counts().test(got.backoutCount)) {
+            return CMQC.MQRC_NO_MSG_AVAILABLE;
+        }
+        PoisonedMessage message = PoisonedMessage.of(got);
+        Places places = new Places(source.name(), order.backoutQueue(), QueueInquiry.deadLetterQueue(manager));
+        Writing writing = writing(message);
+        List<Integer> reasons = new ArrayList<>();
+        while (true) {
+            last = DispositionLadder.next(message.facts(order), places, order.reason(), reasons);
+            if (!(last instanceof Step.Put put)) {
+                return last instanceof Step.Commit ? CMQC.MQRC_NONE : order.reason();
+            }
+            reasons.add(put(put, message, writing, (target, copy, keepId) -> {
+                int reason = output.put(target, copy, keepId);
+                if (reason != CMQC.MQRC_NONE) {
+                    refusals.refused(put, target.queue(), MqFailure.describe(reason));
+                }
+                return reason;
+            }));
+        }
+    }
+
+    /** MQ refuses JMS properties in a segment, and in a message that allows segmentation (2443). */
+    private Writing writing(PoisonedMessage message) {
+        MQMessage descriptor = message.descriptor();
+        boolean segment = (descriptor.messageFlags & (CMQC.MQMF_SEGMENT | CMQC.MQMF_LAST_SEGMENT)) != 0;
+        if (!order.unchanged() && !segment) {
+            descriptor.messageFlags &= ~CMQC.MQMF_SEGMENTATION_ALLOWED; // as IBM's client does
+            try {
+                return new Rewriting(message, order.backoutQueue().isEmpty() ? NO_DESTINATION : order.backoutQueue(),
+                        source.queueManager(), Clock.systemUTC());
+            } catch (FormatException ignored) {
+                // a header that cannot be rewritten is moved as it is
+            }
+        }
+        return new AsItIs(message, source.queueManager(), Clock.systemUTC());
+    }
+
+    private int put(Step.Put step, PoisonedMessage message, Writing writing, Mover.Output output) throws MQException {
+        if (step instanceof Step.PutOnBackoutQueue put) {
+            return output.put(Target.local(put.queue()), writing.moved(details), true);
+        } else if (step instanceof Step.PutOnDeadLetterQueue put) {
+            return output.put(Target.local(put.queue()), writing.deadLetter(put.reason(), put.destination(), details),
+                    writing.deadLetterKeepsId());
+        } else if (step instanceof Step.SendReport put) {
+            Target replyTo = new Target(message.descriptor().replyToQueueName.strip(),
+                    message.descriptor().replyToQueueManagerName.strip(), Optional.empty());
+            return output.put(replyTo, writing.report(put.feedback(), put.strength()),
+                    message.asksFor(ReportOption.PASS_MSG_ID));
+        }
+        Step.PutReportOnDeadLetterQueue put = (Step.PutReportOnDeadLetterQueue) step;
+        return output.put(Target.local(put.queue()), writing.deadReport(put.reason(), put.feedback(), put.strength()),
+                false);
+    }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.requeue;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.formats.Format;
+import io.github.backstop.formats.FormatException;
+import io.github.backstop.formats.HeaderWalk;
+import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.message.MessageRefusedException;
+import io.github.backstop.ra.mq.MqFailure;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells which queue a moved message came from, so that resending never feeds it to another application. */
+record MessageOrigin(MQQueueManager manager, String input, String backoutQueue) {
+    private static final Pattern QUEUE_URI = Pattern.compile("queue://[^/]*/([\\w./%]{1,48})(\\?.*)?");
+
+    /** Returns the queue that the message's headers name; empty if they name none but the backout queue. */
+    String of(PoisonedMessage message) {
+        // IBM's client writes the backout queue as the destination of a message that had none
+        return Stream.concat(MessageCopies.deadLetterHeader(message.descriptor(), message.data())
+                        .map(header -> header.destinationQueue().strip()).stream(), jmsDestination(message).stream())
+                .filter(queue -> !queue.equals(backoutQueue)).findFirst().orElse("");
+    }
+
+    private static Optional<String> jmsDestination(PoisonedMessage message) {
+        try {
+            return HeaderWalk.of(message.format(), message.representation(), message.data()).header(Format.RF_HEADER_2)
+                    .flatMap(header -> RulesAndFormattingHeader2.read(header.in(message.data())).folder("jms"))
+                    .map(folder -> folder.text("Dst")).map(QUEUE_URI::matcher).filter(Matcher::matches)
+                    .map(uri -> uri.group(1));
+        } catch (FormatException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Refuses a message that is, or may be, another application's.
+     *
+     * @param sharers the other input queues that are known to use the backout queue
+     */
+    void requireOwn(PoisonedMessage message, Set<String> sharers) throws MQException {
+        String origin = resolve(of(message));
+        if (origin.isEmpty() && !sharers.isEmpty()) {
+            throw refusal("its origin is unknown, and " + input + " shares " + backoutQueue + " with "
+                    + String.join(", ", sharers), "TARGET");
+        } else if (!origin.isEmpty() && !origin.equals(resolve(input))) {
+            throw refusal("it was sent to queue " + origin + ", not to " + input, origin);
+        }
+    }
+
+    private MessageRefusedException refusal(String why, String target) {
+        return new MessageRefusedException(why + "; name the target with: queue-work PORT move " + backoutQueue + " "
+                + target + " --id ID (redrive a dead letter first)");
+    }
+
+    /** Resolves an alias. Returns empty for a name that means nothing here, such as a sender's remote queue. */
+    String resolve(String queue) throws MQException {
+        try {
+            return queue.isEmpty() ? "" : QueueInquiry.baseName(manager, queue);
+        } catch (MQException e) {
+            if (MqFailure.of(e).kind() == MqFailure.Kind.CONNECTION_LOST) {
+                throw e;
+            }
+            return e.getReason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME ? "" : queue;
+        }
+    }
+}

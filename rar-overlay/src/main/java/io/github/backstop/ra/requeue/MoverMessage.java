@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.requeue;
+
+import java.util.Locale;
+
+/** The log messages about moving messages on IBM MQ. */
+enum MoverMessage {
+    UNREADABLE("BSTP0400W", "port %s: message %s could not be read by the MQ client and %s; cause: %s; fix the "
+            + "application that sent it"),
+    LIMIT_UNREACHABLE("BSTP0401W", "port %s: %s is %s, but z/OS stops counting backouts at 255, so a failing message "
+            + "may be delivered for ever; set it to 255 or less");
+
+    private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
+
+    private final String id;
+    private final String pattern;
+
+    MoverMessage(String id, String pattern) {
+        this.id = id;
+        this.pattern = pattern;
+    }
+
+    void log(Object... facts) {
+        LOG.log(System.Logger.Level.WARNING,
+                id + " " + String.format(Locale.ROOT, pattern, facts).replaceAll("[\\p{Cc}\\p{Cf}]", "?"));
+    }
+}
