@@ -32,6 +32,7 @@ final class Warnings {
         warnings.thresholds();
         warnings.places();
         warnings.deliveries();
+        warnings.outage();
         return List.copyOf(warnings.found);
     }
 
@@ -126,6 +127,16 @@ final class Warnings {
             add(Kind.NO_TRANSACTION, situation.isTakenAtOnce() ? "a message that fails is lost (C25)"
                     : "what the bean has done elsewhere is not rolled back with the message",
                     "container-managed transactions, attribute Required");
+        }
+    }
+
+    private void outage() {
+        int threshold = least(rule.threshold(), situation.clientsRule().threshold());
+        if (threshold > 0 && threshold < limit.orElse(Long.MAX_VALUE) && settings.maxSequentialDeliveryFailures() < 0) {
+            add(Kind.OUTAGE_MOVES_ALL, "if every delivery fails, as when a database is down, the port keeps running "
+                    + "and all waiting messages are moved to " + named(rule.backoutQueue()),
+                    "set maxSequentialDeliveryFailures above " + threshold + " to stop the port in an outage, and "
+                    + "halfOpenAfter to restart it automatically");
         }
     }
 

@@ -165,7 +165,9 @@ final class ManagedPort implements ListenerPortMXBean {
 
     @Override
     public MessageFailure getFailure(String messageId) {
-        return port.failedMessage(messageId).map(MessageFailure::of).orElse(null);
+        // failures are kept by MsgId, without the suffix that tells messages with one MsgId apart
+        String id = messageId == null ? null : messageId.replaceFirst("^(ID:\\p{XDigit}{48})-\\p{XDigit}{12}$", "$1");
+        return port.failedMessage(id).map(MessageFailure::of).orElse(null);
     }
 
     @Override

@@ -13,10 +13,19 @@ public final class OpenMessage {
     private final boolean persistent;
     private final int length;
     private final String format;
+    private final String origin;
 
     @ConstructorParameters({"messageId", "backoutCount", "putTime", "priority", "persistent", "length", "format"})
     public OpenMessage(String messageId, int backoutCount, String putTime, int priority, boolean persistent, int length,
                        String format) {
+        this(messageId, backoutCount, putTime, priority, persistent, length, format, "");
+    }
+
+    @ConstructorParameters({"messageId", "backoutCount", "putTime", "priority", "persistent", "length", "format",
+        "origin"})
+    public OpenMessage(String messageId, int backoutCount, String putTime, int priority, boolean persistent, int length,
+                       String format, String origin) {
+        this.origin = origin;
         this.messageId = messageId;
         this.backoutCount = backoutCount;
         this.putTime = putTime;
@@ -28,10 +37,10 @@ public final class OpenMessage {
 
     static OpenMessage of(QueuedMessage message) {
         return new OpenMessage(message.messageId(), message.backoutCount(), message.putTime(), message.priority(),
-                message.persistent(), message.length(), message.format());
+                message.persistent(), message.length(), message.format(), message.origin());
     }
 
-    /** As JMSMessageID. */
+    /** As JMSMessageID, with a suffix if another listed message has the same id. */
     public String getMessageId() {
         return messageId;
     }
@@ -62,5 +71,10 @@ public final class OpenMessage {
     /** What the data are, in the provider's word. */
     public String getFormat() {
         return format;
+    }
+
+    /** In a list of moved messages, the queue that it was sent to; empty if unknown. */
+    public String getOrigin() {
+        return origin;
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WarningsTest {
     /** As C12 wants it. */
     private static final Map<String, String> GOOD = Map.of("queue", "ORDERS", "BOTHRESH", "3", "BOQNAME", "ORDERS.BOQ",
-            "DEADQ", "DLQ", "maximumRetries", "5");
+            "DEADQ", "DLQ", "maximumRetries", "5", "maxSequentialDeliveryFailures", "20");
 
     /** @param changes {@code name=value}, several separated by blanks */
     private static Explanation explain(String changes) {
@@ -39,7 +39,9 @@ class WarningsTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
         "BOTHRESH=0, THRESHOLD_ZERO",
-        "BOTHRESH=0 maximumRetries=-1, THRESHOLD_ZERO NEVER_STOPS",
+        "maxSequentialDeliveryFailures=-1, OUTAGE_MOVES_ALL",
+        "BOTHRESH=5 maxSequentialDeliveryFailures=-1, THRESHOLD_NOT_BELOW_RETRIES",
+        "BOTHRESH=0 maximumRetries=-1 maxSequentialDeliveryFailures=-1, THRESHOLD_ZERO NEVER_STOPS",
         "BOTHRESH=0 maximumRetries=-1 maxSequentialDeliveryFailures=9, THRESHOLD_ZERO",
         "maxSequentialDeliveryFailures=0, STOPS_AT_FIRST_FAILURE",
         "BOTHRESH=5, THRESHOLD_NOT_BELOW_RETRIES",
@@ -132,5 +134,11 @@ class WarningsTest {
                 .hasMessageContaining("BOTHRESH=-3").hasMessageContaining("0 to 999999999");
         assertThatThrownBy(() -> Situation.of(Map.of("BOTRESH", "3"))).isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining("BOTRESH").hasMessageContaining("BOTHRESH");
+    }
+
+    @Test
+    void theOutageWarningNamesBothSettings() {
+        assertThat(explain("maxSequentialDeliveryFailures=-1").warnings().get(0).line())
+                .contains("ORDERS.BOQ", "maxSequentialDeliveryFailures above 3", "halfOpenAfter");
     }
 }

@@ -29,7 +29,8 @@ class ExplanationMXBeanTest {
                 assertThat(round.getEnding()).isEqualTo("BACKED_OUT_TO_QUEUE");
                 assertThat(round.getStoppedBy()).isEmpty();
             });
-            assertThat(explanation.getWarnings()).singleElement().asString().startsWith("NO_DEAD_LETTER_QUEUE");
+            assertThat(explanation.getWarnings()).extracting(line -> line.substring(0, line.indexOf(':')))
+                    .containsExactly("NO_DEAD_LETTER_QUEUE", "OUTAGE_MOVES_ALL");
             assertThatThrownBy(() -> bean.explain(Map.of("maximumRetries", "-2")))
                     .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("maximumRetries=-2");
         }
