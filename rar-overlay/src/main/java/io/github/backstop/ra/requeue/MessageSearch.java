@@ -7,9 +7,11 @@ import io.github.backstop.dlq.move.AmbiguousMessageException;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.dlq.move.QueueCursor;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -19,9 +21,10 @@ import java.util.function.Predicate;
  * circles. Thread safe.
  */
 final class MessageSearch {
-    static final int MOST_MISSES = 20;
-    private static final int MISSES_BEFORE_WAITING = 2;
-    private static final int WAIT_MILLIS = 200;
+    static final int MOST_MISSES = 10;
+    private static final int MISSES_BEFORE_IGNORING_CONTENT = 4;
+    private static final int RESCANS_PER_MISS = 4;
+    private static final Duration PAUSE = Duration.ofMillis(25);
     private static final int MOST_MESSAGES = 1000;
 
     private record Key(String messageId, String token, Map<String, String> traits) {
@@ -39,26 +42,37 @@ final class MessageSearch {
     /** Puts the cursor on the message, if it is there with an acceptable backout count. */
     boolean find(QueueCursor cursor, MessageReference wanted, IntPredicate counts) throws MQException {
         MessageName name = new MessageName(wanted.messageId(), "");
-        boolean elusive = missesOf(wanted).count() >= MISSES_BEFORE_WAITING;
-        int length = wanted.token().isEmpty() && !wanted.traits().isEmpty() ? QueueCursor.WHOLE : 0;
+        int missed = missesOf(wanted).count();
         Predicate<MQMessage> eligible = message -> message.backoutCount >= wanted.backoutCount()
                 && counts.test(message.backoutCount);
-        Optional<MQMessage> next = cursor.next(name.bytes(), length, elusive ? WAIT_MILLIS : 0);
-        while (next.isPresent()) {
-            if (eligible.test(next.get())
-                    && wanted.isSameMessage(MessageTraits.reference("", "", next.get(), cursor.currentToken()))) {
+        // Idle sessions receive a rolled-back message before the mover can. Each then rolls it back and queues for
+        // the mover, so a mover that keeps looking gets it after the last of them.
+        for (int scan = 0; scan <= missed * RESCANS_PER_MISS; scan++) {
+            LockSupport.parkNanos(scan == 0 ? 0 : PAUSE.toNanos());
+            if (scan(cursor, name.bytes(), wanted, eligible)) {
                 return true;
             }
-            next = cursor.next(name.bytes(), length, 0);
         }
         // An exit or data conversion can make the bean's message differ from the bytes on the queue. By now the
         // rollbacks have given it a count of its own.
         try {
-            return elusive && length != 0 && cursor.seek(name, 0, eligible.and(message ->
-                    message.backoutCount == wanted.deliveryCount())).isPresent();
+            return missed >= MISSES_BEFORE_IGNORING_CONTENT && wanted.token().isEmpty() && cursor.seek(name, 0,
+                    eligible.and(message -> message.backoutCount == wanted.deliveryCount())).isPresent();
         } catch (AmbiguousMessageException several) {
             return false;
         }
+    }
+
+    private static boolean scan(QueueCursor cursor, byte[] id, MessageReference wanted, Predicate<MQMessage> eligible)
+            throws MQException {
+        int length = wanted.token().isEmpty() && !wanted.traits().isEmpty() ? QueueCursor.WHOLE : 0;
+        cursor.rewind();
+        Optional<MQMessage> next = cursor.next(id, length, 0);
+        while (next.isPresent() && !(eligible.test(next.get())
+                && wanted.isSameMessage(MessageTraits.reference("", "", next.get(), cursor.currentToken())))) {
+            next = cursor.next(id, length, 0);
+        }
+        return next.isPresent();
     }
 
     /** Records a miss, and returns whether it is time to give up. */

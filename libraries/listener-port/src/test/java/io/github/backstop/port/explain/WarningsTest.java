@@ -104,7 +104,7 @@ class WarningsTest {
     @ParameterizedTest(name = "{0}: {1}, {2}")
     @CsvSource({
         "maximumRetries=5, STOPS, ORDERS",
-        "maximumRetries=-1, PROVIDER_DECIDES, ORDERS",
+        "maximumRetries=-1 maxSequentialDeliveryFailures=-1, PROVIDER_DECIDES, ORDERS",
         "backoutThreshold=2 backoutRequeueQueue=B, BACKED_OUT_TO_QUEUE, B",
         "backoutThreshold=2 backoutRequeueQueue=B backoutQueueReason=2053 deadLetterQueue=D, DEAD_LETTERED, D",
         "backoutThreshold=2 backoutRequeueQueue=B backoutQueueReason=2053, NO_PLACE, ORDERS",
