@@ -272,7 +272,6 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-options,-path,-classfile,-try</arg>
             </compilerArgs>
@@ -394,7 +393,7 @@
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>
-                  <message>Backstop is built with JDK 17.</message>
+                  <message>Backstop needs JDK 17 or newer.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>
@@ -424,8 +423,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- writes the class paths that .ci/checks/lint.py compiles against -->
+      <!-- Fails on compiler warnings, and writes the class paths that .ci/checks/lint.py compiles against. Each JDK
+           adds warnings of its own, and they must not fail a user's build. -->
       <id>lint</id>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -477,6 +480,27 @@
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>embedded-payara</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[17,22)</version>
+                      <message>Embedded Payara 6 does not run on JDK ${java.specification.version}. Set JAVA_HOME to JDK 17 or 21, or build the distribution with "mvn package -DskipTests".</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>

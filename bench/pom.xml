@@ -20,7 +20,7 @@
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->
     <bench.only>1,2,3,4,5,6,7,9</bench.only>
-    <bench.results>${project.basedir}/../docs/results</bench.results>
+    <bench.results>${project.build.directory}/results</bench.results>
   </properties>
 
   <dependencies>
