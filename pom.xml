@@ -37,6 +37,7 @@
     <module>tools/cli</module>
     <module>ear</module>
     <module>examples/demo</module>
+    <module>examples/orders</module>
     <module>bench</module>
   </modules>
 
