@@ -21,6 +21,7 @@
     <maven.test.skip>false</maven.test.skip>
     <archives.directory>${project.build.directory}/archives</archives.directory>
     <servers.directory>${project.build.directory}/servers</servers.directory>
+    <h2.version>2.3.232</h2.version>
   </properties>
 
   <dependencies>
@@ -69,6 +70,44 @@
     <dependency>
       <groupId>fish.payara.extras</groupId>
       <artifactId>payara-embedded-all</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- the order example and its database -->
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-example-orders</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.13</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- a javax application and its converter -->
+    <dependency>
+      <groupId>javax.jms</groupId>
+      <artifactId>javax.jms-api</artifactId>
+      <version>2.0.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>javax.ejb</groupId>
+      <artifactId>javax.ejb-api</artifactId>
+      <version>3.2.2</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.tomcat</groupId>
+      <artifactId>jakartaee-migration</artifactId>
+      <version>1.0.9</version>
       <scope>test</scope>
     </dependency>
     <!-- builds the archives of the other providers -->
@@ -286,6 +325,25 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                   <type>ear</type>
                   <classifier>no-rar</classifier>
                   <destFileName>backstop-no-rar.ear</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.backstop</groupId>
+                  <artifactId>backstop-example-orders</artifactId>
+                  <version>${project.version}</version>
+                  <destFileName>order-service.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.h2database</groupId>
+                  <artifactId>h2</artifactId>
+                  <version>${h2.version}</version>
+                  <destFileName>h2.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.backstop</groupId>
+                  <artifactId>backstop-console</artifactId>
+                  <version>${project.version}</version>
+                  <type>war</type>
+                  <destFileName>backstop-console.war</destFileName>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.ibm.mq</groupId>

@@ -25,6 +25,11 @@ final class Liberty implements Server {
             site.move(name + ".rar", SERVER + name + ".rar");
             site.move(name + "-beans.jar", SERVER + "apps/" + name + "-beans.jar");
         }
+        return launch(site);
+    }
+
+    /** Starts the server whose files are in {@link #SERVER}. */
+    ServerProcess launch(Site site) {
         return new Command(site.directory(), "server", "bash", Site.server("liberty").resolve("bin/server"), "run",
                 "shop").with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString()))
                 .start().awaitOutput("CWWKF0011I");

@@ -13,23 +13,50 @@ import java.util.regex.Pattern;
 final class Payara implements Server {
 
     private static final int ADMIN = 4848;
-    private static final int[] OTHERS = {8080, 8181, 3700, 3820, 3920, 7676, 8686, 6666};
+    private static final int HTTP = 8080;
+    private static final int JMS = 7676;
+    private static final int[] OTHERS = {HTTP, 8181, 3700, 3820, 3920, JMS, 8686, 6666};
     private static final Pattern PORT = Pattern.compile("(port=\"|telnet\\.port=)(\\d+)");
     private static final String PHONE_HOME_OFF = "<phone-home-runtime-configuration enabled=\"false\"/>";
 
+    private final Path asadmin = Site.server("payara").resolve("bin/asadmin");
+    private int offset;
+
     @Override
     public ServerProcess start(Site site) {
-        Path asadmin = Site.server("payara").resolve("bin/asadmin");
-        Path domains = site.copy(Site.server("payara").resolve("glassfish/domains"), "domains");
-        int offset = FreePorts.offset(ADMIN, OTHERS);
-        keepToLoopback(domains.resolve("domain1/config/domain.xml"), offset);
-        ServerProcess server = new Command(site.directory(), "server", "bash", asadmin, "start-domain", "--verbose",
-                "--domaindir", domains, "domain1").start().awaitOutput("startup time");
-        Command commands = new Command(site.directory(), "asadmin", "bash", asadmin, "--host", "127.0.0.1", "--port",
-                ADMIN + offset, "multimode", "--file", forMultimode(site.guides("payara", "first-port", ".asadmin")));
-        commands.run();
-        assertThat(commands.text()).as("multimode goes on after an error").doesNotContain("failed.");
+        ServerProcess server = launch(site);
+        configure(site, forMultimode(site.guides("payara", "first-port", ".asadmin")));
         return server;
+    }
+
+    /** Starts a new domain with nothing deployed. */
+    ServerProcess launch(Site site) {
+        Path domains = site.copy(Site.server("payara").resolve("glassfish/domains"), "domains");
+        offset = FreePorts.offset(ADMIN, OTHERS);
+        keepToLoopback(domains.resolve("domain1/config/domain.xml"), offset);
+        return new Command(site.directory(), "server", "bash", asadmin, "start-domain", "--verbose",
+                "--domaindir", domains, "domain1").start().awaitOutput("startup time");
+    }
+
+    /** Runs a multimode file as it is; every command must succeed. */
+    void configure(Site site, Path commands) {
+        assertThat(multimode(site, commands)).as("multimode goes on after an error").doesNotContain("failed.");
+    }
+
+    /** Returns the output. Only the last command must succeed. */
+    String multimode(Site site, Path commands) {
+        Command command = new Command(site.directory(), "asadmin", "bash", asadmin, "--host", "127.0.0.1", "--port",
+                adminPort(), "multimode", "--file", commands);
+        command.run();
+        return command.text();
+    }
+
+    int adminPort() {
+        return ADMIN + offset;
+    }
+
+    int httpPort() {
+        return HTTP + offset;
     }
 
     /** Multimode takes one level of backslashes away; Micro takes none. */
@@ -46,9 +73,12 @@ final class Payara implements Server {
         try {
             String shifted = PORT.matcher(Files.readString(domain)).replaceAll(port ->
                     port.group(1) + (Integer.parseInt(port.group(2)) + offset));
+            // without this element, the built-in broker's listener takes port 7676 of every address
+            String jms = "<jms-service type='EMBEDDED' default-jms-host='default_JMS_host'><jms-host"
+                    + " name='default_JMS_host' host='127.0.0.1' port='" + (JMS + offset) + "'/></jms-service>";
             Files.writeString(domain, shifted.replace("address=\"0.0.0.0\"", "address=\"127.0.0.1\"")
                     .replace("<network-listener port", "<network-listener address=\"127.0.0.1\" port")
-                    .replaceFirst("<hazelcast-config-specific-configuration", PHONE_HOME_OFF + "$0")
+                    .replaceFirst("<hazelcast-config-specific-configuration", PHONE_HOME_OFF + jms + "$0")
                     .replaceAll("<hazelcast-(runtime|config-specific)-configuration", "$0 enabled=\"false\""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -5,7 +5,10 @@ import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import javax.management.JMException;
 import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -43,6 +46,12 @@ final class ServerPorts implements AutoCloseable {
     /** The port, whether it is there or not. */
     ServerPort port(String name) {
         return new ServerPort(beans, name);
+    }
+
+    /** Returns every port of the server. */
+    List<ServerPort> all() throws IOException, JMException {
+        return beans.queryNames(new ObjectName("io.github.backstop:type=ListenerPort,*"), null).stream()
+                .map(name -> port(ObjectName.unquote(name.getKeyProperty("name")))).toList();
     }
 
     @Override

@@ -81,7 +81,7 @@ record Site(Path directory, int mqPort, List<Provider> providers) {
                 .map(name -> text(server + "/" + name + suffix)).collect(Collectors.joining("\n")), first + suffix);
     }
 
-    private Path write(String text, String destination) {
+    Path write(String text, String destination) {
         try {
             Path file = directory.resolve(destination);
             Files.createDirectories(file.getParent());
