@@ -7,12 +7,14 @@ import com.ibm.mq.MQPutMessageOptions;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.file.MessageFileFormat;
+import io.github.backstop.dlq.file.MessageFileReader;
 import io.github.backstop.dlq.move.AmbiguousMessageException;
 import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.dlq.move.Target;
-import java.io.BufferedReader;
+import io.github.backstop.formats.text.TextFileException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -61,8 +63,8 @@ final class QueueTools {
         });
     }
 
-    int export(Consumer<String> out) throws MQException {
-        return each(QueueCursor.WHOLE, letter -> out.accept(MessageFile.write(letter)));
+    int export(MessageFileFormat format, Consumer<String> out) throws MQException {
+        return each(QueueCursor.WHOLE, letter -> format.write(letter.descriptor(), letter.data(), out));
     }
 
     /** With all of its context: needs the authority to set it. */
@@ -98,17 +100,19 @@ final class QueueTools {
     }
 
     /** All messages of a file; one that is refused ends it. */
-    int read(BufferedReader in) throws MQException, IOException {
+    int read(MessageFileReader in) throws MQException, IOException {
         MQQueue to = manager.accessQueue(queue, SET);
         int count = 0;
         try {
-            Optional<MQMessage> next = MessageFile.read(in);
+            Optional<MQMessage> next = in.next();
             while (next.isPresent() && count < most) {
                 put(to, next.get(), "number " + (count + 1) + " of the file");
                 count++;
-                next = MessageFile.read(in);
+                next = count < most ? in.next() : Optional.empty();
             }
             return count;
+        } catch (TextFileException e) {
+            throw new IllegalArgumentException(e.getMessage() + "; " + count + " messages before it were imported");
         } finally {
             to.close();
         }

@@ -3,9 +3,12 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.dlq.file.MessageFileFormat;
+import io.github.backstop.dlq.file.MessageFileReader;
 import io.github.backstop.dlq.move.MessageName;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Locale;
@@ -20,14 +23,23 @@ import java.util.function.Consumer;
  * @param most      at most so many
  * @param body      bytes of each body that browse shows
  * @param qualifier tells the message from others with its id, see {@link MessageName}; empty for none
+ * @param format    that export writes
  */
 public record QueueWork(Verb verb, String queue, String target, Optional<byte[]> messageId, int most, int body,
-                        String qualifier) {
+                        String qualifier, MessageFileFormat format) {
     /** Callers that cannot leave {@code body} out pass this default, or 0. */
     private static final int DEFAULT_BODY = 256;
 
     public QueueWork(Verb verb, String queue, String target, Optional<byte[]> messageId, int most, int body) {
-        this(verb, queue, target, messageId, most, body, "");
+        this(verb, queue, target, messageId, most, body, "", MessageFileFormat.BACKSTOP);
+    }
+
+    /** Returns this export in the given format. An import recognises the format by itself. */
+    public QueueWork withFormat(MessageFileFormat other) {
+        if (verb != Verb.EXPORT) {
+            throw new IllegalArgumentException("format has no effect on " + verb);
+        }
+        return new QueueWork(verb, queue, target, messageId, most, body, qualifier, other);
     }
 
     /** What can be done. */
@@ -61,7 +73,8 @@ public record QueueWork(Verb verb, String queue, String target, Optional<byte[]>
     public static QueueWork of(String verb, String queue, String target, String messageId, int most, int body) {
         Optional<MessageName> name = RedriveOrder.name(messageId);
         QueueWork work = new QueueWork(Verb.of(verb), queue.strip(), target.strip(), name.map(MessageName::bytes),
-                most == 0 ? Integer.MAX_VALUE : most, body, name.map(MessageName::qualifier).orElse(""));
+                most == 0 ? Integer.MAX_VALUE : most, body, name.map(MessageName::qualifier).orElse(""),
+                MessageFileFormat.BACKSTOP);
         if (work.queue.isEmpty() || work.verb.hasTarget() == work.target.isEmpty()) {
             throw new IllegalArgumentException(verb + " needs a queue" + (work.verb.hasTarget() ? " and a target"
                     : ", and no target"));
@@ -94,17 +107,18 @@ public record QueueWork(Verb verb, String queue, String target, Optional<byte[]>
      */
     public int perform(MQQueueManager manager, BufferedReader in, Consumer<String> out)
             throws MQException, IOException {
-        return perform(manager, in, out, line -> System.getLogger("io.github.backstop.dlq").log(Level.INFO, line));
+        return perform(manager, new ReaderBytes(in), "the input", out,
+                line -> System.getLogger("io.github.backstop.dlq").log(Level.INFO, line));
     }
 
-    /** Does the same, and gives {@code log} a line for each message as soon as it is deleted. */
-    public int perform(MQQueueManager manager, BufferedReader in, Consumer<String> out, Consumer<String> log)
-            throws MQException, IOException {
+    /** Does the same with input in any usual encoding, and gives {@code log} a line for each deleted message. */
+    public int perform(MQQueueManager manager, InputStream in, String inputName, Consumer<String> out,
+                       Consumer<String> log) throws MQException, IOException {
         QueueTools tools = new QueueTools(manager, queue, messageId.map(id -> MessageName.of(id, qualifier)), most);
         return switch (verb) {
             case BROWSE -> tools.browse(body, line -> out.accept(line + '\n'));
-            case EXPORT -> tools.export(out);
-            case IMPORT -> tools.read(in);
+            case EXPORT -> tools.export(format, out);
+            case IMPORT -> tools.read(new MessageFileReader(in, inputName));
             case COPY -> tools.copy(target);
             case MOVE -> tools.move(target);
             case DELETE -> tools.delete(letter -> log.accept(HandlerMessage.DELETED.line(queue, letter.messageId())));

@@ -53,6 +53,12 @@ class PutAuthorityTest {
                     .isEqualTo(new HandlerResult(0, 2, false));
             assertThat(said).filteredOn(line -> line.contains("MQRC_NOT_AUTHORIZED 2035")).hasSize(2);
             assertThat(queueManager.queue("DLQ").depth()).isEqualTo(2);
+
+            queueManager.mqsc("CLEAR QLOCAL(DLQ)");
+            Dead.to("ORDERS").with(message -> message.userId = "").put(connection, "DLQ");
+            assertThat(new DeadLetterHandler(connection, "DLQ", swapped, said::add).run())
+                    .as("a message without a user does not get the handler's authority")
+                    .isEqualTo(new HandlerResult(0, 1, false));
             connection.disconnect();
         }
     }

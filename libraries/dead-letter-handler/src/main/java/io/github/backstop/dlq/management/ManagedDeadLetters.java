@@ -14,11 +14,15 @@ import io.github.backstop.dlq.Reasons;
 import io.github.backstop.dlq.Redrive;
 import io.github.backstop.dlq.RedriveOrder;
 import io.github.backstop.dlq.RedriveProgress;
+import io.github.backstop.dlq.RulesFile;
 import io.github.backstop.dlq.Standing;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.rules.InvalidRulesException;
 import io.github.backstop.dlq.rules.Pattern;
 import io.github.backstop.dlq.rules.RulesTable;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -185,8 +189,9 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     public String handle(String rules, String operator) {
         RulesTable table;
         try {
-            table = RulesTable.parse(rules, ClientConstants.NAMES);
-        } catch (InvalidRulesException refused) {
+            table = RulesTable.parse(RulesFile.read(new ByteArrayInputStream(rules.getBytes(StandardCharsets.UTF_8)),
+                    "the table"), ClientConstants.NAMES);
+        } catch (InvalidRulesException | IOException refused) {
             throw new IllegalArgumentException("rules: " + refused.getMessage());
         }
         if (!handling.tryLock()) {

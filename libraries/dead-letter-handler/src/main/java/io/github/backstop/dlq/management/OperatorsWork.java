@@ -5,9 +5,12 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import io.github.backstop.dlq.QueueWork;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 
 /** Work that an operator has a port do on a queue, with a line in the log. */
 record OperatorsWork(String port, QueueWork work, String input, String operator) {
@@ -37,7 +40,8 @@ record OperatorsWork(String port, QueueWork work, String input, String operator)
     String on(MQQueueManager manager) throws MQException {
         StringBuilder shown = new StringBuilder();
         try {
-            int count = work.perform(manager, new BufferedReader(new StringReader(input)), part -> {
+            InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+            int count = work.perform(manager, in, "the input", part -> {
                 if (shown.length() + part.length() > LONGEST) {
                     throw new IllegalStateException("there is more than can be shown here; ask for fewer messages");
                 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.management;
 
+import io.github.backstop.dlq.RulesFile;
+import io.github.backstop.formats.text.TextFileException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.function.BinaryOperator;
@@ -31,9 +32,11 @@ final class ScheduledRules {
             return "";
         }
         try {
-            String done = handle.apply(Files.readString(Path.of(now.file())), operator);
+            String done = handle.apply(RulesFile.read(Path.of(now.file())), operator);
             failed("");
             return done;
+        } catch (TextFileException refused) {
+            return failed("deadLetterRules " + refused.getMessage());
         } catch (IOException | InvalidPathException unreadable) {
             return failed("deadLetterRules " + now.file() + " cannot be read: " + unreadable);
         } catch (IllegalArgumentException | IllegalStateException refused) {

@@ -12,9 +12,6 @@ import java.util.List;
  */
 record Entry(String text, List<Integer> lines) {
 
-    /** What is significant of a line. */
-    static final int WIDTH = 72;
-
     /** The line that the character at {@code position} stood in; the last one for what is behind the end. */
     int line(int position) {
         return lines.get(Math.min(position, lines.size() - 1));
@@ -30,10 +27,6 @@ record Entry(String text, List<Integer> lines) {
             String content = line.stripTrailing();
             if (content.isEmpty() || content.startsWith("*") || joining == null && content.strip().startsWith("*")) {
                 continue;
-            }
-            if (content.length() > WIDTH) {
-                problems.add(new Problem(number, content.substring(WIDTH).strip(),
-                        "beyond column " + WIDTH + ", where a line ends; continue it with + or -"));
             }
             joining = (joining == null ? new Joining() : joining).add(content, number);
             if (!joining.goesOn()) {

@@ -1,0 +1,3 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Reads and writes message files. */
+package io.github.backstop.dlq.file;
