@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.policy.DeliveryLedger;
+import io.github.backstop.requeue.Origin;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
@@ -31,7 +32,7 @@ record JmsFacts(DeliveryLedger ledger) {
     QueuedMessage summary(Message message) throws JMSException {
         return new QueuedMessage(text(message.getJMSMessageID()), failures(message), putTime(message),
                 message.getJMSPriority(), message.getJMSDeliveryMode() != DeliveryMode.NON_PERSISTENT, -1,
-                kind(message));
+                kind(message), text(message.getStringProperty(Origin.QUEUE)));
     }
 
     /** What nobody is to run is not read: an object's class may do anything. */

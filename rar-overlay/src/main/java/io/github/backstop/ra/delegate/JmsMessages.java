@@ -94,7 +94,7 @@ public final class JmsMessages implements QueuedMessages {
             return switch (verb) {
                 case DELETE -> transfer.delete(factory, order);
                 case SKIP -> transfer.skip(factory, order);
-                case RESEND -> transfer.resend(factory, order, places.input());
+                case RESEND -> transfer.resend(factory, order, places.input(), source.destination());
                 case MOVE -> transfer.move(factory, order, places.backoutQueue(), places.deadLetterQueue());
             };
         });

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One of the port's queues, by Jakarta Messaging.
@@ -79,5 +80,15 @@ record JmsPlace(String queue, String all) {
             }
         }
         return found;
+    }
+
+    /** @throws MessageRefusedException if several have the id, as is possible on IBM MQ */
+    Optional<Message> only(Session session, String messageId) throws JMSException {
+        List<Message> found = look(session, one(messageId), 2);
+        if (found.size() > 1) {
+            throw new MessageRefusedException("the id is ambiguous: several messages on queue " + queue + " have it, "
+                    + "and JMS cannot select one of them; on IBM MQ use backstop dlq with --id");
+        }
+        return found.stream().findFirst();
     }
 }

@@ -14,7 +14,6 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -59,7 +58,7 @@ final class JmsTransfer {
     }
 
     String delete(ConnectionFactory factory, Order order) throws JMSException {
-        inTransaction(factory, order, session -> { });
+        inTransaction(factory, order, session -> order.from.only(session, order.messageId));
         return "was deleted from queue " + order.from.queue();
     }
 
@@ -68,7 +67,16 @@ final class JmsTransfer {
         return "was put to the end of queue " + order.from.queue() + ", its count begins again" + COPY;
     }
 
-    String resend(ConnectionFactory factory, Order order, String input) throws JMSException {
+    /** @param configured the input queue as the port names it, which may be a JNDI name */
+    String resend(ConnectionFactory factory, Order order, String input, String configured) throws JMSException {
+        try (Connection connection = factory.createConnection()) {
+            String origin = order.from.only(order.from.session(connection), order.messageId)
+                    .orElseThrow(order::notThere).getStringProperty(Origin.QUEUE);
+            if (origin != null && !origin.equals(input) && !origin.equals(configured)) {
+                throw new MessageRefusedException("it came from queue " + origin + ", not from " + input
+                        + "; resend it from that queue's port");
+            }
+        }
         transferOrRefuse(factory, order, input);
         return "was sent again, from queue " + order.from.queue() + " to queue " + input + COPY;
     }
@@ -111,11 +119,7 @@ final class JmsTransfer {
     /** @param reason why it does not stay; 0: it says nothing of where it comes from */
     private void transfer(ConnectionFactory factory, Order order, String to, int reason) throws JMSException {
         inTransaction(factory, order, session -> {
-            List<Message> found = order.from.look(session, order.from.one(order.messageId), 1);
-            if (found.isEmpty()) {
-                throw order.notThere();
-            }
-            Message message = found.get(0);
+            Message message = order.from.only(session, order.messageId).orElseThrow(order::notThere);
             String copy = send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
                     facts.failures(message)).properties(message));
             if (!session.getTransacted()) {

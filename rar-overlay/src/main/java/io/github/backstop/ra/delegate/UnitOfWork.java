@@ -2,6 +2,7 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.message.MessageRefusedException;
+import io.github.backstop.ra.overlay.LibertyTransactions;
 import jakarta.jms.JMSException;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
@@ -35,6 +36,7 @@ final class UnitOfWork {
     /** @throws MessageRefusedException if this server has none that can be found */
     static UnitOfWork ofThisServer() {
         return new UnitOfWork(NAMES.stream().map(UnitOfWork::find).flatMap(Optional::stream).findFirst()
+                .or(LibertyTransactions::userTransaction)
                 .orElseThrow(() -> new MessageRefusedException("messages behind a wrapped adapter are changed in a "
                         + "transaction of the server's, and there is none at " + NAMES + "; use the provider's own "
                         + "tools")));
