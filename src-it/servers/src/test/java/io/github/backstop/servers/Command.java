@@ -21,7 +21,7 @@ final class Command {
 
     /**
      * @param directory in which it runs, and which gets its output
-     * @param name      of the file with its output
+     * @param name      of the file with its output, and of an optional .env file with its environment variables
      */
     Command(Path directory, String name, Object... words) {
         this.directory = directory;
@@ -74,6 +74,11 @@ final class Command {
 
     private Process launch() {
         try {
+            Path variables = directory.resolve(name + ".env");
+            if (Files.exists(variables)) {
+                Files.readAllLines(variables).stream().filter(line -> line.matches("\\w+=.*"))
+                        .map(line -> line.split("=", 2)).forEach(pair -> builder.environment().put(pair[0], pair[1]));
+            }
             return builder.start();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
