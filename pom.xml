@@ -27,6 +27,7 @@
     <module>libraries/queue-manager-junit5</module>
     <module>libraries/reports</module>
     <module>src-it/javax-client</module>
+    <module>libraries/mq-connector</module>
     <module>libraries/dead-letter-handler</module>
     <module>libraries/jms-requeue</module>
     <module>rar-overlay</module>
@@ -112,6 +113,11 @@
       <dependency>
         <groupId>io.github.backstop</groupId>
         <artifactId>backstop-listener-port</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.backstop</groupId>
+        <artifactId>backstop-mq-connector</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -16,6 +16,9 @@
   <properties>
     <rar.directory>${project.build.directory}/rar</rar.directory>
     <rar.file>${project.build.directory}/backstop.rar</rar.file>
+    <accessors.generator>${project.build.directory}/accessor-generator</accessors.generator>
+    <accessors.sources>${project.build.directory}/generated-sources/accessors</accessors.sources>
+    <docs.phase>none</docs.phase>
   </properties>
 
   <dependencies>
@@ -30,6 +33,16 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-jms-requeue</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-mq-connector</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>jakarta.jms</groupId>
+          <artifactId>jakarta.jms-api</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.github.backstop</groupId>
@@ -65,6 +78,13 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-jms-requeue</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-mq-connector</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -148,6 +168,24 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>accessors</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.github.backstop.ra.config.AccessorSources</mainClass>
+              <arguments>
+                <argument>${accessors.sources}</argument>
+              </arguments>
+              <addOutputToClasspath>false</addOutputToClasspath>
+              <additionalClasspathElements>
+                <additionalClasspathElement>${accessors.generator}</additionalClasspathElement>
+              </additionalClasspathElements>
+              <sourceRoot>${accessors.sources}</sourceRoot>
+            </configuration>
+          </execution>
+          <execution>
             <id>descriptor</id>
             <phase>process-classes</phase>
             <goals>
@@ -160,10 +198,10 @@
               </arguments>
             </configuration>
           </execution>
-          <!-- by hand, after a change of the tables: mvn -pl rar-overlay exec:java@documentation -->
+          <!-- by hand, after a change of the tables: mvn compile -pl rar-overlay -am -Ddocs.phase=compile -->
           <execution>
             <id>documentation</id>
-            <phase>none</phase>
+            <phase>${docs.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
@@ -220,6 +258,24 @@
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <!-- The property tables are compiled first, because the getters and setters are generated from them. -->
+          <execution>
+            <id>accessor-generator</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <mkdir dir="${accessors.generator}"/>
+                <javac srcdir="${project.build.sourceDirectory}" destdir="${accessors.generator}" encoding="UTF-8"
+                       includes="**/config/AccessorSources.java **/config/*Properties.java" release="17"
+                       classpathref="maven.compile.classpath" includeantruntime="false">
+                  <compilerarg line="-Xprefer:source -proc:none"/>
+                </javac>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>rar</id>
             <phase>package</phase>

@@ -199,7 +199,7 @@
               <includeTypes>jar</includeTypes>
               <includeGroupIds>io.github.backstop,io.netty,com.ibm.mq,org.bouncycastle,org.json</includeGroupIds>
               <!-- of the EAR alone -->
-              <excludeArtifactIds>backstop-ejb-module,backstop-jms-requeue,backstop-listener-port</excludeArtifactIds>
+              <excludeArtifactIds>backstop-ejb-module,backstop-jms-requeue,backstop-mq-connector,backstop-listener-port</excludeArtifactIds>
             </configuration>
           </execution>
         </executions>

@@ -251,7 +251,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/queues</outputDirectory>
               <includeGroupIds>io.github.backstop,io.netty,com.ibm.mq,org.bouncycastle,org.json</includeGroupIds>
-              <excludeArtifactIds>backstop-ejb-module,backstop-dead-letter-handler,backstop-jms-requeue,backstop-listener-port,backstop-demo,backstop-migration</excludeArtifactIds>
+              <excludeArtifactIds>backstop-ejb-module,backstop-dead-letter-handler,backstop-jms-requeue,backstop-mq-connector,backstop-listener-port,backstop-demo,backstop-migration</excludeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -352,6 +352,7 @@
             <classpathDependencyExclude>io.github.backstop:backstop-dead-letter-handler</classpathDependencyExclude>
             <classpathDependencyExclude>io.github.backstop:backstop-jms-requeue</classpathDependencyExclude>
             <classpathDependencyExclude>io.github.backstop:backstop-listener-port</classpathDependencyExclude>
+            <classpathDependencyExclude>io.github.backstop:backstop-mq-connector</classpathDependencyExclude>
             <classpathDependencyExclude>io.github.backstop:backstop-queue-manager</classpathDependencyExclude>
             <classpathDependencyExclude>io.github.backstop:backstop-mq-formats</classpathDependencyExclude>
             <classpathDependencyExclude>io.netty:*</classpathDependencyExclude>

@@ -1,14 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import static io.github.backstop.port.settings.PortProperties.LISTENER_PORT;
+import static io.github.backstop.ra.config.AdapterProperties.CONNECTION_FACTORY_LOOKUP;
+import static io.github.backstop.ra.config.AdapterProperties.DESTINATION;
+import static io.github.backstop.ra.config.AdapterProperties.DESTINATION_LOOKUP;
+import static io.github.backstop.ra.config.AdapterProperties.DESTINATION_TYPE;
+
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.config.DestinationBean;
+import io.github.backstop.ra.config.DestinationUri;
 import io.github.backstop.ra.config.JndiLookup;
 import io.github.backstop.ra.outbound.BackstopConnectionFactory;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
-import java.util.LinkedHashMap;
+import jakarta.jms.Topic;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the administered objects that an activation specification names. */
 final class AdministeredObjects {
@@ -21,18 +35,31 @@ final class AdministeredObjects {
     }
 
     /**
-     * What connection factory and queue say, in place of the specification.
+     * Returns the values of the port's object, connection factory and destination, which override the specification.
+     * The destination is always among them, if only as a blank that says there was nothing to look up.
      *
      * @throws InvalidPropertyException if there is none of that name, or no such object
      */
     static Map<String, String> found(BackstopActivationSpec spec) {
-        Map<String, String> found = new LinkedHashMap<>();
-        if (isNamed(spec.getConnectionFactoryLookup())) {
-            found.putAll(JndiLookup.find(AdapterProperties.CONNECTION_FACTORY_LOOKUP, spec.getConnectionFactoryLookup(),
-                    "a connection factory of this adapter", BackstopConnectionFactory.class).given());
+        Map<String, String> found = connection(spec);
+        found.put(DESTINATION.name(), "");
+        String lookup = found.getOrDefault(DESTINATION_LOOKUP.name(), spec.getDestinationLookup());
+        if (lookup != null) {
+            found.putAll(describe(DESTINATION_LOOKUP, lookup, destination(DESTINATION_LOOKUP, lookup), spec));
+        } else if (spec.getDestination() != null) {
+            boundToDestination(spec).ifPresent(bound ->
+                    found.putAll(describe(DESTINATION, spec.getDestination(), bound, spec)));
         }
-        if (isNamed(spec.getDestinationLookup())) {
-            found.put(AdapterProperties.DESTINATION.name(), queue(spec.getDestinationLookup()));
+        return found;
+    }
+
+    /** As {@link #found}, without the destination, whose name may be visible only inside its application. */
+    static Map<String, String> connection(BackstopActivationSpec spec) {
+        Map<String, String> found = new HashMap<>(portBinding(spec));
+        String factory = found.getOrDefault(CONNECTION_FACTORY_LOOKUP.name(), spec.getConnectionFactoryLookup());
+        if (factory != null) {
+            found.putAll(JndiLookup.find(CONNECTION_FACTORY_LOOKUP, factory.strip(),
+                    "a connection factory of this adapter", BackstopConnectionFactory.class).given());
         }
         return found;
     }
@@ -40,34 +67,85 @@ final class AdministeredObjects {
     /** Whether all are there that the specification names. */
     static boolean areThere(BackstopActivationSpec spec) {
         try {
-            found(spec);
-            return !isNamed(spec.getListenerPortJndi()) || settings(spec.getListenerPortJndi()) != null;
+            return !fellBack(spec, found(spec))
+                    && (spec.getListenerPortJndi() == null || settings(spec.getListenerPortJndi()) != null);
         } catch (InvalidPropertyException e) {
             return false;
         }
     }
 
-    private static boolean isNamed(String jndi) {
-        return jndi != null && !jndi.isBlank();
+    /** Whether {@code useJNDI=true} found nothing, so that the destination is used as a plain name. */
+    static boolean fellBack(BackstopActivationSpec spec, Map<String, String> found) {
+        return usesJndi(spec) && spec.getDestination() != null && !found.containsKey(DESTINATION_TYPE.name());
     }
 
-    private static String queue(String jndi) {
-        Queue queue = JndiLookup.find(AdapterProperties.DESTINATION_LOOKUP, jndi, "a jakarta.jms.Queue", Queue.class);
+    private static Map<String, String> portBinding(BackstopActivationSpec spec) {
+        if (spec.getListenerPortJndi() == null) {
+            return Map.of();
+        }
+        String jndi = spec.getListenerPortJndi().strip();
+        Map<String, String> binding;
         try {
-            return name(queue.getQueueName());
-        } catch (JMSException e) {
-            throw new InvalidPropertyException(AdapterProperties.DESTINATION_LOOKUP.name(), jndi,
-                    "the JNDI name of a queue that has a name; this one says: " + e.getMessage());
+            binding = new HashMap<>(settings(jndi).given());
+        } catch (InvalidPropertyException missing) {
+            if (Stream.of(spec.getDestination(), spec.getQueueName(), spec.getTopicName(), spec.getDestinationLookup(),
+                    spec.getDelegateClass(), spec.getDelegateActivationProperties()).allMatch(Objects::isNull)) {
+                throw missing;
+            }
+            return Map.of(); // the port can exist without the object, and reports it when it starts
+        }
+        binding.keySet().retainAll(AdapterProperties.PORT_BINDING.names());
+        if (binding.containsKey(DESTINATION_LOOKUP.name()) && spec.getListenerPort() == null) {
+            binding.putIfAbsent(LISTENER_PORT.name(), jndi);
+        }
+        return binding;
+    }
+
+    /** Liberty passes a JNDI name without useJNDI. Only Backstop's own objects are accepted then. */
+    private static Optional<Destination> boundToDestination(BackstopActivationSpec spec) {
+        String name = spec.getDestination().strip();
+        boolean implied = spec.getUseJNDI() == null && name.contains("/");
+        if (!(usesJndi(spec) || implied)) {
+            return Optional.empty();
+        } else if (name.startsWith("java:") && !implied) {
+            return Optional.of(destination(DESTINATION, name));
+        } else if (name.contains(":") && !name.startsWith("java:")) {
+            return Optional.empty(); // JNDI would take it for the URL of a remote directory
+        }
+        try {
+            return Optional.of(destination(DESTINATION, name))
+                    .filter(bound -> !implied || bound instanceof DestinationBean);
+        } catch (InvalidPropertyException unbound) {
+            return Optional.empty();
         }
     }
 
-    /** IBM's queues are called {@code queue://QM1/ORDERS?targetClient=1}. */
-    static String name(String queueName) {
-        if (!queueName.startsWith("queue://")) {
-            return queueName;
+    private static boolean usesJndi(BackstopActivationSpec spec) {
+        return spec.getUseJNDI() != null && AdapterProperties.USE_JNDI.parse(spec.getUseJNDI());
+    }
+
+    private static Destination destination(PropertyDefinition<String> property, String jndi) {
+        return JndiLookup.find(property, jndi.strip(), "a jakarta.jms.Queue or Topic", Destination.class);
+    }
+
+    private static Map<String, String> describe(PropertyDefinition<String> property, String jndi,
+                                                Destination destination, BackstopActivationSpec spec) {
+        // some providers' destinations implement both interfaces
+        boolean preferTopic = String.valueOf(spec.getDestinationType()).contains("Topic");
+        try {
+            if (destination instanceof Topic topic && (preferTopic || !(destination instanceof Queue))) {
+                return values(topic.getTopicName(), Topic.class);
+            } else if (destination instanceof Queue queue) {
+                return values(queue.getQueueName(), Queue.class);
+            }
+        } catch (JMSException e) {
+            throw new InvalidPropertyException(property.name(), jndi,
+                    "the JNDI name of a valid destination; this one reports: " + e.getMessage());
         }
-        String path = queueName.substring("queue://".length());
-        int options = path.indexOf('?');
-        return path.substring(path.indexOf('/') + 1, options < 0 ? path.length() : options);
+        throw new InvalidPropertyException(property.name(), jndi, "the JNDI name of a jakarta.jms.Queue or Topic");
+    }
+
+    private static Map<String, String> values(String name, Class<?> type) {
+        return Map.of(DESTINATION.name(), DestinationUri.forPort(name), DESTINATION_TYPE.name(), type.getName());
     }
 }

@@ -7,7 +7,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterBean;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.config.IbmProperties;
+import io.github.backstop.ra.config.UnusedSettings;
 import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateRecovery;
 import io.github.backstop.ra.delegate.DelegateSource;
@@ -23,6 +23,7 @@ import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,12 +55,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         BranchCompleter.shared().start(this);
         server = context;
         startPorts(context);
-        IbmProperties.ADAPTER.forEach(property -> {
-            if (given().containsKey(property.name())) {
-                AdapterMessage.NO_EFFECT.log("resource adapter", property.name(), given().get(property.name()),
-                        property.interaction());
-            }
-        });
+        UnusedSettings.log("resource adapter", this);
         try {
             AdapterMessage.ADAPTER_STARTED.log(ConnectionSettings.of(this, null));
         } catch (InvalidPropertyException e) {
@@ -165,7 +161,11 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             LeftEndpoints.activated(factory);
             closeRestored(other -> other.equals(factory) || !LeftEndpoint.isAlive(other));
         }
-        ActivationConfig config = ActivationConfig.of(backstop, this, AdministeredObjects.found(backstop));
+        if (backstop.built() == null) { // a built adapter has its provider's properties too
+            ConfigurationWarnings.logMisspellings(BeanName.of(factory), factory.getEndpointClass(), backstop);
+        }
+        Map<String, String> found = AdministeredObjects.found(backstop);
+        ActivationConfig config = ActivationConfig.of(backstop, this, found);
         EndpointActivation activation;
         boolean joins;
         synchronized (activations) {
@@ -175,8 +175,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             activations.add(fresh);
             activation = fresh;
         }
-        config.withoutEffect().forEach(property -> AdapterMessage.NO_EFFECT.log("port " + activation.portName(),
-                property.name(), backstop.given().get(property.name()), property.interaction()));
+        ConfigurationWarnings.log(activation.portName(), backstop, config, found);
         if (!joins) {
             activation.open(left);
         } else if (!activation.join()) {
@@ -219,7 +218,12 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
 
     private Stream<ActivationConfig> config(BackstopActivationSpec spec) {
         try {
-            return Stream.of(ActivationConfig.of(spec, this, AdministeredObjects.found(spec)));
+            ActivationConfig config = ActivationConfig.of(spec, this, AdministeredObjects.connection(spec));
+            if (config.delegate().isPresent()) {
+                return Stream.of(ActivationConfig.of(spec, this, AdministeredObjects.found(spec)));
+            }
+            config.connection(); // an invalid one must not end the recovery of the others
+            return Stream.of(config);
         } catch (InvalidPropertyException e) {
             return Stream.empty(); // it was refused at activation, or will be: nothing is delivered through it
         }

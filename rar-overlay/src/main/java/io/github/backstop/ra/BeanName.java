@@ -18,6 +18,9 @@ final class BeanName {
     static String of(MessageEndpointFactory factory) {
         String name = factory.getActivationName();
         Class<?> bean = factory.getEndpointClass();
+        if (bean != null && isGeneric(factory)) {
+            return inDeployment(bean.getClassLoader().getName(), bean.getName());
+        }
         if (name != null && !name.isBlank()) {
             String instance = System.getProperty(PAYARA_INSTANCE);
             return bean == null || instance == null ? name : readable(name, bean.getName(), instance);
@@ -27,6 +30,22 @@ final class BeanName {
                     "a name is required, as the server names neither activation nor bean");
         }
         return bean.getName();
+    }
+
+    /** WildFly gives every activation the same name: that of the adapter, followed by the listener interface. */
+    static boolean isGeneric(MessageEndpointFactory factory) {
+        return String.valueOf(factory.getActivationName()).endsWith("jakarta.jms.MessageListener");
+    }
+
+    /** WildFly names a class loader deployment.shop.ear.orders.jar. The result has the same form as on Payara. */
+    static String inDeployment(String loader, String bean) {
+        String prefix = "deployment.";
+        if (loader == null || !loader.startsWith(prefix)) {
+            return bean;
+        }
+        String archive = loader.substring(prefix.length());
+        return (archive.contains(".ear.") ? archive.replaceFirst("\\.ear\\.", "/")
+                : archive.replaceFirst("\\.[jwe]ar$", "")) + "/" + bean;
     }
 
     static boolean isOnPayara() {

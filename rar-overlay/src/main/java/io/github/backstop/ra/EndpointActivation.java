@@ -25,8 +25,6 @@ import io.github.backstop.ra.delegate.JmsMessages;
 import io.github.backstop.ra.delegate.WrappedAdapter;
 import io.github.backstop.ra.inbound.MessageSource;
 import io.github.backstop.ra.inbound.PortDestination;
-import io.github.backstop.ra.inbound.PortQueue;
-import io.github.backstop.ra.inbound.PortTopic;
 import io.github.backstop.ra.inbound.Succession;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
@@ -85,14 +83,14 @@ final class EndpointActivation implements AutoCloseable {
         this.threads = threads;
         config.portSettings(Map.of()); // refuses what is wrong in the specification now, not at the first start
         String application = BeanName.of(factory);
-        String name = config.listenerPort().isBlank() ? application : config.listenerPort();
+        String name = config.listenerPort().isBlank() ? defaultName(application, all) : config.listenerPort();
         Optional<EndpointActivation> neighbour = all.stream().filter(other -> other.portName().equals(name))
                 .findFirst();
         neighbour.ifPresent(other -> config.requireSamePort(other.config, other.bean.name()));
         batches = hasBatches();
         sameQueue = new SameQueue(this, all);
         origin = config.delegate().isPresent() ? null
-                : new SourceQueue(name, config.connection().queueManager(), config.destination());
+                : new SourceQueue(name, new MqConnections(config.connection()).queueManager(), config.destination());
         queueMessages = !hasQueue() ? null : new MqMessages(name, new MqConnections(config.connection()), origin,
                 () -> port().snapshot().settings(),
                 () -> all.stream().map(other -> other.queueMessages).filter(Objects::nonNull).toList());
@@ -107,6 +105,17 @@ final class EndpointActivation implements AutoCloseable {
         bean = new SharedPort.Bean(application, delegate, gated, sameQueue);
         shared = neighbour.map(other -> other.shared).orElseGet(() -> new SharedPort(
                 build(new PortIdentity(name, application, destination()), threads)));
+    }
+
+    /** A deployment descriptor can declare one class as several beans, which WildFly's name does not tell apart. */
+    private String defaultName(String application, Collection<EndpointActivation> all) {
+        List<String> taken = BeanName.isGeneric(factory) ? all.stream().map(EndpointActivation::portName).toList()
+                : List.of();
+        String name = application;
+        for (int n = 1; taken.contains(name); n++) {
+            name = application + "/" + config.destination() + (n == 1 ? "" : "/" + n);
+        }
+        return name;
     }
 
     private ListenerPort build(PortIdentity identity, ServerThreads threads) {
@@ -176,8 +185,7 @@ final class EndpointActivation implements AutoCloseable {
 
     private MessageSource source(String name, String bean, ServerThreads threads) throws ResourceException {
         try {
-            PortDestination destination = config.subscription().isPresent()
-                    ? PortTopic.of(config.subscription().get()) : PortQueue.named(config.destination(), origin);
+            PortDestination destination = PortDestinations.of(config, origin);
             return new MessageSource(name, bean, new MqConnections(config.connection()), destination,
                     config.selector(), config.duplicatesAllowed(), config.startTimeout(), threads.workManager(),
                     new Succession());
@@ -194,8 +202,9 @@ final class EndpointActivation implements AutoCloseable {
     /** Asked at each start of the port. */
     private PortSettings settings() {
         String jndi = config.listenerPortJndi();
-        PortSettings settings = config.portSettings(jndi.isBlank() ? Map.of()
-                : AdministeredObjects.settings(jndi).given());
+        Map<String, String> administered = jndi.isBlank() ? Map.of() : AdministeredObjects.settings(jndi).given();
+        config.requireSameBinding(administered);
+        PortSettings settings = config.portSettings(administered);
         if (settings.maximumMessages() > 1 && !batches) {
             AdapterMessage.MESSAGES_FORCED.log(portName(), settings.maximumMessages());
         }

@@ -63,12 +63,13 @@ class ActivationRefusalTest {
             port             | mq          | 1 to 65535
             startTimeout     | 0           | 1 to 2147483647
             destination      | has blank   | blank or 1 to 48 characters of A-Z a-z 0-9 . _ / %
-            destinationType  | javax.jms.Queue | jakarta.jms.Queue or jakarta.jms.Topic
-            transportType    | BINDINGS    | CLIENT (bindings mode is not supported)
+            destinationType  | Queue       | jakarta.jms.Queue or jakarta.jms.Topic, or the same with javax
+            transportType    | DIRECT      | CLIENT or BINDINGS or BINDINGS_THEN_CLIENT
+            sslPeerName      | CN=QM1      | it requires sslCipherSuite
             connectionNameList | a(b)      | host or host(port), several separated by commas
             ccdtURL | /etc/mq/AMQCLCHL.TAB | blank, or a URL with file:, http:, https: or ftp:
             ccdtURL | jar:file:/a.jar!/b   | blank, or a URL with file:, http:, https: or ftp:
-            queueManager     | *ORDERS     | blank or 1 to 48 characters of A-Z a-z 0-9 . _ / %
+            queueManager | A*B | up to 48 characters of A-Z a-z 0-9 . _ / %, with a leading * for a queue manager group
             backoutRequeueQueue | my queue | blank or 1 to 48 characters of A-Z a-z 0-9 . _ / %
             deadLetterQueue | DLQ | it must be blank on IBM MQ, where the queue manager names it (ALTER QMGR DEADQ)
             discardMessage   | true        | it must be false on IBM MQ, where the message says so (MQRO_DISCARD_MSG)

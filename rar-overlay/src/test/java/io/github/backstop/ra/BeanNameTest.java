@@ -10,6 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BeanNameTest {
 
     @ParameterizedTest
+    @CsvSource({"deployment.orders.jar, orders/shop.OrderBean", "app, shop.OrderBean", ", shop.OrderBean",
+        "deployment.shop.ear.orders.jar, shop/orders.jar/shop.OrderBean"})
+    void onWildFlyTheNameComesFromTheDeployment(String loader, String name) {
+        assertThat(BeanName.inDeployment(loader, "shop.OrderBean")).isEqualTo(name);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "domain1_server_shop-1_shop-1_shop.OrderBean,     shop-1/shop.OrderBean",
         "domain1_server_a_b_a_b_shop.OrderBean,           a_b/shop.OrderBean",

@@ -35,13 +35,11 @@ class SubscriptionRefusalTest {
     @CsvSource(delimiter = '|', textBlock = """
             destination=                                          | destination= is not allowed: a topic string
             queueName=Q1                                          | queueName=Q1 is not allowed: it must be blank with
-            destinationLookup=jms/orders | destinationLookup=jms/orders is not allowed: it must be blank with
             subscriptionDurability=sometimes | subscriptionDurability=sometimes is not allowed: Durable or NonDurable
             subscriptionDurability=Durable,clientId=me            | subscriptionName= is not allowed: the name of the
-            subscriptionDurability=Durable,subscriptionName=mine  | clientId= is not allowed: it is required with
+            subscriptionDurability=Durable,subscriptionName=mine,sharedSubscription=false | clientId= is not allowed
             sharedSubscription=true                               | subscriptionName= is not allowed: the name of the
             sharedSubscription=perhaps                            | sharedSubscription=perhaps is not allowed: true or
-            subscriptionName=mine                                 | subscriptionName=mine is not allowed: it must be
             nonASFTimeout=1000,maximumSessions=2                  | maximumSessions=2 is not allowed: 1 with
             nonASFTimeout=1000,maxPoolDepth=10                    | maximumSessions=10 is not allowed: 1 with
             engine=BACKSTOP                                       | engine=BACKSTOP is not allowed: AUTO or IBM with
@@ -51,9 +49,7 @@ class SubscriptionRefusalTest {
             messageRetention=false                                | messageRetention=false is not allowed: true with
             topicName=news/other                                  | topicName=news/other is not allowed: it must be
             destinationType=jakarta.jms.Queue,destination=,queueName=Q1,topicName=news | topicName=news is not allowed
-            destinationType=jakarta.jms.Queue,destination=Q1,subscriptionDurability=Durable | subscriptionDurability=
             destinationType=jakarta.jms.Queue,destination=Q1,sharedSubscription=true        | sharedSubscription=true
-            destinationType=jakarta.jms.Queue,destination=Q1,subscriptionName=mine          | subscriptionName=mine
             """)
     void isRefusedWithPropertyValueAndWhatIsAllowed(String values, String refusal) throws Exception {
         assertThatThrownBy(() -> check(topic(values.split("[=,]", -1)))).isInstanceOf(InvalidPropertyException.class)
@@ -66,6 +62,8 @@ class SubscriptionRefusalTest {
             subscriptionDurability=Durable,clientId=me,subscriptionName=mine                     | true  | false
             subscriptionDurability=durable,subscriptionName=ours,sharedSubscription=true         | true  | true
             subscriptionName=ours,sharedSubscription=true,nonASFTimeout=1000,maximumSessions=2   | false | true
+            subscriptionDurability=Durable,subscriptionName=mine                                 | true  | true
+            subscriptionName=mine,destinationType=javax.jms.Topic                                | false | false
             maximumSessions=4                                                                    | false | false
             """)
     void thesePass(String values, boolean durable, boolean shared) throws Exception {

@@ -8,7 +8,9 @@ import static io.github.backstop.ra.config.AdapterProperties.QUEUE_NAME;
 import static io.github.backstop.ra.config.AdapterProperties.RECONNECTION_RETRY_COUNT;
 import static io.github.backstop.ra.config.AdapterProperties.RECONNECTION_RETRY_INTERVAL;
 
-import io.github.backstop.port.settings.AllowedValues;
+import io.github.backstop.connector.ConnectionProperties;
+import io.github.backstop.connector.DestinationProperties;
+import io.github.backstop.connector.SecurityProperties;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
@@ -22,6 +24,7 @@ import io.github.backstop.port.settings.StateRetention;
 import io.github.backstop.port.settings.StopScope;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,11 +38,13 @@ public final class ActivationConfig {
     private final PropertyValues adapterOnly;
     private final SubscriptionSettings subscription; // null on a queue, and behind a wrapped adapter
 
-    private ActivationConfig(PropertyValues values, Map<String, String> given, PropertyValues adapterOnly) {
+    private ActivationConfig(PropertyValues values, Map<String, String> given, PropertyValues adapterOnly,
+                             boolean destinationKnown) {
         this.values = values;
         this.given = given;
         this.adapterOnly = adapterOnly;
-        subscription = delegate().isPresent() ? null : SubscriptionSettings.of(values).orElse(null);
+        subscription = delegate().isPresent() || !destinationKnown ? null
+                : SubscriptionSettings.of(values).orElse(null);
     }
 
     /**
@@ -56,15 +61,19 @@ public final class ActivationConfig {
     public static ActivationConfig of(ConnectionBean spec, ConnectionBean adapter, Map<String, String> found) {
         PropertyValues.Builder values = PropertyValues.of(AdapterProperties.ACTIVATION_SPEC);
         ConnectionSettings.fill(values, AdapterProperties.INHERITABLE, spec, adapter);
-        spec.given().forEach((name, value) -> values.set(name, value, SettingSource.ACTIVATION_SPEC));
+        Map<String, String> given = DestinationRules.normalize(spec.given(), found);
+        given.forEach((name, value) -> values.set(name, value, SettingSource.ACTIVATION_SPEC));
         found.forEach((name, value) -> values.set(name, value, SettingSource.ADMIN_OBJECT));
-        ActivationConfig config = new ActivationConfig(values.build(), spec.given(), adapterOnly(adapter));
-        if (config.subscription == null) {
-            config.checkQueue();
+        PropertyValues all = values.build();
+        boolean resolved = found.containsKey(DESTINATION.name()) || !DestinationRules.needsLookup(all);
+        ActivationConfig config = new ActivationConfig(all, given, adapterOnly(adapter), resolved);
+        if (resolved && config.subscription == null) {
+            DestinationRules.checkQueue(all, config.delegate().isPresent());
         }
         config.checkNonAsf();
-        boolean whole = config.values.get(AdapterProperties.CONNECTION_FACTORY_LOOKUP).isBlank() || !found.isEmpty();
-        if (whole && config.delegate().isEmpty()) {
+        if (config.delegate().isPresent()) {
+            config.checkNoSecurity(adapter);
+        } else if (!found.isEmpty() || resolved && all.get(AdapterProperties.CONNECTION_FACTORY_LOOKUP).isBlank()) {
             config.connection();
         }
         return config;
@@ -80,21 +89,14 @@ public final class ActivationConfig {
         return values.build();
     }
 
-    private void checkQueue() {
-        String destination = values.get(DESTINATION);
-        String alias = values.get(QUEUE_NAME);
-        if (destination.isBlank() && alias.isBlank() && delegate().isEmpty()
-                && values.get(AdapterProperties.DESTINATION_LOOKUP).isBlank()) {
-            throw new InvalidPropertyException(DESTINATION.name(), "", "the name of a queue is required, here or as "
-                    + QUEUE_NAME.name());
-        }
-        if (!destination.isBlank() && !alias.isBlank() && !destination.equals(alias)) {
-            throw new InvalidPropertyException(QUEUE_NAME.name(), alias, "it must be blank or equal to "
-                    + DESTINATION.name() + "=" + destination);
-        }
-        if (delegate().isEmpty()) {
-            checkName(DESTINATION, destination);
-            checkName(QUEUE_NAME, alias);
+    /** A wrapped adapter makes its own connections. Defaults meant for the adapter's IBM MQ ports do not concern it. */
+    private void checkNoSecurity(ConnectionBean adapter) {
+        boolean mqDefaults = adapter != null && adapter.get(AdapterProperties.DELEGATE_CLASS) == null;
+        for (PropertyDefinition<?> property : SecurityProperties.inUse(values)) {
+            if (!mqDefaults || !values.get(property).toString().equals(adapter.get(property))) {
+                throw new InvalidPropertyException(property.name(), property.show(values.get(property)),
+                        "with delegateClass, set it in delegateProperties or delegateActivationProperties");
+            }
         }
     }
 
@@ -103,13 +105,6 @@ public final class ActivationConfig {
             throw new InvalidPropertyException(AdapterProperties.NON_ASF_TIMEOUT.name(),
                     values.get(AdapterProperties.NON_ASF_TIMEOUT).toString(),
                     "0, as a wrapped adapter gets messages in its own way");
-        }
-    }
-
-    private static void checkName(PropertyDefinition<String> property, String queue) {
-        AllowedValues<String> allowed = AdapterProperties.queueName();
-        if (!allowed.contains(queue)) {
-            throw new InvalidPropertyException(property.name(), queue, allowed.text());
         }
     }
 
@@ -132,7 +127,9 @@ public final class ActivationConfig {
     /** What is in force beside the listener port's own settings, for operators. */
     public List<SettingInForce> inForce() {
         return values.inForce().stream().filter(setting -> PortProperties.TABLE.find(setting.name()).isEmpty())
-                .filter(setting -> !setting.value().isBlank()).toList();
+                .filter(setting -> !setting.value().isBlank())
+                .filter(setting -> setting.source() != SettingSource.DEFAULT
+                        || ConnectionProperties.ADVANCED.find(setting.name()).isEmpty()).toList();
     }
 
     public ConnectionSettings connection() {
@@ -141,6 +138,21 @@ public final class ActivationConfig {
 
     /** Name of the queue, or the topic string. */
     public String destination() {
+        return subscription == null && delegate().isEmpty() ? DestinationUri.queueName(destinationUri())
+                : destinationUri();
+    }
+
+    /** The destination's properties that the specification sets; see {@link DestinationProperties#COMMON}. */
+    public Map<String, String> destinationProperties() {
+        Map<String, String> properties = new HashMap<>(given);
+        properties.keySet().retainAll(DestinationProperties.CONVERSION.names());
+        properties.put(ConnectionProperties.ARBITRARY_PROPERTIES.name(),
+                values.get(ConnectionProperties.ARBITRARY_PROPERTIES));
+        return properties;
+    }
+
+    /** As {@link #destination}, but a queue may be a URI with properties. */
+    public String destinationUri() {
         return Stream.of(DESTINATION, QUEUE_NAME, AdapterProperties.TOPIC_NAME).map(values::get)
                 .filter(name -> !name.isBlank()).findFirst().orElse("");
     }
@@ -197,7 +209,12 @@ public final class ActivationConfig {
                 SettingSource.RESOURCE_ADAPTER);
         settings.set(PortProperties.RECOVERY_INTERVAL, seconds(adapterOnly.get(RECONNECTION_RETRY_INTERVAL)),
                 SettingSource.RESOURCE_ADAPTER);
-        overrides.forEach((name, value) -> settings.set(name, value, SettingSource.ADMIN_OBJECT));
+        overrides.forEach((name, value) -> {
+            if (AdapterProperties.PORT_BINDING.find(name).isEmpty()) {
+                settings.set(name, value, SettingSource.ADMIN_OBJECT);
+            }
+        });
+        settings.set(PortProperties.LISTENER_PORT.name(), listenerPort(), values.source(PortProperties.LISTENER_PORT));
         PortSettings built = settings.build();
         checkRetention(built);
         checkOwnConsumer(built);
@@ -205,13 +222,29 @@ public final class ActivationConfig {
             TopicRules.check(built, subscription, nonAsfTimeout().isPresent());
         }
         if (delegate().isEmpty()) {
-            checkName(PortProperties.BACKOUT_REQUEUE_QUEUE, built.backoutRequeueQueue());
+            DestinationRules.checkName(PortProperties.BACKOUT_REQUEUE_QUEUE, built.backoutRequeueQueue());
             checkWrappedOnly(built);
         } else {
             checkThreshold(built);
             checkScope(built);
         }
         return built;
+    }
+
+    /**
+     * Keeps a port from starting on its old queue after its administered object was pointed at another.
+     *
+     * @throws InvalidPropertyException if a value that is read only at activation has changed since
+     */
+    public void requireSameBinding(Map<String, String> administered) {
+        for (PropertyDefinition<?> property : AdapterProperties.PORT_BINDING) {
+            String now = administered.getOrDefault(property.name(), given.getOrDefault(property.name(), "")).strip();
+            boolean defaultName = now.isEmpty() && property == PortProperties.LISTENER_PORT;
+            if (!defaultName && !now.equals(values.get(property))) {
+                throw new InvalidPropertyException(property.name(), now, "it was '" + values.get(property)
+                        + "' when the bean was activated; restart the application to apply the change");
+            }
+        }
     }
 
     private void checkRetention(PortSettings settings) {

@@ -1,20 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.connector.ConnectionConfig;
+import io.github.backstop.connector.ConnectionName;
+import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.port.settings.PropertyValues;
 import io.github.backstop.port.settings.SettingSource;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Which queue manager, and as whom. Checked and immutable; equal settings mean the same queue manager and user. */
+/**
+ * Which queue manager, and as whom. Checked and immutable; equal settings mean the same queue manager and user.
+ *
+ * @param options the other configured values of {@link ConnectionProperties#TABLE}, by name; may contain secrets
+ */
 public record ConnectionSettings(String hostName, int port, String channel, String queueManager,
                                  String connectionNameList, String ccdtUrl, String userName, String password,
-                                 String clientId, String applicationName) {
+                                 String clientId, String applicationName, Map<String, String> options) {
+    private static final PropertyTable OPTIONS = ConnectionProperties.TABLE.without(ConnectionProperties.BASIC)
+            .and(PropertyTable.of(ConnectionProperties.TRANSPORT_TYPE));
+
+    public ConnectionSettings {
+        options = Map.copyOf(options);
+    }
+
+    /** A client connection without TLS or other options. */
+    public ConnectionSettings(String hostName, int port, String channel, String queueManager,
+                              String connectionNameList, String ccdtUrl, String userName, String password,
+                              String clientId, String applicationName) {
+        this(hostName, port, channel, queueManager, connectionNameList, ccdtUrl, userName, password, clientId,
+                applicationName, Map.of());
+    }
 
     /**
      * @param bean    its own values win
@@ -38,11 +61,41 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
 
     static ConnectionSettings of(PropertyValues values) {
         requireQueueManager(values);
-        return new ConnectionSettings(values.get(AdapterProperties.HOST_NAME), values.get(AdapterProperties.PORT),
+        Map<String, String> options = new HashMap<>();
+        for (PropertyDefinition<?> property : OPTIONS) {
+            if (values.source(property) != SettingSource.DEFAULT) {
+                options.put(property.name(), values.get(property).toString());
+            }
+        }
+        ConnectionSettings settings = new ConnectionSettings(
+                values.get(AdapterProperties.HOST_NAME), values.get(AdapterProperties.PORT),
                 values.get(AdapterProperties.CHANNEL), values.get(AdapterProperties.QUEUE_MANAGER),
                 values.get(AdapterProperties.CONNECTION_NAME_LIST), values.get(AdapterProperties.CCDT_URL),
                 values.get(AdapterProperties.USER_NAME), values.get(AdapterProperties.PASSWORD),
-                values.get(AdapterProperties.CLIENT_ID), values.get(AdapterProperties.APPLICATION_NAME));
+                values.get(AdapterProperties.CLIENT_ID), values.get(AdapterProperties.APPLICATION_NAME), options);
+        ConnectionConfig.of(settings.properties()); // refuses security that would not be enforced
+        return settings;
+    }
+
+    /** Returns all values by property name, as the connector takes them. Contains secrets. */
+    public Map<String, String> properties() {
+        Map<String, String> all = new HashMap<>(options);
+        all.put(AdapterProperties.HOST_NAME.name(), hostName);
+        all.put(AdapterProperties.PORT.name(), String.valueOf(port));
+        all.put(AdapterProperties.CHANNEL.name(), channel);
+        all.put(AdapterProperties.QUEUE_MANAGER.name(), queueManager);
+        all.put(AdapterProperties.CONNECTION_NAME_LIST.name(), connectionNameList);
+        all.put(AdapterProperties.CCDT_URL.name(), ccdtUrl);
+        all.put(AdapterProperties.USER_NAME.name(), userName);
+        all.put(AdapterProperties.PASSWORD.name(), password);
+        all.put(AdapterProperties.CLIENT_ID.name(), clientId);
+        all.put(AdapterProperties.APPLICATION_NAME.name(), applicationName);
+        return all;
+    }
+
+    /** Whether {@link #queueManager} names a group, any of whose members may answer. */
+    public boolean isGroup() {
+        return queueManager.startsWith("*");
     }
 
     /** A table may spread connections over queue managers; branches are recovered, and messages moved, at one. */
@@ -56,13 +109,13 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
 
     public ConnectionSettings withUser(String name, String secret) {
         return new ConnectionSettings(hostName, port, channel, queueManager, connectionNameList, ccdtUrl, name, secret,
-                clientId, applicationName);
+                clientId, applicationName, options);
     }
 
     /** For a connection beside the one that has the client id, which only one may have. */
     public ConnectionSettings withoutClientId() {
         return new ConnectionSettings(hostName, port, channel, queueManager, connectionNameList, ccdtUrl, userName,
-                password, "", applicationName);
+                password, "", applicationName, options);
     }
 
     /** The connections to try, in IBM's notation. */
@@ -75,15 +128,7 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
 
     /** The connections to try, in their order. */
     public List<Address> addresses() {
-        return Arrays.stream(address().split(",")).map(String::strip).map(ConnectionSettings::address).toList();
-    }
-
-    private static Address address(String text) {
-        int bracket = text.indexOf('(');
-        return bracket < 0
-                ? new Address(text, AdapterProperties.PORT.defaultValue())
-                : new Address(text.substring(0, bracket).strip(),
-                        Integer.parseInt(text.substring(bracket + 1, text.indexOf(')')).strip()));
+        return ConnectionName.parseList(address()).stream().map(one -> new Address(one.host(), one.port())).toList();
     }
 
     /** The table to look in, instead of {@link #address} and {@link #channel}. */
@@ -99,7 +144,8 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
     @Override
     public String toString() {
         if (!ccdtUrl.isBlank()) {
-            return "queue manager " + queueManager + " of table " + ccdtUrl.replaceFirst("//[^/@]*@", "//");
+            return "queue manager " + queueManager + " of table "
+                    + AdapterProperties.CCDT_URL.show(ccdtUrl).replace("***@", "");
         }
         return "queue manager " + (queueManager.isBlank() ? "at" : queueManager + " at") + " " + address()
                 + " channel " + channel;

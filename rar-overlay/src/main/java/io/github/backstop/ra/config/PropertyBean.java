@@ -2,6 +2,7 @@
 package io.github.backstop.ra.config;
 
 import io.github.backstop.port.settings.PropertyDefinition;
+import jakarta.resource.spi.ResourceAdapterAssociation;
 import java.io.Serializable;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,19 +18,41 @@ public abstract class PropertyBean implements Serializable {
     // set by the server before it uses the bean
     private final TreeMap<String, String> given = new TreeMap<>();
 
+    // values set under another spelling, by the property's real name; null until there is one
+    private TreeMap<String, String> aliased;
+
     protected PropertyBean() { }
 
     protected final void set(PropertyDefinition<?> property, String value) {
-        if (value == null || value.isBlank()) {
-            given.remove(property.name());
-        } else {
-            given.put(property.name(), value);
-        }
+        write(property.name(), value);
     }
 
     /** Null if nobody gave a value. */
     protected final String get(PropertyDefinition<?> property) {
-        return given.get(property.name());
+        return read(property.name());
+    }
+
+    final void write(String name, String value) {
+        given.compute(name, (key, old) -> value == null || value.isBlank() ? null : value);
+    }
+
+    final void writeAlias(String name, String value) {
+        if (aliased == null) {
+            aliased = new TreeMap<>();
+        }
+        aliased.compute(name, (key, old) -> value == null || value.isBlank() ? null : value);
+    }
+
+    /** Servers copy the adapter's values to its beans. Such a copy must not hide a value in the other spelling. */
+    final String read(String name) {
+        String value = given.get(name);
+        String alias = aliased == null ? null : aliased.get(name);
+        return alias != null && (value == null || value.equals(adapterValue(name))) ? alias : value;
+    }
+
+    private String adapterValue(String name) {
+        return this instanceof ResourceAdapterAssociation bean
+                && bean.getResourceAdapter() instanceof PropertyBean adapter ? adapter.read(name) : null;
     }
 
     /** As if each had been set; names that are none are refused later, with the values that are not allowed. */
@@ -39,6 +62,11 @@ public abstract class PropertyBean implements Serializable {
 
     /** Name to value, of those that were given. Contains the password: not for logs. */
     public final Map<String, String> given() {
-        return Map.copyOf(given);
+        if (aliased == null) {
+            return Map.copyOf(given);
+        }
+        Map<String, String> all = new TreeMap<>(given);
+        aliased.keySet().forEach(name -> all.put(name, read(name)));
+        return Map.copyOf(all);
     }
 }

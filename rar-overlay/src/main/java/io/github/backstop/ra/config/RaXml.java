@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
 import java.io.IOException;
@@ -76,13 +77,11 @@ public final class RaXml {
                         </messagelistener>
                       </messageadapter>
                     </inbound-resourceadapter>
-                    <adminobject>
-                      <adminobject-interface>%1$sListenerPortSettings</adminobject-interface>
-                      <adminobject-class>%1$sListenerPortSettings</adminobject-class>
-                """.formatted(RA));
-        properties("      ", AdapterProperties.LISTENER_PORT_SETTINGS);
+                """);
+        adminObject(RA + "ListenerPortSettings", "ListenerPortSettings", AdapterProperties.PORT_OBJECT);
+        adminObject("jakarta.jms.Queue", "BackstopQueue", DestinationProperties.QUEUE);
+        adminObject("jakarta.jms.Topic", "BackstopTopic", DestinationProperties.TOPIC);
         xml.append("""
-                    </adminobject>
                   </resourceadapter>
                 </connector>
                 """);
@@ -103,6 +102,14 @@ public final class RaXml {
                         <connection-impl-class>%1$sConnectionHandle</connection-impl-class>
                       </connection-definition>
                 """.formatted(OUT, domain));
+    }
+
+    private void adminObject(String type, String implementation, PropertyTable table) {
+        line("    ", "<adminobject>");
+        line("      ", "<adminobject-interface>" + type + "</adminobject-interface>");
+        line("      ", "<adminobject-class>" + RA + implementation + "</adminobject-class>");
+        properties("      ", table);
+        line("    ", "</adminobject>");
     }
 
     private void properties(String indent, PropertyTable table) {

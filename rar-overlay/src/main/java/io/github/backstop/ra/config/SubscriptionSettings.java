@@ -4,6 +4,7 @@ package io.github.backstop.ra.config;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.port.settings.SettingSource;
 import java.util.Optional;
 
 /**
@@ -28,21 +29,26 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
     static Optional<SubscriptionSettings> of(PropertyValues values) {
         String destination = values.get(AdapterProperties.DESTINATION);
         String alias = values.get(AdapterProperties.TOPIC_NAME);
-        SubscriptionSettings asked = new SubscriptionSettings(destination.isBlank() ? alias : destination,
-                values.get(AdapterProperties.SUBSCRIPTION_DURABILITY).equalsIgnoreCase(DURABLE),
+        boolean durable = values.get(AdapterProperties.SUBSCRIPTION_DURABILITY).equalsIgnoreCase(DURABLE);
+        SubscriptionSettings asked = new SubscriptionSettings(destination.isBlank() ? alias : destination, durable,
                 values.get(AdapterProperties.SHARED_SUBSCRIPTION), values.get(AdapterProperties.SUBSCRIPTION_NAME));
         if (values.get(AdapterProperties.DESTINATION_TYPE).equals(QUEUE)) {
             asked.checkQueue(alias);
             return Optional.empty();
         }
         asked.checkTopic(values, AdapterProperties.QUEUE_NAME);
-        asked.checkTopic(values, AdapterProperties.DESTINATION_LOOKUP);
         if (!alias.isBlank() && !alias.equals(asked.topic)) {
             throw refused(AdapterProperties.TOPIC_NAME, alias, "it must be blank or equal to "
                     + AdapterProperties.DESTINATION.name() + "=" + destination);
         }
-        asked.checkName(values.get(AdapterProperties.CLIENT_ID));
-        return Optional.of(asked);
+        asked.checkName();
+        // clientId is optional for a bean (table 13-1), and only a shared durable subscription can do without one
+        boolean shared = asked.shared || durable && values.get(AdapterProperties.CLIENT_ID).isBlank();
+        if (shared && !asked.shared && values.source(AdapterProperties.SHARED_SUBSCRIPTION) != SettingSource.DEFAULT) {
+            throw refused(AdapterProperties.CLIENT_ID, "", "it is required with subscriptionDurability=Durable and "
+                    + "sharedSubscription=false");
+        }
+        return Optional.of(new SubscriptionSettings(asked.topic, durable, shared, durable || shared ? asked.name : ""));
     }
 
     /** What a queue cannot have must not be asked for in silence. */
@@ -50,12 +56,8 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
         String topicOnly = ", as " + AdapterProperties.DESTINATION_TYPE.name() + " is not " + TOPIC;
         if (!topicName.isBlank()) {
             throw refused(AdapterProperties.TOPIC_NAME, topicName, "it must be blank" + topicOnly);
-        } else if (durable) {
-            throw refused(AdapterProperties.SUBSCRIPTION_DURABILITY, DURABLE, NON_DURABLE + topicOnly);
         } else if (shared) {
             throw refused(AdapterProperties.SHARED_SUBSCRIPTION, "true", "false" + topicOnly);
-        } else if (!name.isBlank()) {
-            throw refused(AdapterProperties.SUBSCRIPTION_NAME, name, "it must be blank" + topicOnly);
         }
     }
 
@@ -72,18 +74,11 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
         }
     }
 
-    private void checkName(String clientId) {
+    private void checkName() {
         if (name.isBlank() && (durable || shared)) {
             throw refused(AdapterProperties.SUBSCRIPTION_NAME, "", "the name of the subscription is required with "
                     + (durable ? AdapterProperties.SUBSCRIPTION_DURABILITY.name() + "=" + DURABLE
                             : AdapterProperties.SHARED_SUBSCRIPTION.name() + "=true"));
-        } else if (!name.isBlank() && !durable && !shared) {
-            throw refused(AdapterProperties.SUBSCRIPTION_NAME, name, "it must be blank, as a subscription that is "
-                    + "neither durable nor shared has no name");
-        } else if (durable && !shared && clientId.isBlank()) {
-            throw refused(AdapterProperties.CLIENT_ID, "", "it is required with "
-                    + AdapterProperties.SUBSCRIPTION_DURABILITY.name() + "=" + DURABLE + ", unless "
-                    + AdapterProperties.SHARED_SUBSCRIPTION.name() + "=true");
         }
     }
 

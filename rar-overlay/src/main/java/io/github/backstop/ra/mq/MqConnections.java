@@ -3,12 +3,9 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import com.ibm.mq.jakarta.jms.MQTopic;
-import com.ibm.mq.jakarta.jms.MQXAConnectionFactory;
-import com.ibm.msg.client.jakarta.jms.JmsConstants;
-import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.MqConnector;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Connection;
@@ -16,8 +13,6 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import jakarta.jms.XAConnection;
-import java.util.Hashtable;
-import java.util.Iterator;
 
 /**
  * Makes connections of the IBM MQ client.
@@ -33,55 +28,40 @@ public final class MqConnections {
     }
 
     public XAConnection xaConnection() throws JMSException {
-        return ContextLoader.callAsAdapter(() -> settings.userName().isBlank()
-                ? factory().createXAConnection()
-                : factory().createXAConnection(settings.userName(), settings.password()));
+        return xaConnection("");
+    }
+
+    /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
+    public XAConnection xaConnection(String queueManagerId) throws JMSException {
+        return ContextLoader.callAsAdapter(() -> connector().xaConnection(queueManagerId));
     }
 
     public Connection connection() throws JMSException {
-        return ContextLoader.callAsAdapter(() -> settings.userName().isBlank()
-                ? factory().createConnection()
-                : factory().createConnection(settings.userName(), settings.password()));
+        return connection("");
+    }
+
+    /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
+    public Connection connection(String queueManagerId) throws JMSException {
+        return ContextLoader.callAsAdapter(() -> connector().connection(queueManagerId));
+    }
+
+    public ConnectionSettings settings() {
+        return settings;
     }
 
     /** A connection of the client's base classes, for what JMS cannot do: inquire, and pass a message's context on. */
     public MQQueueManager baseConnection() throws MQException {
-        return ContextLoader.callAsAdapter(() -> {
-            if (settings.table().isPresent()) {
-                return new MQQueueManager(settings.queueManager(), properties(), settings.table().get());
-            }
-            Iterator<ConnectionSettings.Address> addresses = settings.addresses().iterator();
-            while (true) {
-                try {
-                    return new MQQueueManager(settings.queueManager(), properties(addresses.next()));
-                } catch (MQException e) {
-                    if (!addresses.hasNext()) {
-                        throw e;
-                    }
-                }
-            }
-        });
+        return baseConnection("");
     }
 
-    private Hashtable<String, Object> properties(ConnectionSettings.Address address) {
-        Hashtable<String, Object> properties = properties();
-        properties.put(CMQC.HOST_NAME_PROPERTY, address.host());
-        properties.put(CMQC.PORT_PROPERTY, address.port());
-        properties.put(CMQC.CHANNEL_PROPERTY, settings.channel());
-        return properties;
+    /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
+    public MQQueueManager baseConnection(String queueManagerId) throws MQException {
+        return ContextLoader.callAsAdapter(() -> connector().baseConnection(queueManagerId));
     }
 
-    private Hashtable<String, Object> properties() {
-        Hashtable<String, Object> properties = new Hashtable<>();
-        properties.put(CMQC.TRANSPORT_PROPERTY, CMQC.TRANSPORT_MQSERIES_CLIENT);
-        if (!settings.userName().isBlank()) {
-            properties.put(CMQC.USER_ID_PROPERTY, settings.userName());
-            properties.put(CMQC.PASSWORD_PROPERTY, settings.password());
-        }
-        if (!settings.applicationName().isBlank()) {
-            properties.put(CMQC.APPNAME_PROPERTY, settings.applicationName());
-        }
-        return properties;
+    /** Returns the QMID that a connection has reached, or an empty string if it is unknown. */
+    public static String queueManagerId(Connection connection) {
+        return MqConnector.queueManagerId(connection);
     }
 
     /** Whether its JMS connections have one: the client lets only one of them live in a JVM (JMSCC0111). */
@@ -91,7 +71,7 @@ public final class MqConnections {
 
     /** As configured; blank if whichever queue manager answers will do. */
     public String queueManager() {
-        return settings.queueManager();
+        return settings.isGroup() ? "" : settings.queueManager();
     }
 
     /** Whose authority counts; blank if the channel says. */
@@ -113,27 +93,8 @@ public final class MqConnections {
         return ContextLoader.callAsAdapter(() -> new MQTopic(topic));
     }
 
-    private MQXAConnectionFactory factory() throws JMSException {
-        MQXAConnectionFactory factory = new MQXAConnectionFactory();
-        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
-        factory.setQueueManager(settings.queueManager());
-        if (settings.table().isPresent()) {
-            factory.setCCDTURL(settings.table().get()); // with a channel besides the client refuses it (2423)
-        } else {
-            factory.setChannel(settings.channel());
-            factory.setConnectionNameList(settings.address());
-        }
-        // otherwise a consumer that dies does so in silence (K6, K11, K12, XA2)
-        factory.setAsyncExceptions(JmsConstants.ASYNC_EXCEPTIONS_ALL);
-        // reconnecting is the port's business (C23), and the client cannot do it under XA
-        factory.setClientReconnectOptions(WMQConstants.WMQ_CLIENT_RECONNECT_DISABLED);
-        if (!settings.clientId().isBlank()) {
-            factory.setClientID(settings.clientId());
-        }
-        if (!settings.applicationName().isBlank()) {
-            factory.setAppName(settings.applicationName());
-        }
-        return factory;
+    private MqConnector connector() {
+        return new MqConnector(settings.properties());
     }
 
     /** Without user and password. */

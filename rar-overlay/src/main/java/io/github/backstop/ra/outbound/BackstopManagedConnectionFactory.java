@@ -4,6 +4,7 @@ package io.github.backstop.ra.outbound;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.ConnectionBean;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.config.UnusedSettings;
 import io.github.backstop.ra.xa.BranchCompleter;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
@@ -40,6 +41,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
 
     @Override
     public Object createConnectionFactory(ConnectionManager manager) {
+        UnusedSettings.log("connection factory", this);
         try {
             BranchCompleter.shared().offer(configured());
         } catch (ResourceException e) {

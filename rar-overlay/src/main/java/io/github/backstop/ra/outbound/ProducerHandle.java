@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import static io.github.backstop.ra.config.DestinationBean.unwrap;
+
+import io.github.backstop.ra.config.DestinationBean;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
@@ -55,6 +58,14 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
         return producer;
     }
 
+    /** The client writes only its own destinations into a message. */
+    private static Message withClientReplyTo(Message message) throws JMSException {
+        if (message != null && message.getJMSReplyTo() instanceof DestinationBean replyTo) {
+            message.setJMSReplyTo(unwrap((Destination) replyTo));
+        }
+        return message;
+    }
+
     private void checkOpen() throws IllegalStateException {
         if (closed || binding.isClosed()) {
             throw new IllegalStateException("the producer is closed");
@@ -68,7 +79,7 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
 
     @Override
     public void send(Message message, int mode, int level, long life) throws JMSException {
-        onProducer(producer -> producer.send(message, mode, level, life));
+        onProducer(producer -> producer.send(withClientReplyTo(message), mode, level, life));
     }
 
     @Override
@@ -78,7 +89,7 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
 
     @Override
     public void send(Destination to, Message message, int mode, int level, long life) throws JMSException {
-        onProducer(producer -> producer.send(to, message, mode, level, life));
+        onProducer(producer -> producer.send(unwrap(to), withClientReplyTo(message), mode, level, life));
     }
 
     @Override

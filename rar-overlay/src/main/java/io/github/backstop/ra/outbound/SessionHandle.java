@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import static io.github.backstop.ra.config.DestinationBean.unwrap;
+
 import io.github.backstop.ra.outbound.ConsumerHandle.Source;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.Destination;
@@ -96,8 +98,8 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
 
     @Override
     public ProducerHandle createProducer(Destination destination) throws JMSException {
-        return new ProducerHandle(binding, destination,
-                destination == null ? anonymous : new PerSession<>(session -> session.createProducer(destination)));
+        return new ProducerHandle(binding, destination, destination == null ? anonymous
+                : new PerSession<>(session -> session.createProducer(unwrap(destination))));
     }
 
     @Override
@@ -156,7 +158,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     public ConsumerHandle createSharedConsumer(Topic topic, String name, String selector) throws JMSException {
         refuseOn(Api.QUEUE, "createSharedConsumer");
         return new ConsumerHandle(this, new Source(topic, false, false),
-                session -> session.createSharedConsumer(topic, name, selector));
+                session -> session.createSharedConsumer(unwrap(topic), name, selector));
     }
 
     @Override
@@ -168,7 +170,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     public ConsumerHandle createSharedDurableConsumer(Topic topic, String name, String selector) throws JMSException {
         refuseOn(Api.QUEUE, "createSharedDurableConsumer");
         return new ConsumerHandle(this, new Source(topic, true, false),
-                session -> session.createSharedDurableConsumer(topic, name, selector));
+                session -> session.createSharedDurableConsumer(unwrap(topic), name, selector));
     }
 
     @Override
@@ -181,7 +183,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
             throws JMSException {
         refuseOn(Api.QUEUE, "createDurableConsumer");
         return new ConsumerHandle(this, new Source(topic, true, noLocal),
-                session -> session.createDurableConsumer(topic, name, selector, noLocal));
+                session -> session.createDurableConsumer(unwrap(topic), name, selector, noLocal));
     }
 
     @Override
@@ -194,7 +196,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
             throws JMSException {
         refuseOn(Api.QUEUE, "createDurableSubscriber");
         return new ConsumerHandle(this, new Source(topic, true, noLocal),
-                session -> session.createDurableSubscriber(topic, name, selector, noLocal));
+                session -> session.createDurableSubscriber(unwrap(topic), name, selector, noLocal));
     }
 
     @Override

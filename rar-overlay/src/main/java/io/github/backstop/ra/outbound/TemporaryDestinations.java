@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import static io.github.backstop.ra.config.DestinationBean.unwrap;
+
 import jakarta.jms.Destination;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
@@ -56,7 +58,7 @@ final class TemporaryDestinations {
     /** Opens a consumer or browser. The client refuses another connection's temporary destination, but not its name. */
     <T> T open(Session session, Destination destination, Opener<T> opener) throws JMSException {
         try {
-            return opener.open(destination);
+            return opener.open(unwrap(destination));
         } catch (JMSException e) {
             if (destination instanceof TemporaryQueue queue && queues.containsKey(queue.getQueueName())) {
                 return opener.open(session.createQueue(queue.getQueueName()));

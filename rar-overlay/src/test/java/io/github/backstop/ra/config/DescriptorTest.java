@@ -3,10 +3,13 @@ package io.github.backstop.ra.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.BackstopQueue;
 import io.github.backstop.ra.BackstopResourceAdapter;
+import io.github.backstop.ra.BackstopTopic;
 import io.github.backstop.ra.ListenerPortSettings;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import java.beans.Introspector;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** Table, beans and ra.xml say the same. */
@@ -36,7 +41,9 @@ class DescriptorTest {
                 Arguments.of(BackstopManagedConnectionFactory.class, "connection-definition",
                         AdapterProperties.CONNECTION),
                 Arguments.of(BackstopActivationSpec.class, "activationspec", AdapterProperties.ACTIVATION_SPEC),
-                Arguments.of(ListenerPortSettings.class, "adminobject", AdapterProperties.LISTENER_PORT_SETTINGS));
+                Arguments.of(ListenerPortSettings.class, "adminobject", AdapterProperties.PORT_OBJECT),
+                Arguments.of(BackstopQueue.class, "adminobject", DestinationProperties.QUEUE),
+                Arguments.of(BackstopTopic.class, "adminobject", DestinationProperties.TOPIC));
     }
 
     @ParameterizedTest
@@ -46,7 +53,8 @@ class DescriptorTest {
         List<String> properties = Arrays.stream(Introspector.getBeanInfo(bean).getPropertyDescriptors())
                 .filter(property -> property.getPropertyType() == String.class && property.getWriteMethod() != null)
                 .map(PropertyDescriptor::getName).toList();
-        assertThat(properties).containsExactlyInAnyOrderElementsOf(names(table));
+        assertThat(properties).containsExactlyInAnyOrderElementsOf(
+                Stream.concat(names(table).stream(), AccessorSources.aliases(table).keySet().stream()).toList());
     }
 
     @ParameterizedTest
@@ -67,7 +75,7 @@ class DescriptorTest {
     @MethodSource("components")
     void theDescriptorDeclaresThePropertiesOfTheTableInItsOrder(Class<?> bean, String element, PropertyTable table)
             throws Exception {
-        assertThat(declared(element)).containsExactlyElementsOf(names(table));
+        assertThat(declared(element, bean)).containsExactlyElementsOf(names(table));
     }
 
     @Test
@@ -93,15 +101,20 @@ class DescriptorTest {
 
     @Test
     void passwordsAndWhatMayHoldThemAreConfidentialEverywhere() throws Exception {
-        assertThat(document().getElementsByTagName("config-property-confidential").getLength())
-                .as("password 5 times, delegateProperties twice, delegateActivationProperties").isEqualTo(8);
+        NodeList names = document().getElementsByTagName("config-property-name");
+        for (int i = 0; i < names.getLength(); i++) {
+            String name = names.item(i).getTextContent();
+            Element property = (Element) names.item(i).getParentNode();
+            assertThat(property.getElementsByTagName("config-property-confidential").getLength()).as(name)
+                    .isEqualTo(name.matches(".*([pP]assword|Properties|ExitInit|SocketFactory)") ? 1 : 0);
+        }
         assertThat(AdapterProperties.PASSWORD.show("secret")).isEqualTo("***");
     }
 
     @Test
     void theDocumentedPropertiesAreThoseOfTheTable() throws Exception {
         assertThat(Files.readString(Path.of("../docs/adapter-properties.md")))
-                .as("write it anew: mvn -pl rar-overlay exec:java@documentation")
+                .as("write it anew: mvn compile -pl rar-overlay -am -Ddocs.phase=compile")
                 .isEqualTo(PropertyDocumentation.text());
     }
 
@@ -116,8 +129,11 @@ class DescriptorTest {
         return table.definitions().stream().map(PropertyDefinition::name).toList();
     }
 
-    private static List<String> declared(String element) throws Exception {
+    private static List<String> declared(String element, Class<?> bean) throws Exception {
         Node parent = document().getElementsByTagName(element).item(0);
+        while (!parent.getTextContent().contains(bean.getName())) {
+            parent = parent.getNextSibling();
+        }
         List<String> names = new ArrayList<>();
         for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
             if (node instanceof Element child && child.getTagName().equals("config-property")) {

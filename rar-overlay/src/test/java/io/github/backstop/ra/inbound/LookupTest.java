@@ -67,7 +67,7 @@ class LookupTest {
         bindFactory("127.0.0.1", site.queueManager().port());
         assertThatThrownBy(() -> site.activate(PORT, bean, byName())).isInstanceOf(InvalidPropertyException.class)
                 .hasMessageStartingWith("destinationLookup=jms/orders is not allowed: the global JNDI name of a "
-                        + "jakarta.jms.Queue; the lookup failed");
+                        + "jakarta.jms.Queue or Topic; the lookup failed");
         assertThat(Ports.all()).isEmpty();
     }
 

@@ -30,7 +30,9 @@ public record PropertyDefinition<T>(String name, Class<T> type, T defaultValue, 
 
     /** A property that accepts everything its type can hold; narrow it with the {@code with} methods. */
     public static <T> PropertyDefinition<T> of(String name, Class<T> type, T defaultValue, String meaning) {
-        return new PropertyDefinition<>(name, type, defaultValue, AllowedValues.any(), "", meaning, "", "", false);
+        AllowedValues<T> all = type == Boolean.class ? new AllowedValues<>(value -> true, "true or false")
+                : AllowedValues.any();
+        return new PropertyDefinition<>(name, type, defaultValue, all, "", meaning, "", "", false);
     }
 
     public static <E extends Enum<E>> PropertyDefinition<E> choice(String name, E defaultValue, String meaning) {
@@ -89,9 +91,11 @@ public record PropertyDefinition<T>(String name, Class<T> type, T defaultValue, 
         }
     }
 
-    /** The value as shown to people. */
+    /** The value as shown to people. A URL is shown without its credentials and query, which may hold a token. */
     public String show(Object value) {
-        return confidential && value != null ? "***" : String.valueOf(value);
+        String text = confidential && value != null ? "***" : String.valueOf(value);
+        return name.endsWith("URL") && !text.startsWith("file:")
+                ? text.replaceFirst("(?s)^(\\w+:/+)?.*@", "$1***@").replaceFirst("(?s)\\?.*", "?***") : text;
     }
 
     private Object convert(String text) {

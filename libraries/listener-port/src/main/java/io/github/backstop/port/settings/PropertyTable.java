@@ -40,8 +40,21 @@ public final class PropertyTable implements Iterable<PropertyDefinition<?>> {
 
     /** @throws InvalidPropertyException if no such property exists; it lists those that do */
     public PropertyDefinition<?> get(String name, String value) {
-        return find(name).orElseThrow(() -> new InvalidPropertyException(name, value,
-                "there is no such property, only " + String.join(", ", byName.keySet())));
+        return find(name).orElseThrow(() -> {
+            boolean secret = Spelling.closest(name, names()).map(meant -> byName.get(meant).confidential())
+                    .orElse(false);
+            return new InvalidPropertyException(name, secret ? "***" : value, "there is no such property, only "
+                    + String.join(", ", names()) + Spelling.hint(name, names()));
+        });
+    }
+
+    public List<String> names() {
+        return List.copyOf(byName.keySet());
+    }
+
+    /** Returns this table without the properties that the other one names. */
+    public PropertyTable without(PropertyTable other) {
+        return new PropertyTable(byName.values().stream().filter(one -> other.find(one.name()).isEmpty()).toList());
     }
 
     public boolean contains(PropertyDefinition<?> definition) {

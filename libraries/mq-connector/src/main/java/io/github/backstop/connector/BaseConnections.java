@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.connector;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import java.util.Hashtable;
+import java.util.Map;
+
+/** Connects with the IBM MQ classes for Java, which can inquire about objects and pass message context. */
+final class BaseConnections {
+    // IBM declares these names only in its deprecated MQC interface
+    private static final String HEADER_COMPRESSION = "Header Compression Property";
+    private static final String MESSAGE_COMPRESSION = "Message Compression Property";
+    private static final String SHARING_CONVERSATIONS = "sharingConversations";
+
+    /** The base classes' name for each JMS option that affects the connection. The rest concern JMS objects only. */
+    private static final Map<String, String> KEYS = Map.ofEntries(
+            Map.entry(WMQConstants.WMQ_APPLICATIONNAME, CMQC.APPNAME_PROPERTY),
+            Map.entry(WMQConstants.USER_AUTHENTICATION_MQCSP, CMQC.USE_MQCSP_AUTHENTICATION_PROPERTY),
+            Map.entry(WMQConstants.WMQ_QMGR_CCSID, CMQC.CCSID_PROPERTY),
+            Map.entry(WMQConstants.WMQ_LOCAL_ADDRESS, CMQC.LOCAL_ADDRESS_PROPERTY),
+            Map.entry(WMQConstants.WMQ_HEADER_COMP, HEADER_COMPRESSION),
+            Map.entry(WMQConstants.WMQ_MSG_COMP, MESSAGE_COMPRESSION),
+            Map.entry(WMQConstants.WMQ_SSL_CIPHER_SUITE, CMQC.SSL_CIPHER_SUITE_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SSL_PEER_NAME, CMQC.SSL_PEER_NAME_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SSL_FIPS_REQUIRED, CMQC.SSL_FIPS_REQUIRED_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SSL_KEY_RESETCOUNT, CMQC.SSL_RESET_COUNT_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SSL_SOCKET_FACTORY, CMQC.SSL_SOCKET_FACTORY_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SSL_CERT_STORES_COL, CMQC.SSL_CERT_STORE_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SECURITY_EXIT, CMQC.CHANNEL_SECURITY_EXIT_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SECURITY_EXIT_INIT, CMQC.CHANNEL_SECURITY_EXIT_USER_DATA_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SEND_EXIT, CMQC.CHANNEL_SEND_EXIT_PROPERTY),
+            Map.entry(WMQConstants.WMQ_SEND_EXIT_INIT, CMQC.CHANNEL_SEND_EXIT_USER_DATA_PROPERTY),
+            Map.entry(WMQConstants.WMQ_RECEIVE_EXIT, CMQC.CHANNEL_RECEIVE_EXIT_PROPERTY),
+            Map.entry(WMQConstants.WMQ_RECEIVE_EXIT_INIT, CMQC.CHANNEL_RECEIVE_EXIT_USER_DATA_PROPERTY));
+
+    private final ConnectionConfig config;
+
+    BaseConnections(ConnectionConfig config) {
+        this.config = config;
+    }
+
+    MQQueueManager open(String wanted) throws MQException {
+        String name = config.get(ConnectionProperties.QUEUE_MANAGER);
+        MQException failure = null;
+        for (Route route : Route.of(config, !wanted.isEmpty())) {
+            try {
+                MQQueueManager manager = route instanceof Route.Table table
+                        ? new MQQueueManager(name, properties(route), table.url())
+                        : new MQQueueManager(name, properties(route));
+                if (!wanted.isEmpty()) {
+                    disconnectUnless(wanted, manager);
+                }
+                return manager;
+            } catch (InvalidPropertyException e) {
+                throw ConnectFailure.invalid(e);
+            } catch (MQException e) {
+                failure = ConnectFailure.moreUseful(failure,
+                        ConnectFailure.explain(e, route).map(MQException.class::cast).orElse(e));
+            }
+        }
+        throw failure;
+    }
+
+    private static void disconnectUnless(String wanted, MQQueueManager manager) throws MQException {
+        String reached = "";
+        try {
+            reached = manager.getAttributeString(CMQC.MQCA_Q_MGR_IDENTIFIER, CMQC.MQ_Q_MGR_IDENTIFIER_LENGTH).trim();
+        } finally {
+            if (!wanted.equals(reached)) {
+                manager.disconnect();
+            }
+        }
+        if (!wanted.equals(reached)) {
+            throw ConnectFailure.wrongQueueManager(wanted, reached);
+        }
+    }
+
+    @SuppressWarnings("JdkObsolete") // the client's constructors take a Hashtable
+    private Hashtable<String, Object> properties(Route route) {
+        Hashtable<String, Object> properties = new Hashtable<>();
+        properties.put(CMQC.TRANSPORT_PROPERTY, route instanceof Route.Bindings ? CMQC.TRANSPORT_MQSERIES_BINDINGS
+                : CMQC.TRANSPORT_MQSERIES_CLIENT);
+        if (route instanceof Route.Tcp tcp) {
+            properties.put(CMQC.HOST_NAME_PROPERTY, tcp.address().host());
+            properties.put(CMQC.PORT_PROPERTY, tcp.address().port());
+            properties.put(CMQC.CHANNEL_PROPERTY, config.get(ConnectionProperties.CHANNEL));
+        }
+        if (!config.get(ConnectionProperties.USER_NAME).isEmpty()) {
+            properties.put(CMQC.USER_ID_PROPERTY, config.get(ConnectionProperties.USER_NAME));
+            properties.put(CMQC.PASSWORD_PROPERTY, config.password());
+        }
+        config.clientOptions().forEach((key, value) -> {
+            if (KEYS.containsKey(key)) {
+                properties.put(KEYS.get(key), value);
+            } else if (key.equals(WMQConstants.WMQ_SHARE_CONV_ALLOWED) && value.toString().equals("0")) {
+                properties.put(SHARING_CONVERSATIONS, 1);
+            }
+        });
+        return properties;
+    }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.connector;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.constants.MQConstants;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A failure to connect whose message, unlike that of a plain MQException, says what is wrong. It has no secrets. */
+public final class ConnectFailure extends MQException {
+    private static final long serialVersionUID = 1L;
+    private static final int MAXIMUM_CAUSES = 30;
+    private static final Set<Integer> UNREACHABLE = Set.of(CMQC.MQRC_HOST_NOT_AVAILABLE,
+            CMQC.MQRC_Q_MGR_NOT_AVAILABLE, CMQC.MQRC_STANDBY_Q_MGR, CMQC.MQRC_MODULE_NOT_FOUND);
+
+    private final String explanation;
+
+    private ConnectFailure(int reason, String explanation) {
+        super(CMQC.MQCC_FAILED, reason, MqConnector.class.getSimpleName());
+        this.explanation = explanation;
+    }
+
+    static ConnectFailure invalid(InvalidPropertyException refused) {
+        return new ConnectFailure(CMQC.MQRC_KEY_REPOSITORY_ERROR, refused.getMessage());
+    }
+
+    static ConnectFailure wrongQueueManager(String wanted, String reached) {
+        return new ConnectFailure(CMQC.MQRC_Q_MGR_NOT_AVAILABLE, "queue manager " + wanted
+                + " is not available; the connection reached " + reached);
+    }
+
+    /** Returns a replacement for an exception of the client that hides its cause or may quote a secret. */
+    static Optional<ConnectFailure> explain(Exception thrown, Route route) {
+        List<Throwable> causes = causes(thrown);
+        int reason = reason(thrown);
+        if (route instanceof Route.Bindings && (reason == CMQC.MQRC_MODULE_NOT_FOUND
+                || causes.stream().anyMatch(UnsatisfiedLinkError.class::isInstance))) {
+            return Optional.of(new ConnectFailure(CMQC.MQRC_MODULE_NOT_FOUND, "bindings mode needs IBM's native "
+                    + "library mqjbnd, which cannot be loaded; add its directory to java.library.path, or set "
+                    + "transportType=CLIENT"));
+        }
+        String root = causes.get(causes.size() - 1).toString().lines().findFirst().orElse("");
+        if (route instanceof Route.Table table) {
+            String url = table.url().toString();
+            String masked = ConnectionProperties.CCDT_URL.show(url);
+            if (!masked.equals(url)) {
+                return Optional.of(new ConnectFailure(reason, "cannot connect with channel table " + masked + ": "
+                        + hide(hide(root.replace(url, masked), table.url().getUserInfo()), table.url().getQuery())));
+            }
+        }
+        return MQConstants.lookupReasonCode(reason).matches(".*(JSSE|SSL|CIPHER).*")
+                ? Optional.of(new ConnectFailure(reason, "the TLS connection failed: " + root)) : Optional.empty();
+    }
+
+    /** A refusal by one queue manager tells more than the silence of its standby. The earlier one may be null. */
+    static <E extends Exception> E moreUseful(E earlier, E later) {
+        return earlier != null && !UNREACHABLE.contains(reason(earlier)) && UNREACHABLE.contains(reason(later))
+                ? earlier : later;
+    }
+
+    private static String hide(String text, String secret) {
+        return secret == null || secret.isEmpty() ? text : text.replace(secret, "***");
+    }
+
+    private static int reason(Exception thrown) {
+        return causes(thrown).stream().filter(MQException.class::isInstance)
+                .map(cause -> ((MQException) cause).getReason()).findFirst().orElse(CMQC.MQRC_UNEXPECTED_ERROR);
+    }
+
+    private static List<Throwable> causes(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAXIMUM_CAUSES).toList();
+    }
+
+    @Override
+    public String getMessage() {
+        return explanation;
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.connector;
+
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.port.settings.PropertyValues;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertStore;
+import java.security.cert.LDAPCertStoreParameters;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Vector;
+
+/** Validated connection properties. Creating one reads no file and opens no connection. */
+public final class ConnectionConfig {
+    enum Transport { CLIENT, BINDINGS, BINDINGS_THEN_CLIENT }
+
+    private static final int LDAP_PORT = 389;
+
+    private final PropertyValues values;
+    private final String password;
+    private final Map<String, Object> options = new LinkedHashMap<>();
+
+    private ConnectionConfig(Map<String, String> properties) {
+        values = ClientProperty.parse(ConnectionProperties.TABLE, properties);
+        // parsing strips spaces, which may be part of a password
+        password = Objects.requireNonNullElse(properties.get(ConnectionProperties.PASSWORD.name()), "");
+        SecurityProperties.check(values, transport() == Transport.BINDINGS, channelTable().isPresent());
+        if (transport() == Transport.BINDINGS && channelTable().isPresent()) {
+            throw new InvalidPropertyException(ConnectionProperties.TRANSPORT_TYPE.name(), "BINDINGS",
+                    "CLIENT, because ccdtURL is set");
+        }
+        options.putAll(ArbitraryProperties.parse(values.get(ConnectionProperties.ARBITRARY_PROPERTIES)));
+        options.putAll(ClientProperty.convert(ConnectionProperties.CHANNEL_OPTIONS, values));
+        options.putAll(ClientProperty.convert(ConnectionProperties.CLIENT_OPTIONS, values));
+        options.putAll(ClientProperty.convert(SecurityProperties.CLIENT_OPTIONS, values));
+        if (!get(ConnectionProperties.APPLICATION_NAME).isEmpty()) {
+            options.put(WMQConstants.WMQ_APPLICATIONNAME, get(ConnectionProperties.APPLICATION_NAME));
+        }
+    }
+
+    /**
+     * Validates values given by the names of {@link ConnectionProperties#TABLE}.
+     *
+     * @throws InvalidPropertyException for an unknown name, an invalid value, or security that would not be enforced
+     */
+    public static ConnectionConfig of(Map<String, String> properties) {
+        return new ConnectionConfig(properties);
+    }
+
+    String get(PropertyDefinition<String> property) {
+        return values.get(property);
+    }
+
+    String password() {
+        return password;
+    }
+
+    Transport transport() {
+        Transport configured = Transport.valueOf(get(ConnectionProperties.TRANSPORT_TYPE).toUpperCase(Locale.ROOT));
+        boolean needsChannel = channelTable().isPresent() || !SecurityProperties.inUse(values).isEmpty();
+        return configured == Transport.BINDINGS_THEN_CLIENT && needsChannel ? Transport.CLIENT : configured;
+    }
+
+    List<ConnectionName> addresses() {
+        String list = get(ConnectionProperties.CONNECTION_NAME_LIST);
+        return !list.isEmpty() ? ConnectionName.parseList(list) : List.of(
+                new ConnectionName(get(ConnectionProperties.HOST_NAME), values.get(ConnectionProperties.PORT)));
+    }
+
+    Optional<URL> channelTable() {
+        String url = get(ConnectionProperties.CCDT_URL);
+        try {
+            return url.isEmpty() ? Optional.empty() : Optional.of(new URL(url));
+        } catch (MalformedURLException e) {
+            throw new IllegalStateException("ccdtURL was validated", e);
+        }
+    }
+
+    /** Returns the options of both kinds of connection, by the JMS client's names. Reads the key stores. */
+    @SuppressWarnings("JdkObsolete") // the base classes accept a compression list only as a Vector
+    Map<String, Object> clientOptions() {
+        Map<String, Object> all = new LinkedHashMap<>(options);
+        SocketFactories.of(values).ifPresent(factory -> all.put(WMQConstants.WMQ_SSL_SOCKET_FACTORY, factory));
+        String servers = get(SecurityProperties.CERT_STORES);
+        if (!servers.isEmpty()) {
+            all.put(WMQConstants.WMQ_SSL_CERT_STORES_COL,
+                    Arrays.stream(servers.split("\\s+", -1)).map(ConnectionConfig::certStore).toList());
+        }
+        all.replaceAll((key, value) -> value instanceof List<?> list ? new Vector<>(list) : value);
+        return all;
+    }
+
+    private static CertStore certStore(String server) {
+        URI uri = URI.create(server);
+        try {
+            return CertStore.getInstance("LDAP",
+                    new LDAPCertStoreParameters(uri.getHost(), uri.getPort() < 0 ? LDAP_PORT : uri.getPort()));
+        } catch (GeneralSecurityException e) {
+            throw new InvalidPropertyException(SecurityProperties.CERT_STORES.name(), server,
+                    "an LDAP server that answers (" + e.getMessage() + ")");
+        }
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.connector;
+
+import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.jakarta.jms.MQXAConnectionFactory;
+import com.ibm.msg.client.jakarta.jms.JmsReadablePropertyContext;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
+import jakarta.jms.XAConnection;
+import java.util.Map;
+import java.util.Objects;
+
+/** Connects with the IBM MQ classes for Jakarta Messaging. */
+final class JmsConnections {
+    private final ConnectionConfig config;
+    private final String user;
+
+    private interface Opener<C extends Connection> {
+        C open(MQXAConnectionFactory factory) throws JMSException;
+    }
+
+    JmsConnections(ConnectionConfig config) {
+        this.config = config;
+        user = config.get(ConnectionProperties.USER_NAME);
+    }
+
+    Connection open(String queueManagerId) throws JMSException {
+        return connect(queueManagerId, factory -> user.isEmpty() ? factory.createConnection()
+                : factory.createConnection(user, config.password()));
+    }
+
+    XAConnection openXa(String queueManagerId) throws JMSException {
+        return connect(queueManagerId, factory -> user.isEmpty() ? factory.createXAConnection()
+                : factory.createXAConnection(user, config.password()));
+    }
+
+    static String queueManagerId(Connection connection) {
+        try {
+            return connection instanceof JmsReadablePropertyContext properties ? Objects.requireNonNullElse(
+                    properties.getStringProperty(WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID), "").trim() : "";
+        } catch (JMSException e) {
+            return "";
+        }
+    }
+
+    private <C extends Connection> C connect(String wanted, Opener<C> opener) throws JMSException {
+        JMSException failure = null;
+        for (Route route : Route.of(config, !wanted.isEmpty())) {
+            JMSException attempt;
+            try {
+                C connection = opener.open(factory(route));
+                String reached = queueManagerId(connection);
+                if (wanted.isEmpty() || wanted.equals(reached)) {
+                    return connection;
+                }
+                connection.close();
+                attempt = wrap(ConnectFailure.wrongQueueManager(wanted, reached), null);
+            } catch (InvalidPropertyException e) {
+                throw wrap(ConnectFailure.invalid(e), null);
+            } catch (JMSException e) {
+                attempt = ConnectFailure.explain(e, route).map(clear -> wrap(clear, e.getErrorCode())).orElse(e);
+            }
+            failure = ConnectFailure.moreUseful(failure, attempt);
+        }
+        throw failure;
+    }
+
+    private static JMSException wrap(ConnectFailure failure, String code) {
+        JMSException wrapped = failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED
+                ? new JMSSecurityException(failure.getMessage(), code) : new JMSException(failure.getMessage(), code);
+        wrapped.setLinkedException(failure);
+        wrapped.initCause(failure);
+        return wrapped;
+    }
+
+    private MQXAConnectionFactory factory(Route route) throws JMSException {
+        MQXAConnectionFactory factory = new MQXAConnectionFactory();
+        factory.setTransportType(route instanceof Route.Bindings ? WMQConstants.WMQ_CM_BINDINGS
+                : WMQConstants.WMQ_CM_CLIENT);
+        factory.setQueueManager(config.get(ConnectionProperties.QUEUE_MANAGER));
+        if (route instanceof Route.Table table) {
+            factory.setCCDTURL(table.url()); // the client refuses a channel name beside it (2423)
+        } else if (route instanceof Route.Tcp tcp) {
+            factory.setChannel(config.get(ConnectionProperties.CHANNEL));
+            factory.setConnectionNameList(tcp.address().toString());
+        }
+        for (Map.Entry<String, Object> option : config.clientOptions().entrySet()) {
+            factory.setObjectProperty(option.getKey(), option.getValue());
+        }
+        // otherwise a failed consumer is never reported
+        factory.setAsyncExceptions(WMQConstants.ASYNC_EXCEPTIONS_ALL);
+        // callers reconnect, because the client cannot do so under XA
+        factory.setClientReconnectOptions(WMQConstants.WMQ_CLIENT_RECONNECT_DISABLED);
+        if (!config.get(ConnectionProperties.CLIENT_ID).isEmpty()) {
+            factory.setClientID(config.get(ConnectionProperties.CLIENT_ID));
+        }
+        return factory;
+    }
+}

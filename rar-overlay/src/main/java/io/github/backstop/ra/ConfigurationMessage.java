@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import java.lang.System.Logger;
+import java.util.Locale;
+
+/** Warnings about configuration. The ids are stable. */
+enum ConfigurationMessage {
+    MISSPELT("BSTP0300W", "%s: the activation property %s does not exist and has no effect; did you mean %s?"),
+    NOT_IN_JNDI("BSTP0301W", "port %s: useJNDI=true, but no destination is bound to %s, so it is used as the queue "
+            + "name or topic string; create the administered object, or set useJNDI=false"),
+    GROUP("BSTP0302W", "port %s: queueManager=%s is a group, so transaction recovery and message moves may not reach "
+            + "the member that delivered a message; define one port for each queue manager to avoid this");
+
+    private static final Logger LOG = System.getLogger("io.github.backstop.ra");
+
+    private final String id;
+    private final String pattern;
+
+    ConfigurationMessage(String id, String pattern) {
+        this.id = id;
+        this.pattern = pattern;
+    }
+
+    void log(Object... facts) {
+        LOG.log(Logger.Level.WARNING, id + " " + String.format(Locale.ROOT, pattern, facts));
+    }
+}

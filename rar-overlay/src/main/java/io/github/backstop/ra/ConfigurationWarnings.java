@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import io.github.backstop.connector.ConnectionProperties;
+import io.github.backstop.port.settings.Spelling;
+import io.github.backstop.ra.config.ActivationConfig;
+import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.config.SubscriptionSettings;
+import io.github.backstop.ra.config.UnusedSettings;
+import java.lang.annotation.Annotation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Logs what an activation accepts although it may not be what was meant. */
+final class ConfigurationWarnings {
+    private ConfigurationWarnings() { }
+
+    /** Servers drop unknown properties before the adapter sees them, but the bean's annotation still has them. */
+    static void logMisspellings(String bean, Class<?> beanClass, BackstopActivationSpec spec) {
+        List<String> known = AdapterProperties.ACTIVATION_SPEC.names();
+        for (String name : annotatedProperties(beanClass)) {
+            if (!known.contains(name) && !ConnectionProperties.ALIASES.containsKey(name)) {
+                Spelling.closest(name, known)
+                        // Payara ignores case, and has then set the property
+                        .filter(meant -> !meant.equalsIgnoreCase(name) || !spec.given().containsKey(meant))
+                        .ifPresent(meant -> ConfigurationMessage.MISSPELT.log(bean, name, meant));
+            }
+        }
+    }
+
+    static void log(String port, BackstopActivationSpec spec, ActivationConfig config, Map<String, String> found) {
+        String subject = "port " + port;
+        UnusedSettings.log(subject, spec);
+        if (AdministeredObjects.fellBack(spec, found)) {
+            ConfigurationMessage.NOT_IN_JNDI.log(port, spec.getDestination());
+        }
+        if (config.delegate().isPresent()) {
+            return;
+        }
+        if (config.connection().isGroup()) {
+            ConfigurationMessage.GROUP.log(port, config.connection().queueManager());
+        }
+        if (config.subscription().isEmpty() && "Durable".equalsIgnoreCase(spec.getSubscriptionDurability())) {
+            UnusedSettings.log(subject, spec, AdapterProperties.SUBSCRIPTION_DURABILITY.name(),
+                    "Why: the destination is a queue.");
+        }
+        if (config.subscription().map(SubscriptionSettings::name).orElse("").isEmpty()) {
+            UnusedSettings.log(subject, spec, AdapterProperties.SUBSCRIPTION_NAME.name(),
+                    "Why: only a durable or shared subscription has a name.");
+        }
+    }
+
+    /** Uses reflection because a server need not show the Enterprise Beans API to a resource adapter. */
+    private static List<String> annotatedProperties(Class<?> beanClass) {
+        return Stream.ofNullable(beanClass).flatMap(type -> Arrays.stream(type.getAnnotations()))
+                .filter(annotation -> annotation.annotationType().getName().equals("jakarta.ejb.MessageDriven"))
+                .flatMap(annotation -> Arrays.stream((Annotation[]) element(annotation, "activationConfig")))
+                .map(property -> (String) element(property, "propertyName")).toList();
+    }
+
+    private static Object element(Annotation annotation, String name) {
+        try {
+            return annotation.annotationType().getMethod(name).invoke(annotation);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + name + " of " + annotation.annotationType(), e);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import io.github.backstop.connector.MqDestinations;
+import io.github.backstop.ra.config.ActivationConfig;
+import io.github.backstop.ra.config.DestinationUri;
+import io.github.backstop.ra.config.SubscriptionSettings;
+import io.github.backstop.ra.inbound.PortDestination;
+import io.github.backstop.ra.inbound.PortQueue;
+import io.github.backstop.ra.inbound.PortTopic;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.requeue.SourceQueue;
+import jakarta.jms.JMSException;
+import jakarta.jms.Queue;
+import jakarta.jms.Topic;
+import java.util.Map;
+import java.util.Optional;
+
+/** Creates the destination that a port consumes from, with the properties that affect receiving. */
+final class PortDestinations {
+    private PortDestinations() { }
+
+    static PortDestination of(ActivationConfig config, SourceQueue origin) throws JMSException {
+        Map<String, String> properties = config.destinationProperties();
+        Optional<SubscriptionSettings> subscription = config.subscription();
+        if (subscription.isPresent()) {
+            Topic topic = MqConnections.topic(subscription.get().topic());
+            return new PortTopic(MqDestinations.with(topic, properties), subscription.get());
+        }
+        Queue queue = MqConnections.queue(DestinationUri.forPort(config.destinationUri()));
+        return new PortQueue(config.destination(), MqDestinations.with(queue, properties), origin);
+    }
+}

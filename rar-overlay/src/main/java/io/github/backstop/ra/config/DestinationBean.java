@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.config;
+
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.ra.loader.ContextLoader;
+import jakarta.jms.Destination;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Queue;
+import java.util.Map;
+
+/**
+ * An administered queue or topic. It does not extend IBM's classes: Payara chooses a setter by the type of the getter,
+ * and their int getters would rule out values such as {@code targetClient=MQ}.
+ */
+public abstract class DestinationBean extends PropertyBean implements Destination {
+    private static final long serialVersionUID = 1L;
+
+    private transient volatile Resolved resolved;
+
+    private record Resolved(Map<String, String> properties, Destination destination) { }
+
+    protected DestinationBean() { }
+
+    /**
+     * Returns the destination to pass to IBM's client. Null and other providers' destinations are returned unchanged.
+     *
+     * @param <D> Destination, Queue or Topic
+     * @throws InvalidDestinationException if a property of the administered object is invalid
+     */
+    @SuppressWarnings("unchecked") // a queue resolves to a queue, a topic to a topic
+    public static <D extends Destination> D unwrap(D destination) throws JMSException {
+        return destination instanceof DestinationBean bean ? (D) bean.resolve() : destination;
+    }
+
+    /** Creates the destination of IBM's client. */
+    protected abstract Destination create(Map<String, String> properties) throws JMSException;
+
+    private Destination resolve() throws JMSException {
+        Map<String, String> properties = given();
+        Resolved last = resolved;
+        if (last == null || !last.properties().equals(properties)) {
+            try {
+                last = new Resolved(properties, ContextLoader.callAsAdapter(() -> create(properties)));
+            } catch (InvalidPropertyException e) {
+                throw new InvalidDestinationException(e.getMessage(), null, e);
+            }
+            resolved = last;
+        }
+        return last.destination();
+    }
+
+    @Override
+    public final boolean equals(Object other) {
+        return other instanceof DestinationBean bean && (bean instanceof Queue) == (this instanceof Queue)
+                && given().equals(bean.given());
+    }
+
+    @Override
+    public final int hashCode() {
+        return given().hashCode();
+    }
+
+    /** Returns the URI, as IBM's destinations do. Liberty passes this text as a bean's {@code destination}. */
+    @Override
+    public String toString() {
+        try {
+            return resolve().toString();
+        } catch (JMSException e) {
+            return "invalid destination: " + e.getMessage();
+        }
+    }
+}

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.BackstopQueue;
+import io.github.backstop.ra.BackstopTopic;
+import io.github.backstop.ra.ListenerPortSettings;
+import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestNaming;
+import jakarta.ejb.ActivationConfigProperty;
+import jakarta.ejb.MessageDriven;
+import jakarta.jms.Message;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The ways in which beans written for WebSphere or IBM's adapter name their destination. */
+@Tag("client")
+class ExistingBindingsTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final TestNaming naming = TestNaming.open();
+    private final AdapterLog log = new AdapterLog();
+    private final Site site = new Site("DEFINE QLOCAL(Q1)");
+    private final List<Message> messages = new CopyOnWriteArrayList<>();
+    private final TestBean bean = TestBean.transacted("bean", (message, transaction) -> messages.add(message));
+    private final BackstopQueue orders = new BackstopQueue();
+    private final ListenerPortSettings port = new ListenerPortSettings();
+
+    @MessageDriven(activationConfig = {
+        @ActivationConfigProperty(propertyName = "maxRetries", propertyValue = "3"),
+        @ActivationConfigProperty(propertyName = "pasword", propertyValue = "sesame"),
+        @ActivationConfigProperty(propertyName = "username", propertyValue = "app"),
+        @ActivationConfigProperty(propertyName = "resourceAdapter", propertyValue = "backstop")})
+    private static final class MisspeltBean { }
+
+    @BeforeEach
+    void bind() {
+        BackstopTopic prices = new BackstopTopic();
+        prices.setBaseTopicName("prices");
+        orders.setBaseQueueName("Q1");
+        port.setDestinationLookup("jms/orders");
+        Map.of("jms/orders", orders, "java:/jms/orders", orders, "jms/prices", prices, "lp/orders", port)
+                .forEach(naming::bind);
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+        log.close();
+        naming.close();
+    }
+
+    private void activate(MessageEndpointFactory factory, String properties) throws Exception {
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        Arrays.stream(properties.split(" ")).map(pair -> pair.split("=", 2))
+                .forEach(pair -> spec.giveAll(Map.of(pair[0], pair[1])));
+        spec.setResourceAdapter(site.adapter());
+        spec.validate();
+        site.adapter().endpointActivation(factory, spec);
+    }
+
+    private Message delivered() {
+        return await().atMost(PATIENCE).until(() -> messages, list -> !list.isEmpty()).get(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            useJNDI=true destination=jms/orders                              |
+            useJNDI=true destination=java:/jms/orders                        |
+            destination=jms/orders destinationType=javax.jms.Queue           |
+            destination=queue:///Q1                                          |
+            destinationLookup=jms/orders destination=old-id queueName=OLD    |
+            useJNDI=true destination=Q1                                      | BSTP0301W
+            destination=Q1 queueManager=*                                    | BSTP0302W
+            destination=Q1 subscriptionDurability=Durable subscriptionName=s | BSTP0106I BSTP0106I
+            """)
+    void consumesFromTheQueue(String properties, String logged) throws Exception {
+        activate(bean, properties);
+        site.send("order");
+
+        assertThat(delivered().getBody(String.class)).isEqualTo("order");
+        assertThat(Ports.port("bean").getDestination()).isEqualTo("Q1");
+        assertThat(log.lines().stream().filter(line -> line.matches("BSTP(030.|0106).*"))
+                .map(line -> line.split(" ")[0]).collect(Collectors.joining(" ")))
+                .isEqualTo(Objects.toString(logged, ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"destinationLookup=jms/prices subscriptionName=unused",
+        "useJNDI=true destination=jms/prices destinationType=javax.jms.Topic",
+        "destinationLookup=jms/prices subscriptionDurability=Durable subscriptionName=shared"})
+    void subscribesToTheTopic(String properties) throws Exception {
+        activate(bean, properties);
+        assertThat(Ports.awaitState("bean", "STARTED").getDestination()).isEqualTo("prices");
+        site.publish("prices", "42");
+
+        assertThat(delivered().getBody(String.class)).isEqualTo("42");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"destinationLookup=jms/orders", "destinationLookup=jms/orders engine=BACKSTOP",
+        "destinationLookup=jms/orders nonASFTimeout=200",
+        "destination=Q1 arbitraryProperties=mdReadEnabled=true receiveConversion=QMGR receiveCCSID=819"})
+    void receivesWithThePropertiesOfTheDestination(String properties) throws Exception {
+        orders.giveAll(Map.of("arbitraryProperties", "MDREAD=YES", "receiveConversion", "QMGR", "receiveCCSID", "819"));
+        activate(bean, properties);
+        site.send("order");
+
+        assertThat(delivered().getStringProperty("JMS_IBM_MQMD_BackoutCount")).isEqualTo("0");
+        assertThat(delivered().getStringProperty("JMS_IBM_Character_Set")).isEqualTo("ISO-8859-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            destinationLookup=jms/prices destinationType=javax.jms.Queue | destinationType=javax.jms.Queue is not
+            useJNDI=true destination=java:/jms/none                      | the lookup failed
+            listenerPortJndi=lp/none                                     | listenerPortJndi=lp/none is not
+            delegateClass=foreign.Adapter sslCipherSuite=*TLS13          | set it in delegateProperties
+            """)
+    void refusesWhatCannotWork(String properties, String message) {
+        assertThatThrownBy(() -> activate(bean, properties)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aPortDoesNotRestartOnItsOldQueueAfterItsObjectNamesAnother() throws Exception {
+        activate(bean, "listenerPortJndi=lp/orders");
+        Ports.awaitState("lp/orders", "STARTED").stop();
+        port.setDestinationLookup("jms/prices");
+        ListenerPortMXBean stopped = Ports.awaitState("lp/orders", "STOPPED");
+        stopped.start();
+
+        await().atMost(PATIENCE).until(stopped::getReason, reason -> reason.contains("restart the application"));
+        assertThat(stopped.getState()).isEqualTo("STOPPED");
+    }
+
+    @Test
+    void beansThatWildFlyNamesAlikeGetPortsOfTheirOwn() throws Exception {
+        for (String queue : List.of("A", "B")) {
+            activate(TestBean.transacted("backstopjakarta.jms.MessageListener", (message, transaction) -> { }),
+                    "initialState=STOPPED destination=" + queue);
+        }
+        assertThat(Ports.port(TestBean.class.getName()).getDestination()).isEqualTo("A");
+        assertThat(Ports.port(TestBean.class.getName() + "/B").getDestination()).isEqualTo("B");
+    }
+
+    @Test
+    void aMisspeltAnnotationPropertyGetsASuggestion() throws Exception {
+        activate((MessageEndpointFactory) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {MessageEndpointFactory.class}, (proxy, method, arguments) ->
+                        method.getName().equals("getEndpointClass") ? MisspeltBean.class
+                                : method.invoke(bean, arguments)), "destination=Q1 initialState=STOPPED");
+
+        assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0300W")).satisfiesExactly(
+                line -> assertThat(line).contains("maxRetries").endsWith("did you mean maximumRetries?"),
+                line -> assertThat(line).doesNotContain("sesame").endsWith("did you mean password?"));
+    }
+
+    @Test
+    void theLowerCaseUserNameOverridesAValueCopiedFromTheAdapter() throws Exception {
+        site.adapter().setUsername("inherited");
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        spec.setResourceAdapter(site.adapter());
+        assertThat(ConnectionSettings.of(spec, site.adapter()).userName()).isEqualTo("inherited");
+
+        spec.setUsername("own");
+        spec.setUserName("inherited");
+        assertThat(ConnectionSettings.of(spec, site.adapter()).userName()).isEqualTo("own");
+    }
+}
