@@ -20,6 +20,16 @@
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-mq-formats</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-mq-connector</artifactId>
+    </dependency>
+    <!-- optional, because only the commands need it and it must stay out of the RAR -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- IBM's, under its own licence: it goes beside the jar that you build, and is no part of Backstop -->
     <dependency>
       <groupId>com.ibm.mq</groupId>
@@ -28,6 +38,13 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-queue-manager</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-mq-connector</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.rules.RulesTable;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** By whose authority a message is put: PUTAUT of C-34. Messages are alice's. */
@@ -32,9 +34,9 @@ class PutAuthorityTest {
         List<String> said = new ArrayList<>();
         try (EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").user("handler", "secret")
                 .user("alice", "wonder").mqsc(MQSC).start()) {
-            MQQueueManager connection = new ConnectionOptions("HANDLER.SVRCONN",
-                    List.of(new ConnectionOptions.Address("127.0.0.1", queueManager.port())), "handler", "secret", "")
-                    .connect("QM1");
+            MQQueueManager connection = new MqConnector(Map.of("channel", "HANDLER.SVRCONN",
+                    "connectionNameList", "127.0.0.1(" + queueManager.port() + ")",
+                    "userName", "handler", "password", "secret")).baseConnection();
             for (String queue : List.of("ORDERS", "ORDERS", "HERS", "HERS")) {
                 Dead.to(queue).put(connection, "DLQ");
             }

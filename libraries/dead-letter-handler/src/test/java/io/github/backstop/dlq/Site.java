@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.rules.RulesTable;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -42,12 +44,8 @@ final class Site implements AutoCloseable, AfterEachCallback {
     }
 
     static MQQueueManager connect(int port) throws MQException {
-        return options(port).connect("");
-    }
-
-    static ConnectionOptions options(int port) {
-        return new ConnectionOptions(ConnectionOptions.DEFAULT_CHANNEL,
-                List.of(new ConnectionOptions.Address("127.0.0.1", port)), "", "", "");
+        return new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + port + ")",
+                "applicationName", "backstop-dead-letter-handler")).baseConnection();
     }
 
     Site dead(Dead message) throws MQException {

@@ -51,4 +51,13 @@ public final class MqConnector {
     public static String queueManagerId(Connection connection) {
         return JmsConnections.queueManagerId(connection);
     }
+
+    /** Says where the connections go, without any secret. */
+    @Override
+    public String toString() {
+        String route = config.transport() == ConnectionConfig.Transport.BINDINGS ? "bindings"
+                : config.channelTable().map(url -> "table " + ConnectionProperties.CCDT_URL.show(url))
+                        .orElse("channel " + config.get(ConnectionProperties.CHANNEL) + " at " + config.addresses());
+        return (config.get(ConnectionProperties.QUEUE_MANAGER) + " by " + route).strip();
+    }
 }

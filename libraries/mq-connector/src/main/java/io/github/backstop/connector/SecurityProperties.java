@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** TLS and channel exits. IBM's client ignores several of these in some combinations, so those are refused. */
 public final class SecurityProperties {
-    static final PropertyDefinition<String> CIPHER_SUITE = text("sslCipherSuite",
+    public static final PropertyDefinition<String> CIPHER_SUITE = text("sslCipherSuite",
             "Turns TLS on. A Java cipher suite that matches the channel's SSLCIPH, or an alias such as "
                     + "*TLS13ORHIGHER.");
     static final PropertyDefinition<String> PEER_NAME = text("sslPeerName",
