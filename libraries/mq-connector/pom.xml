@@ -56,6 +56,10 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <!-- dependent modules need the jar even when tests are skipped -->
+              <skip>false</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>
