@@ -3,6 +3,7 @@ package io.github.backstop.servers;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
@@ -27,7 +28,8 @@ final class ServerPort {
     }
 
     String text(String attribute) {
-        return attribute(attribute).map(Object::toString).orElse("");
+        return attribute(attribute)
+                .map(value -> value instanceof Object[] all ? Arrays.toString(all) : value.toString()).orElse("");
     }
 
     long number(String attribute) {
@@ -58,7 +60,7 @@ final class ServerPort {
         }
     }
 
-    private void invoke(String operation, String... arguments) {
+    void invoke(String operation, String... arguments) {
         String[] types = Stream.of(arguments).map(argument -> String.class.getName()).toArray(String[]::new);
         try {
             beans.invoke(objectName(), operation, arguments, types);
