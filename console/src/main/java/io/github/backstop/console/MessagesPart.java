@@ -39,8 +39,15 @@ final class MessagesPart {
                 """, port, id, id, markup(count == 0 ? "" : fill("<b>backed out %s</b>, ", count == 1 ? "once"
                         : count + " times")), size((Integer) message.get("length")), message.get("format").toString()
                         .isBlank() ? "no format" : message.get("format"), Boolean.TRUE.equals(message.get("persistent"))
-                        ? "persistent" : "not persistent", markup(putTime(message)),
+                        ? "persistent" : "not persistent", markup(putTime(message) + origin(message, place)),
                 markup(buttons(id, place, caller)));
+    }
+
+    private static String origin(CompositeData message, String place) {
+        if (place.equals("INPUT") || !message.containsKey("origin")) {
+            return "";
+        }
+        return "".equals(message.get("origin")) ? ", origin unknown" : fill(", from %s", message.get("origin"));
     }
 
     private static String putTime(CompositeData message) {
