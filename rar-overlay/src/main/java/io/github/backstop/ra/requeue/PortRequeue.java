@@ -3,8 +3,6 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
-import com.ibm.msg.client.jakarta.jms.JmsPropertyContext;
-import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.Activation;
@@ -24,10 +22,8 @@ import io.github.backstop.requeue.FailureDetails;
 import io.github.backstop.requeue.FailureHistory;
 import io.github.backstop.requeue.RequeueText;
 import jakarta.jms.Connection;
-import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.Clock;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -72,12 +68,7 @@ final class PortRequeue implements Requeue {
 
     @Override
     public void connectedTo(Connection consumer) {
-        try {
-            origin.queue().consumedAt(Objects.toString(((JmsPropertyContext) consumer)
-                    .getStringProperty(WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID), "").strip());
-        } catch (JMSException e) {
-            origin.queue().consumedAt("");
-        }
+        origin.queue().consumedAt(MqConnections.queueManagerId(consumer));
     }
 
     @Override

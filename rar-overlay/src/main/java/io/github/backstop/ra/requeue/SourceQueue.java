@@ -60,12 +60,7 @@ public final class SourceQueue {
 
     /** Connects to the consumer's queue manager: a connection name list or a CCDT may lead to others too. */
     public MQQueueManager connect(MqConnections connections) throws MQException {
-        MQQueueManager manager = connections.baseConnection();
-        if (!consumedAt.isEmpty() && !consumedAt.equals(QueueInquiry.identifier(manager))) {
-            manager.disconnect();
-            throw new MQException(CMQC.MQCC_FAILED, CMQC.MQRC_Q_MGR_NAME_ERROR, this);
-        }
-        return manager;
+        return connections.baseConnection(consumedAt);
     }
 
     /** As configured. */
