@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** docs/poison-messages.md has the rules about messages that are backed out, and the tests that it names cite them. */
+/** docs/conformance/poison-messages.md has the backout rules, and the tests that it names cite them. */
 class BackoutRulesTableTest {
 
     private final RuleTable rules;
 
     BackoutRulesTableTest() throws Exception {
-        rules = new RuleTable("docs/poison-messages.md", 'C');
+        rules = new RuleTable("docs/conformance/poison-messages.md", 'C');
     }
 
     @Test

@@ -35,7 +35,7 @@ class RulesOfDeadLettersTest {
     private final List<Row> rows = new ArrayList<>();
 
     RulesOfDeadLettersTest() throws IOException, URISyntaxException {
-        try (Stream<Path> chapters = Files.list(TestSources.root().resolve("docs"))) {
+        try (Stream<Path> chapters = Files.walk(TestSources.root().resolve("docs"))) {
             for (Path chapter : chapters.filter(file -> file.toString().endsWith(".md")).toList()) {
                 Files.readAllLines(chapter).stream().map(ROW::matcher).filter(Matcher::matches)
                         .map(row -> Row.of(row.group(1), row.group())).forEach(rows::add);
