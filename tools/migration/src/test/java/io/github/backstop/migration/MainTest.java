@@ -37,7 +37,8 @@ class MainTest {
         assertThat(Files.readString(server.resolve("payara.sh"))).contains("asadmin create-admin-object "
                 + "--raname backstop --restype io.github.backstop.ra.ListenerPortSettings --property "
                 + "'maximumRetries=5:maximumSessions=3:maximumMessages=1:initialState=STARTED:"
-                + "recoveryRetries=9:recoveryInterval=30' lp/OrdersLP\n",
+                + "recoveryRetries=9:recoveryInterval=30:connectionFactoryLookup=jms/OrdersQCF:"
+                + "destinationLookup=jms/Orders:description=Orders\\: new\\=yes' lp/OrdersLP\n",
                 "asadmin create-connector-resource --poolname jms_OrdersQCF_pool jms/OrdersQCF\n");
         assertThat(Files.readString(server.resolve("wildfly.cli"))).contains(
                 "/admin-objects=\"OrdersLP\":add(class-name=io.github.backstop.ra.ListenerPortSettings, "
@@ -76,13 +77,13 @@ class MainTest {
         }
     }
 
-    /** security.xml is not read, and no password is written. */
+    /** A password is only ever a reference to an environment variable. */
     @Test
     void noPasswordIsWritten() throws Exception {
         assertThat(run(CELLS.resolve("single").toString(), target.toString())).isZero();
         try (Stream<Path> files = Files.walk(target)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertThat(Files.readString(file)).doesNotContain("password=");
+                assertThat(Files.readString(file)).doesNotContainPattern("(?i)(?<!_)password=(?!\"?\\$\\{env)");
             }
         }
     }

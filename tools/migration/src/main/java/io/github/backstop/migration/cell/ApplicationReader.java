@@ -1,109 +1,94 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 
-/** Reads the bindings of an application's message-driven beans: those of EJB 3 and those before. */
+/**
+ * Reads an application from its archive and from the cell's {@code deployments} directory. The directory wins, since
+ * that is where WebSphere saves the bindings that an administrator changes.
+ */
 final class ApplicationReader {
     private static final int DEEPEST = 8;
-    private static final String EJB_JAR = "ejb-jar.xml";
 
-    private final Path cell;
-    private final Path application;
-    private final List<BeanBinding> beans = new ArrayList<>();
+    private final String name;
+    private final Map<String, ModuleFiles> deployed = new TreeMap<>();
+    private final List<String> targets = new ArrayList<>();
+    private final Map<String, List<String>> moduleTargets = new HashMap<>();
+    private Map<String, ModuleFiles> packed = Map.of();
+    private Archive archive;
+    private boolean archiveWins;
+
+    ApplicationReader(String name) {
+        this.name = name;
+    }
 
     /** @param application {@code applications/shop.ear} */
-    ApplicationReader(Path cell, Path application) {
-        this.cell = cell;
-        this.application = application;
-    }
-
-    List<BeanBinding> read() throws UnreadableCellException {
-        List<String> targets = new ArrayList<>();
-        List<Path> files = CellDirectory.files(application, DEEPEST).toList();
-        for (Path file : files) {
-            if (file.endsWith("deployment.xml")) {
-                targets.addAll(targets(XmlFile.read(cell, file)));
+    void readDeployment(Path cell, Path application) throws UnreadableCellException {
+        for (Path file : CellDirectory.files(application, DEEPEST).toList()) {
+            String path = application.relativize(file).toString().replace('\\', '/');
+            Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(path);
+            if (path.matches("(deployments/[^/]+/)?deployment\\.xml")) {
+                targets(XmlFile.read(cell, file));
+            } else if (descriptor.matches() && descriptor.group(1) != null && !descriptor.group(1).contains("-INF/")) {
+                deployed.computeIfAbsent(descriptor.group(1).replaceFirst("^deployments/([^/]+/)?", ""),
+                        module -> new ModuleFiles(CellDirectory.relative(cell, file)))
+                        .descriptors.put(descriptor.group(2), Descriptor.read(cell, file));
             }
         }
-        for (Path file : files) {
-            if (file.endsWith("ibm-ejb-jar-bnd.xmi")) {
-                beforeEjb3(file, targets);
-            } else if (file.endsWith("ibm-ejb-jar-bnd.xml")) {
-                ejb3(file, targets);
-            }
-        }
-        return beans;
     }
 
-    private static List<String> targets(XmlElement deployment) {
-        return deployment.descendants("deploymentTargets").map(target -> target.get("nodeName").isEmpty()
-                ? target.get("name") : target.get("nodeName") + "/" + target.get("name")).toList();
-    }
-
-    /** The bean is named by the id that it has in ejb-jar.xml. */
-    private void beforeEjb3(Path file, List<String> targets) throws UnreadableCellException {
-        XmlElement root = XmlFile.read(cell, file);
-        if (!root.name().equals("EJBJarBinding")) {
-            throw new UnreadableCellException(root.source(), "this is not WebSphere's ibm-ejb-jar-bnd.xmi: its root "
-                    + "element is " + root.name() + ", not EJBJarBinding");
-        }
-        Optional<XmlElement> ejbJar = ejbJar(file);
-        Map<String, XmlElement> byId = new HashMap<>();
-        ejbJar.ifPresent(jar -> jar.descendants("message-driven").forEach(bean -> byId.put(bean.get("id"), bean)));
-        root.children("ejbBindings").filter(binding -> binding.is("MessageDrivenBeanBinding")).forEach(binding -> {
-            String href = binding.children("enterpriseBean").map(bean -> bean.get("href")).findFirst().orElse("");
-            XmlElement bean = byId.get(href.substring(href.indexOf('#') + 1));
-            add(file, bean == null ? "" : bean.textOf("ejb-name"), binding.get("listenerInputPortName"),
-                    binding.get("activationSpecJndiName"), bean, targets, binding.source());
+    private void targets(XmlElement deployment) {
+        Map<String, String> byId = new HashMap<>();
+        deployment.descendants("deploymentTargets").forEach(target -> {
+            String path = (target.get("nodeName").isEmpty() ? "" : target.get("nodeName") + "/") + target.get("name");
+            byId.put(target.get("xmi:id"), path);
+            targets.add(path);
         });
+        deployment.descendants("modules").forEach(module -> moduleTargets.put(module.get("uri"),
+                module.children("targetMappings").map(mapping -> byId.get(mapping.get("target")))
+                        .filter(Objects::nonNull).toList()));
+        archiveWins = deployment.descendants("deployedObject")
+                .anyMatch(object -> object.get("useMetadataFromBinaries").equals("true"));
     }
 
-    private void ejb3(Path file, List<String> targets) throws UnreadableCellException {
-        XmlElement root = XmlFile.read(cell, file);
-        if (!root.name().equals("ejb-jar-bnd")) {
-            throw new UnreadableCellException(root.source(), "this is not WebSphere's ibm-ejb-jar-bnd.xml: its root "
-                    + "element is " + root.name() + ", not ejb-jar-bnd");
+    void useArchive(Archive found, Map<String, ModuleFiles> modules) {
+        archive = found;
+        packed = modules;
+    }
+
+    boolean hasModules(Set<String> paths) {
+        Set<String> own = (deployed.isEmpty() ? packed : deployed).keySet();
+        return !own.isEmpty() && paths.containsAll(own);
+    }
+
+    Application read() throws UnreadableCellException {
+        Map<String, ModuleFiles> merged = new TreeMap<>(packed);
+        for (Map.Entry<String, ModuleFiles> module : deployed.entrySet()) {
+            ModuleFiles inArchive = merged.putIfAbsent(module.getKey(), module.getValue());
+            if (inArchive == null && archive != null) {
+                throw new UnreadableCellException(archive.fileName() + ": lacks module " + module.getKey()
+                        + ", which the cell has in " + name + "; pass the installed archive with --ear");
+            } else if (inArchive != null && !archiveWins) {
+                inArchive.descriptors.putAll(module.getValue().descriptors);
+            }
         }
-        Map<String, XmlElement> byName = new HashMap<>();
-        ejbJar(file).ifPresent(jar -> jar.descendants("message-driven")
-                .forEach(bean -> byName.put(bean.textOf("ejb-name"), bean)));
-        root.descendants("message-driven").forEach(binding -> add(file, binding.get("name"),
-                binding.children("listener-port").map(port -> port.get("name")).findFirst().orElse(""),
-                binding.children("jca-adapter").map(adapter -> adapter.get("activation-spec-binding-name"))
-                        .findFirst().orElse(""), byName.get(binding.get("name")), targets, binding.source()));
-    }
-
-    /** @param descriptor null if there is none: EJB 3 has annotations */
-    private void add(Path file, String name, String port, String activationSpec, XmlElement descriptor,
-                     List<String> targets, Source source) {
-        boolean durable = descriptor != null && (descriptor.descendants("subscription-durability")
-                .anyMatch(element -> element.text().equalsIgnoreCase("Durable"))
-                || property(descriptor, "subscriptionDurability").equalsIgnoreCase("Durable"));
-        beans.add(new BeanBinding(application.getFileName().toString(), module(file), name, port, activationSpec,
-                durable, descriptor == null ? "" : property(descriptor, "subscriptionName"), targets, source));
-    }
-
-    /** Of the activation configuration; empty if it does not have it. */
-    private static String property(XmlElement bean, String name) {
-        return bean.descendants("activation-config-property")
-                .filter(property -> property.textOf("activation-config-property-name").equals(name))
-                .map(property -> property.textOf("activation-config-property-value")).findFirst().orElse("");
-    }
-
-    private Optional<XmlElement> ejbJar(Path binding) throws UnreadableCellException {
-        Path file = binding.resolveSibling(EJB_JAR);
-        return Files.isRegularFile(file) ? Optional.of(XmlFile.read(cell, file)) : Optional.empty();
-    }
-
-    /** The directory that has META-INF or WEB-INF. */
-    private static String module(Path binding) {
-        return binding.getParent().getParent().getFileName().toString();
+        merged.entrySet().removeIf(library -> library.getValue().descriptors.isEmpty()
+                && library.getValue().annotatedBeans.isEmpty() && !ModuleConfig.isWeb(library.getKey()));
+        List<ModuleConfig> modules = new ArrayList<>();
+        for (Map.Entry<String, ModuleFiles> module : merged.entrySet()) {
+            List<String> own = moduleTargets.getOrDefault(module.getKey(), List.of());
+            modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own.isEmpty() ? targets : own)
+                    .read());
+        }
+        return new Application(name, Optional.ofNullable(archive), modules, targets);
     }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.migration.cell;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A message-driven bean and what its binding names.
@@ -14,12 +15,22 @@ import java.util.List;
  * @param durable        whether its descriptor asks for a durable subscription
  * @param subscription   name of its subscription; blank: the descriptor does not have it
  * @param targets        servers ({@code node1/server1}) and clusters where it is installed; empty: not known
+ * @param destination    JNDI name that overrides the activation specification's, or blank
+ * @param alias          authentication alias that overrides the activation specification's, or blank
+ * @param properties     activation properties of its descriptor and annotation
  */
 public record BeanBinding(String application, String module, String bean, String port, String activationSpec,
-                          boolean durable, String subscription, List<String> targets, Source source) {
+                          boolean durable, String subscription, List<String> targets, Source source,
+                          String destination, String alias, Map<String, String> properties) {
+
+    /** A binding that overrides nothing. */
+    public BeanBinding(String application, String module, String bean, String port, String activationSpec,
+                       boolean durable, String subscription, List<String> targets, Source source) {
+        this(application, module, bean, port, activationSpec, durable, subscription, targets, source, "", "", Map.of());
+    }
 
     /** Whether its application runs there. */
     public boolean runsOn(ServerConfig server) {
-        return targets.isEmpty() || targets.contains(server.path()) || targets.contains(server.cluster());
+        return server.isAmong(targets);
     }
 }

@@ -1,43 +1,58 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.nio.file.ProviderNotFoundException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A cell as its files say. Immutable. */
 public final class Cell {
-    /** The names of node, server or cluster that a definition holds for; blank where its scope is wider. */
-    record Defined(Scope scope, String node, String server, String cluster, Resource resource) {
-        private boolean isSeenBy(ServerConfig one) {
-            return switch (scope) {
-                case CELL -> true;
-                case NODE -> node.equals(one.node());
-                case CLUSTER -> cluster.equals(one.cluster());
-                case SERVER -> node.equals(one.node()) && server.equals(one.name());
-            };
-        }
-    }
-
     private final String name;
     private final List<ServerConfig> servers;
-    private final List<Defined> resources;
-    private final List<BeanBinding> beans;
+    private final Map<String, Map<String, Resource>> resources;
+    private final List<Application> applications;
+    private final Security security;
 
-    Cell(String name, List<ServerConfig> servers, List<Defined> resources, List<BeanBinding> beans) {
+    /** @param resources by the path of each application server, then by JNDI name */
+    Cell(String name, List<ServerConfig> servers, Map<String, Map<String, Resource>> resources,
+         List<Application> applications, Security security) {
         this.name = name;
         this.servers = List.copyOf(servers);
-        this.resources = List.copyOf(resources);
-        this.beans = List.copyOf(beans);
+        this.resources = Map.copyOf(resources);
+        this.applications = List.copyOf(applications);
+        this.security = security;
     }
 
     /**
-     * @param directory of a profile, of its configuration, or of the cell
+     * @param directory of a profile, of its configuration, or of the cell; or a configuration archive
      * @throws UnreadableCellException if there is no cell, or one of its files is damaged
      */
     public static Cell read(Path directory) throws UnreadableCellException {
-        return new CellReader(CellDirectory.find(directory)).read();
+        return read(directory, List.of());
+    }
+
+    /**
+     * Reads a cell together with packed applications. Each replaces the archive of the installed application that has
+     * the same name or the same modules. Any other counts as installed on every application server.
+     */
+    public static Cell read(Path input, List<Path> applications) throws UnreadableCellException {
+        if (!Files.isRegularFile(input)) {
+            return new CellReader(input, CellDirectory.find(input, input)).read(applications);
+        }
+        try {
+            Limits.checkSize(input, Files.size(input), Limits.ARCHIVE_BYTES);
+            try (FileSystem archive = FileSystems.newFileSystem(input)) {
+                return new CellReader(input, CellDirectory.find(input, archive.getPath("/"))).read(applications);
+            }
+        } catch (IOException | ProviderNotFoundException e) {
+            throw new UnreadableCellException(input + ": neither a directory nor a readable .car or .zip archive");
+        }
     }
 
     public String name() {
@@ -51,20 +66,32 @@ public final class Cell {
 
     /** What the server sees under a JNDI name: the definition of the narrowest scope. */
     public Optional<Resource> find(ServerConfig server, String jndiName) {
-        return resources.stream().filter(defined -> defined.resource().jndiName().equals(jndiName))
-                .filter(defined -> defined.isSeenBy(server)).min(Comparator.comparing(Defined::scope))
-                .map(Defined::resource);
+        return Optional.ofNullable(resources.getOrDefault(server.path(), Map.of()).get(jndiName));
+    }
+
+    /** The messaging resources that the server sees, in the order of their JNDI names. */
+    public List<Resource> resources(ServerConfig server) {
+        return List.copyOf(resources.getOrDefault(server.path(), Map.of()).values());
     }
 
     /** Connection factories of IBM MQ that the server sees, one for each JNDI name, in the order of their names. */
     public List<Resource> mqFactories(ServerConfig server) {
-        return resources.stream().map(Defined::resource).filter(resource -> resource.isMq() && resource.isFactory())
-                .map(Resource::jndiName).distinct().sorted().map(name -> find(server, name)).flatMap(Optional::stream)
-                .filter(resource -> resource.isMq() && resource.isFactory()).toList();
+        return resources(server).stream().filter(resource -> resource.isMq() && resource.isFactory()).toList();
+    }
+
+    /** The applications that run on the server. */
+    public List<Application> applications(ServerConfig server) {
+        return applications.stream().filter(application -> server.isAmong(application.targets()))
+                .map(application -> application.on(server)).toList();
     }
 
     /** Of applications that run on the server. */
     public List<BeanBinding> beans(ServerConfig server) {
-        return beans.stream().filter(bean -> bean.runsOn(server)).toList();
+        return applications(server).stream().flatMap(application -> application.modules().stream())
+                .flatMap(module -> module.beans().stream()).toList();
+    }
+
+    public Security security() {
+        return security;
     }
 }

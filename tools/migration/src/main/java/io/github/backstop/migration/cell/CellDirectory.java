@@ -15,18 +15,25 @@ final class CellDirectory {
 
     private CellDirectory() { }
 
-    static Path find(Path directory) throws UnreadableCellException {
+    /** @param input what messages call the directory */
+    static Path find(Path input, Path directory) throws UnreadableCellException {
         if (!Files.isDirectory(directory)) {
-            throw new UnreadableCellException(directory + ": there is no such directory");
+            throw new UnreadableCellException(input + ": there is no such directory or archive");
         }
-        List<Path> cells = files(directory, DEEPEST).filter(file -> file.endsWith("server.xml"))
+        // a profile has copies of its cell in wstemp, config/temp and config/backup
+        Path start = Stream.of("config/cells", "cells").map(directory::resolve).filter(Files::isDirectory).findFirst()
+                .orElse(directory);
+        List<Path> all = files(start.resolve("."), DEEPEST).filter(file -> file.endsWith("server.xml"))
                 .map(CellDirectory::cellOf).filter(Objects::nonNull).distinct().sorted().toList();
+        List<Path> saved = all.stream()
+                .filter(cell -> cell.getParent() != null && cell.getParent().endsWith("config/cells")).toList();
+        List<Path> cells = saved.isEmpty() ? all : saved;
         if (cells.isEmpty()) {
-            throw new UnreadableCellException(directory + ": no WebSphere cell is here: expected "
+            throw new UnreadableCellException(input + ": no WebSphere cell is here: expected "
                     + "config/cells/<cell>/nodes/<node>/servers/<server>/server.xml below it");
         }
         if (cells.size() > 1) {
-            throw new UnreadableCellException(directory + ": there are several cells, name one of them: " + cells);
+            throw new UnreadableCellException(input + ": there are several cells, name one of them: " + cells);
         }
         return cells.get(0);
     }
@@ -49,10 +56,18 @@ final class CellDirectory {
         }
     }
 
-    /** Those right below, in the order of their names. */
-    static List<Path> directories(Path directory) throws UnreadableCellException {
+    /** For messages. It outlives the archive that the file may be in. */
+    static Path relative(Path base, Path file) {
+        return Path.of(base.relativize(file).toString());
+    }
+
+    /** Those right below, in the order of their names; none if it is no directory. */
+    static List<Path> entries(Path directory) throws UnreadableCellException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(Files::isDirectory).sorted().toList();
+            return entries.sorted().toList();
         } catch (IOException | UncheckedIOException e) {
             throw new UnreadableCellException(directory + ": cannot be read: " + e.getMessage());
         }

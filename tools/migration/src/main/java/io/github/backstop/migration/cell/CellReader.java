@@ -4,129 +4,178 @@ package io.github.backstop.migration.cell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads the files of a cell's directory, each scope's with the variables of that scope and the wider ones. */
+/** Reads the files of a cell's directory, and works out what each server sees. */
 final class CellReader {
     private static final String SERVER_XML = "server.xml";
+    private static final Set<String> INFRASTRUCTURE = Set.of("NodeAgent", "CellManager", "WebServer", "ProxyServer");
+
+    private final Path input;
     private final Path directory;
-    private final List<Cell.Defined> resources = new ArrayList<>();
+    private final Map<Path, List<Resource>> resourcesByScope = new HashMap<>();
+    private final Map<String, Map<String, Resource>> resourcesByServer = new HashMap<>();
     private final Map<String, String> clusterOf = new TreeMap<>();
 
-    CellReader(Path directory) {
+    /** @param input what the user named: the archive that holds the directory, or a directory above it */
+    CellReader(Path input, Path directory) {
+        this.input = input;
         this.directory = directory;
     }
 
-    Cell read() throws UnreadableCellException {
+    Cell read(List<Path> archives) throws UnreadableCellException {
         clusters();
         List<ServerConfig> servers = new ArrayList<>();
-        resources(Scope.CELL, "", "", "", directory);
-        for (Path node : directories(directory.resolve("nodes"))) {
-            resources(Scope.NODE, name(node), "", "", node);
-            for (Path server : directories(node.resolve("servers"))) {
+        for (Path node : CellDirectory.entries(directory.resolve("nodes"))) {
+            for (Path server : CellDirectory.entries(node.resolve("servers"))) {
                 if (Files.isRegularFile(server.resolve(SERVER_XML))) {
-                    servers.add(server(name(node), server));
+                    servers.add(server(node, server));
                 }
             }
         }
-        List<BeanBinding> beans = new ArrayList<>();
-        for (Path application : directories(directory.resolve("applications"))) {
-            beans.addAll(new ApplicationReader(directory, application).read());
-        }
-        return new Cell(name(directory), servers, resources, beans);
+        return new Cell(name(directory.getFileName() == null ? input : directory), servers, resourcesByServer,
+                applications(archives), xml(directory, "security.xml").map(Security::new).orElseGet(Security::new));
     }
 
     private void clusters() throws UnreadableCellException {
-        for (Path cluster : directories(directory.resolve("clusters"))) {
-            Path file = cluster.resolve("cluster.xml");
-            if (Files.isRegularFile(file)) {
-                XmlElement root = root(file, "ServerCluster");
-                root.children("members").forEach(member ->
+        for (Path cluster : CellDirectory.entries(directory.resolve("clusters"))) {
+            Optional<XmlElement> file = xml(cluster, "cluster.xml");
+            if (file.isPresent()) {
+                file.get().requireRoot("cluster.xml", "ServerCluster").children("members").forEach(member ->
                         clusterOf.put(member.get("nodeName") + "/" + member.get("memberName"), name(cluster)));
             }
-            resources(Scope.CLUSTER, "", "", name(cluster), cluster);
         }
     }
 
-    private ServerConfig server(String node, Path server) throws UnreadableCellException {
-        String name = name(server);
-        XmlElement root = root(server.resolve(SERVER_XML), "Server");
-        String cluster = clusterOf.getOrDefault(node + "/" + name, root.get("clusterName"));
-        resources(Scope.SERVER, node, name, "", server);
-        Variables variables = variables(node, cluster, server);
+    private ServerConfig server(Path node, Path server) throws UnreadableCellException {
+        String path = name(node) + "/" + name(server);
+        XmlElement root = XmlFile.read(directory, server.resolve(SERVER_XML)).requireRoot(SERVER_XML, "Server");
+        String cluster = clusterOf.getOrDefault(path, root.get("clusterName"));
+        List<Path> widestFirst = new ArrayList<>(List.of(directory, node));
+        CellDirectory.entries(directory.resolve("clusters")).stream().filter(one -> name(one).equals(cluster))
+                .forEach(widestFirst::add);
+        widestFirst.add(server);
+        Variables variables = new Variables();
+        for (Path scope : widestFirst) {
+            xml(scope, "variables.xml").ifPresent(variables::add);
+        }
+        resourcesByServer.put(path, visibleResources(widestFirst, variables));
         List<ListenerPortConfig> ports = new ArrayList<>();
         Map<String, String> services = new LinkedHashMap<>();
-        List<String> queues = new ArrayList<>();
         root.descendants("services").filter(service -> service.is("MessageListenerService")).forEach(service -> {
-            attribute(service, "maxMDBListenerRetries", "MAX.RECOVERY.RETRIES", services);
-            attribute(service, "mdbListenerRecoveryInterval", "RECOVERY.RETRY.INTERVAL", services);
-            service.children("properties").forEach(property ->
-                    services.put(property.get("name"), variables.resolve(property.get("value"))));
+            services.putAll(variables.resolve(FlatAttributes.of(service, "listenerPorts")));
             service.children("listenerPorts").map(port -> ListenerPortConfig.of(port, variables)).forEach(ports::add);
         });
-        root.descendants("components").filter(component -> component.is("JMSServer"))
-                .flatMap(component -> component.children("queueNames")).map(XmlElement::text).forEach(queues::add);
-        return new ServerConfig(node, name, cluster, ports, services, queues, root.source());
+        rename(services, "maxMDBListenerRetries", "MAX.RECOVERY.RETRIES");
+        rename(services, "mdbListenerRecoveryInterval", "RECOVERY.RETRY.INTERVAL");
+        List<String> queues = root.descendants("components").filter(component -> component.is("JMSServer"))
+                .flatMap(component -> component.children("queueNames")).map(XmlElement::text).toList();
+        boolean infrastructure = name(server).equals("dmgr")
+                || root.children("components").map(XmlElement::kind).anyMatch(INFRASTRUCTURE::contains);
+        return new ServerConfig(name(node), name(server), cluster, ports, services, queues, root.source(),
+                infrastructure);
     }
 
-    private static void attribute(XmlElement service, String attribute, String property, Map<String, String> into) {
-        if (!service.get(attribute).isEmpty()) {
-            into.put(property, service.get(attribute));
+    /** The custom property wins over the attribute. */
+    private static void rename(Map<String, String> services, String attribute, String property) {
+        String value = services.remove(attribute);
+        if (value != null) {
+            services.putIfAbsent(property, value);
         }
     }
 
-    private void resources(Scope scope, String node, String server, String cluster, Path at)
+    private Map<String, Resource> visibleResources(List<Path> widestFirst, Variables variables)
             throws UnreadableCellException {
-        Path file = at.resolve("resources.xml");
-        if (!Files.isRegularFile(file)) {
-            return;
-        }
-        XmlElement root = XmlFile.read(directory, file);
-        if (!root.name().equals("XMI") && !root.name().endsWith("Provider")) {
-            throw foreign(root, "resources.xml", "XMI");
-        }
-        Variables variables = variables(node, cluster, at);
-        ResourceReader.read(root, variables).forEach(resource ->
-                resources.add(new Cell.Defined(scope, node, server, cluster, resource)));
-    }
-
-    private Variables variables(String node, String cluster, Path narrowest) throws UnreadableCellException {
-        Variables variables = new Variables();
-        List<Path> scopes = new ArrayList<>(List.of(directory));
-        if (!node.isEmpty()) {
-            scopes.add(directory.resolve("nodes").resolve(node));
-        }
-        if (!cluster.isEmpty()) {
-            scopes.add(directory.resolve("clusters").resolve(cluster));
-        }
-        scopes.add(narrowest);
-        for (Path scope : scopes) {
-            Path file = scope.resolve("variables.xml");
-            if (Files.isRegularFile(file)) {
-                variables.add(XmlFile.read(directory, file));
+        Map<String, Resource> visible = new TreeMap<>();
+        for (Path scope : widestFirst) {
+            Set<String> names = new HashSet<>();
+            int repeats = 0;
+            for (Resource defined : resources(scope)) {
+                Map<String, String> values = variables.resolve(defined.values());
+                Resource resource = values.equals(defined.values()) ? defined
+                        : Resource.of(defined.kind(), values, defined.source());
+                if (!resource.jndiName().isEmpty() && names.add(resource.jndiName())) {
+                    visible.put(resource.jndiName(), resource);
+                } else {
+                    // no lookup finds it, but the report must still name it
+                    visible.put(resource.jndiName() + "\n" + scope + ++repeats,
+                            Resource.of(Resource.UNBOUND + resource.kind(), values, resource.source()));
+                }
             }
         }
-        return variables;
+        return visible;
     }
 
-    private XmlElement root(Path file, String name) throws UnreadableCellException {
-        XmlElement root = XmlFile.read(directory, file);
-        if (!root.name().equals(name)) {
-            throw foreign(root, file.getFileName().toString(), name);
+    private List<Resource> resources(Path scope) throws UnreadableCellException {
+        if (!resourcesByScope.containsKey(scope)) {
+            Optional<XmlElement> root = xml(scope, "resources.xml");
+            if (root.isPresent() && !root.get().name().matches(".*(Provider|ResourceAdapter)")) {
+                root.get().requireRoot("resources.xml", "XMI");
+            }
+            resourcesByScope.put(scope, root.map(ResourceReader::read).orElse(List.of()));
         }
-        return root;
+        return resourcesByScope.get(scope);
     }
 
-    private static UnreadableCellException foreign(XmlElement root, String file, String expected) {
-        return new UnreadableCellException(root.source(), "this is not WebSphere's " + file + ": its root element is "
-                + root.name() + ", not " + expected);
+    private List<Application> applications(List<Path> archives) throws UnreadableCellException {
+        Map<String, ApplicationReader> readers = new TreeMap<>();
+        for (Path application : CellDirectory.entries(directory.resolve("applications"))) {
+            if (Files.isDirectory(application) || isEar(application)) {
+                readers.put(name(application), installed(application));
+            }
+        }
+        Set<String> given = new HashSet<>();
+        for (Path file : archives) {
+            if (!Files.isRegularFile(file)) {
+                throw new UnreadableCellException(file + ": there is no such file");
+            }
+            Archive archive = new Archive(file, "");
+            Map<String, ModuleFiles> modules = ArchiveReader.read(file, file, archive.isModule());
+            List<String> matches = readers.containsKey(name(file)) ? List.of()
+                    : readers.keySet().stream().filter(name -> readers.get(name).hasModules(modules.keySet())).toList();
+            String name = matches.isEmpty() ? name(file) : matches.get(0);
+            if (matches.size() > 1) {
+                throw new UnreadableCellException(file + ": matches " + matches + "; give it the name of one of them");
+            } else if (!given.add(name)) {
+                throw new UnreadableCellException(file + ": another archive was already given for " + name);
+            }
+            readers.computeIfAbsent(name, ApplicationReader::new).useArchive(archive, modules);
+        }
+        List<Application> applications = new ArrayList<>();
+        for (ApplicationReader reader : readers.values()) {
+            applications.add(reader.read());
+        }
+        return applications;
     }
 
-    private static List<Path> directories(Path directory) throws UnreadableCellException {
-        return Files.isDirectory(directory) ? CellDirectory.directories(directory) : List.of();
+    private ApplicationReader installed(Path application) throws UnreadableCellException {
+        ApplicationReader reader = new ApplicationReader(name(application));
+        reader.readDeployment(directory, application);
+        Optional<Path> packed = CellDirectory.files(application, 1).filter(CellReader::isEar)
+                .max(Comparator.comparing(file -> name(file).equals(name(application))));
+        if (packed.isPresent()) {
+            Path file = packed.get();
+            reader.useArchive(Files.isRegularFile(input) ? new Archive(input, file.toString()) : new Archive(file, ""),
+                    ArchiveReader.read(CellDirectory.relative(directory, file), file, false));
+        }
+        return reader;
+    }
+
+    private Optional<XmlElement> xml(Path scope, String name) throws UnreadableCellException {
+        Path file = scope.resolve(name);
+        return Files.isRegularFile(file) ? Optional.of(XmlFile.read(directory, file)) : Optional.empty();
+    }
+
+    private static boolean isEar(Path file) {
+        return name(file).matches("(?i).*\\.ear");
     }
 
     private static String name(Path path) {

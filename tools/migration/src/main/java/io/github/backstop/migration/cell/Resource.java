@@ -4,13 +4,31 @@ package io.github.backstop.migration.cell;
 import java.util.Map;
 
 /**
- * A connection factory or a destination of resources.xml.
+ * A connection factory, destination or activation specification of resources.xml.
  *
  * @param kind       its class: MQQueueConnectionFactory, MQQueue, WASQueue, GenericJMSDestination ...
  * @param values     attributes, and resource properties, by name; variables are resolved
  * @param maximum    of its connection pool; empty if it does not say
  */
 public record Resource(String jndiName, String kind, Map<String, String> values, String maximum, Source source) {
+    /** Stands for the value of a password or another secret. */
+    public static final String HIDDEN = "(hidden)";
+    /** Prefix of the kind of a resource that has no JNDI name, or repeats one within its scope. */
+    static final String UNBOUND = "unbound ";
+
+    static Resource of(String kind, Map<String, String> values, Source source) {
+        return new Resource(values.getOrDefault("jndiName", ""), kind, values,
+                values.getOrDefault("connectionPool.maxConnections", ""), source);
+    }
+
+    /** Whether a lookup can find it. */
+    public boolean isBound() {
+        return !kind.startsWith(UNBOUND);
+    }
+
+    public boolean isActivationSpec() {
+        return kind.endsWith("ActivationSpec");
+    }
 
     /** Of the V5 embedded JMS server. */
     public boolean isEmbedded() {

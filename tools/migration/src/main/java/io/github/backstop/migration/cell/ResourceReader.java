@@ -1,31 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
-/** Takes connection factories and destinations out of a resources.xml. */
+/** Takes the messaging resources out of a resources.xml. Variables are resolved later, for each server. */
 final class ResourceReader {
+    private static final Pattern JMS_KIND = Pattern.compile("(MQ|WASQueue|WASTopic|GenericJMS).*");
+
     private ResourceReader() { }
 
-    static List<Resource> read(XmlElement root, Variables variables) {
-        return Stream.concat(root.descendants("factories"), root.descendants("j2cAdminObjects"))
-                .filter(element -> isJms(element.kind())).map(element -> resource(element, variables)).toList();
-    }
-
-    private static boolean isJms(String kind) {
-        return kind.startsWith("MQ") || kind.startsWith("WAS") || kind.startsWith("GenericJMS");
-    }
-
-    private static Resource resource(XmlElement element, Variables variables) {
-        Map<String, String> values = new LinkedHashMap<>();
-        element.children("propertySet").flatMap(set -> set.children("resourceProperties")).forEach(property ->
-                values.put(property.get("name"), variables.resolve(property.get("value"))));
-        element.attributes.forEach((name, value) -> values.put(name, variables.resolve(value)));
-        String maximum = element.children("connectionPool").map(pool -> pool.get("maxConnections")).findFirst()
-                .orElse("");
-        return new Resource(values.getOrDefault("jndiName", ""), element.kind(), values, maximum, element.source());
+    static List<Resource> read(XmlElement root) {
+        List<Resource> resources = new ArrayList<>();
+        for (XmlElement provider : root.name().equals("XMI") ? root.children : List.of(root)) {
+            boolean mq = provider.get("name").matches(".*(WebSphere|IBM) MQ.*")
+                    || provider.get("archivePath").contains("wmq.");
+            boolean messaging = mq || provider.is("JMSProvider") || provider.get("name").startsWith("SIB JMS")
+                    || provider.descendants("connectionDefinitions")
+                            .anyMatch(definition -> definition.get("connectionFactoryInterface").contains(".jms."));
+            Map<String, String> inherited = new LinkedHashMap<>();
+            provider.children("propertySet").forEach(set ->
+                    FlatAttributes.of(set).forEach((name, value) -> inherited.put("provider." + name, value)));
+            for (XmlElement element : provider.children) {
+                String kind = switch (element.name()) {
+                    case "j2cActivationSpec" -> mq ? "MQActivationSpec" : "J2CActivationSpec";
+                    case "j2cAdminObjects", "factories" ->
+                        messaging || JMS_KIND.matcher(element.kind()).matches() ? element.kind() : "";
+                    default -> "";
+                };
+                if (!kind.isEmpty()) {
+                    Map<String, String> values = FlatAttributes.of(element);
+                    values.putAll(inherited);
+                    resources.add(Resource.of(kind, values, element.source()));
+                }
+            }
+        }
+        return resources;
     }
 }

@@ -12,9 +12,22 @@ import java.util.Map;
  * @param services properties of its message listener service, by name; attributes of V6 under the names of the
  *                 properties that they replace
  * @param queues   of a V5 embedded JMS server in this process; empty: there is none
+ * @param infrastructure whether it is a deployment manager, node agent, web server or proxy
  */
 public record ServerConfig(String node, String name, String cluster, List<ListenerPortConfig> ports,
-                           Map<String, String> services, List<String> queues, Source source) {
+                           Map<String, String> services, List<String> queues, Source source, boolean infrastructure) {
+
+    /** An application server. */
+    public ServerConfig(String node, String name, String cluster, List<ListenerPortConfig> ports,
+                        Map<String, String> services, List<String> queues, Source source) {
+        this(node, name, cluster, ports, services, queues, source, false);
+    }
+
+    /** An application whose targets are unknown may run anywhere. */
+    boolean isAmong(List<String> targets) {
+        return targets.isEmpty() || targets.contains(path()) || targets.contains(cluster);
+    }
+
     /** {@code node1/server1}. */
     public String path() {
         return node + "/" + name;

@@ -36,9 +36,30 @@ public final class XmlElement {
         return attributes.getOrDefault(attribute, "").strip();
     }
 
+    /** An attribute of the first child of that name; empty if there is none. */
+    String get(String child, String attribute) {
+        return children(child).map(found -> found.get(attribute)).findFirst().orElse("");
+    }
+
+    /** The id in a child's {@code href="META-INF/ejb-jar.xml#id"}. */
+    String referencedId(String child) {
+        String href = get(child, "href");
+        return href.substring(href.indexOf('#') + 1);
+    }
+
+    /** The file's real root: this element, or the one that {@code xmi:XMI} wraps. */
+    XmlElement requireRoot(String file, String expected) throws UnreadableCellException {
+        if (name.equals(expected)) {
+            return this;
+        }
+        return children(expected).filter(child -> name.equals("XMI")).findFirst().orElseThrow(() ->
+                new UnreadableCellException(source, "this is not WebSphere's " + file + ": its root element is "
+                        + name + ", not " + expected));
+    }
+
     /** The text in it, without the blanks around. */
     public String text() {
-        return text.toString().strip();
+        return XmlFile.oneLine(text.toString()).strip();
     }
 
     /** Of the first child of that name; empty if there is none. */

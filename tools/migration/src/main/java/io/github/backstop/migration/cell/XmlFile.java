@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.regex.Pattern;
 import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -20,10 +19,13 @@ import javax.xml.stream.XMLStreamReader;
 final class XmlFile {
     private static final String XMI = "http://www.omg.org/XMI";
     private static final int DEEPEST = 200;
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
     private final Path shown;
     private final Deque<XmlElement> open = new ArrayDeque<>();
     private XmlElement root;
+    private int elements;
+    private int attributes;
 
     private XmlFile(Path shown) {
         this.shown = shown;
@@ -31,11 +33,20 @@ final class XmlFile {
 
     /** @param base what the names of files in messages are relative to */
     static XmlElement read(Path base, Path file) throws UnreadableCellException {
-        return new XmlFile(base.relativize(file)).read(file);
+        return Descriptor.read(base, file).parse();
     }
 
-    private XmlElement read(Path file) throws UnreadableCellException {
-        try (InputStream bytes = Files.newInputStream(file)) {
+    static XmlElement parse(Path shown, InputStream bytes) throws UnreadableCellException {
+        return new XmlFile(shown).read(bytes);
+    }
+
+    /** What is written into scripts must not begin a line of its own. */
+    static String oneLine(String text) {
+        return CONTROL.matcher(text).replaceAll(" ");
+    }
+
+    private XmlElement read(InputStream bytes) throws UnreadableCellException {
+        try {
             XMLStreamReader reader = factory().createXMLStreamReader(bytes);
             try {
                 while (reader.hasNext()) {
@@ -48,8 +59,6 @@ final class XmlFile {
             Location at = e.getLocation();
             throw new UnreadableCellException(new Source(shown, at == null ? 1 : at.getLineNumber()),
                     "not well-formed XML: " + firstLine(e));
-        } catch (IOException e) {
-            throw new UnreadableCellException(shown + ": cannot be read: " + e);
         }
         return root;
     }
@@ -82,12 +91,14 @@ final class XmlFile {
     }
 
     private void start(XMLStreamReader reader) throws UnreadableCellException {
+        attributes += reader.getAttributeCount();
+        Limits.checkCount(shown, ++elements, Limits.XML_ELEMENTS, "elements");
+        Limits.checkCount(shown, attributes, Limits.XML_ATTRIBUTES, "attributes");
         XmlElement element = new XmlElement(reader.getLocalName(), source(reader));
         for (int i = 0; i < reader.getAttributeCount(); i++) {
             String name = reader.getAttributeLocalName(i);
             element.attributes.put(XMI.equals(reader.getAttributeNamespace(i)) ? "xmi:" + name : name,
-                    // what is written into scripts must not begin a line of its own
-                    reader.getAttributeValue(i).replaceAll("\\p{Cntrl}", " "));
+                    oneLine(reader.getAttributeValue(i)));
         }
         if (open.isEmpty()) {
             root = element;

@@ -28,7 +28,14 @@ public record Finding(Kind kind, Source source, String text) {
         ACTIVATION_SPECIFICATION("BSTP0514I"),
         BATCH("BSTP0515I"),
         MEMBERS_DIFFER("BSTP0516W"),
-        SAME_JNDI_NAME("BSTP0517W");
+        SAME_JNDI_NAME("BSTP0517W"),
+        TLS("BSTP0700W"),
+        REFERENCE("BSTP0701W"),
+        NOT_MIGRATED("BSTP0702W"),
+        APPLICATION("BSTP0703W"),
+        EXTERNAL_FILE("BSTP0704W"),
+        TRANSACTIONS("BSTP0705I"),
+        EXPRESSION("BSTP0706W");
 
         private final String id;
 

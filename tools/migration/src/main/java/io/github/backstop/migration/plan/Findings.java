@@ -9,9 +9,19 @@ import java.util.Set;
 /** Collects findings; the same one is kept once. */
 final class Findings {
     private final Set<Finding> found = new LinkedHashSet<>();
+    private final Set<String> remarks = new LinkedHashSet<>();
 
     void add(Finding.Kind kind, Source source, String text) {
         found.add(new Finding(kind, source, text));
+    }
+
+    /** For the report alone: it needs no action. */
+    void remark(String text) {
+        remarks.add(text);
+    }
+
+    List<String> remarks() {
+        return List.copyOf(remarks);
     }
 
     List<Finding> list() {

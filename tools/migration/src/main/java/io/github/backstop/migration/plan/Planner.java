@@ -8,27 +8,37 @@ import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Makes the plan of each server that has listener ports, or beans that want one. */
+/** Makes the plan of each server that has listener ports, message-driven beans or messaging resources. */
 public final class Planner {
     private final Cell cell;
     private final ServerConfig server;
-    private final Findings findings = new Findings();
-    private final Connections connections = new Connections(findings);
-    private final PortSettingsPlan settings = new PortSettingsPlan(findings);
+    private final ServerResources resources;
+    private final Findings findings;
+    private final PortSettingsPlan settings;
 
     private Planner(Cell cell, ServerConfig server) {
         this.cell = cell;
         this.server = server;
+        resources = new ServerResources(cell, server);
+        findings = resources.findings;
+        settings = new PortSettingsPlan(findings);
     }
 
     public static List<ServerPlan> of(Cell cell) {
         List<ServerPlan> plans = new ArrayList<>();
         for (ServerConfig server : cell.servers()) {
-            if (!server.ports().isEmpty() || cell.beans(server).stream().anyMatch(bean -> !bean.targets().isEmpty())) {
+            boolean messaging = !cell.beans(server).isEmpty() || !cell.resources(server).isEmpty();
+            if (!server.ports().isEmpty() || (messaging && !server.infrastructure())) {
                 plans.add(new Planner(cell, server).plan());
             }
         }
@@ -40,81 +50,77 @@ public final class Planner {
             settings.complain(server);
         }
         List<BeanBinding> beans = cell.beans(server);
-        List<PortPlan> ports = server.ports().stream().map(port -> port(port, beans)).toList();
-        beans.forEach(this::bean);
-        List<PoolPlan> pools = server.ports().isEmpty() ? List.of()
-                : cell.mqFactories(server).stream().map(this::pool).toList();
-        sameNames(ports);
+        Map<String, List<BeanBinding>> byPort = beans.stream().collect(Collectors.groupingBy(BeanBinding::port));
+        List<PortPlan> ports = new ArrayList<>();
+        server.ports().forEach(port -> ports.add(port(port, byPort.getOrDefault(port.name(), List.of()))));
+        Set<String> portNames = new HashSet<>(names(server));
+        ActivationSpecs specifications = new ActivationSpecs(resources, server, beans);
+        for (BeanBinding bean : beans) {
+            bean(bean, portNames).ifPresent(specification -> ports.add(specifications.port(specification, bean)));
+        }
+        List<ApplicationPlan> applications = cell.applications(server).stream()
+                .map(new Applications(resources)::plan).toList();
+        expressions(ports, applications);
         members();
-        return new ServerPlan(server, ports, pools, findings.list());
+        return new ServerPlan(server, ports, resources.factories.all(), findings.list(), resources.destinations.all(),
+                applications, findings.remarks());
     }
 
-    private PortPlan port(ListenerPortConfig port, List<BeanBinding> all) {
-        Resource factory = find(port, "connection factory", port.connectionFactory());
-        Resource destination = find(port, "destination", port.destination());
-        List<BeanBinding> beans = all.stream().filter(bean -> bean.port().equals(port.name())).toList();
+    private PortPlan port(ListenerPortConfig port, List<BeanBinding> beans) {
+        String subject = "listener port " + port.name();
+        new Attributes(subject, port.source(), port.others(), findings).reportRemaining();
+        Resource factory = resources.require("connection factory", port.connectionFactory(), subject, port.source())
+                .orElse(null);
+        Resource destination = resources.require("destination", port.destination(), subject, port.source())
+                .orElse(null);
         if (beans.isEmpty()) {
             findings.add(Kind.PORT_WITHOUT_BEAN, port.source(), "listener port " + port.name() + " has no bean in the "
                     + "applications of the cell, so no descriptor names it; bind one, or drop the port");
         }
         Map<String, String> activation = new LinkedHashMap<>();
         activation.put("listenerPort", port.name());
-        TopicPlan topic = new TopicPlan(findings, port, beans);
-        if (destination != null && destination.isTopic()) {
-            topic.topic(destination, activation);
-        } else if (destination != null) {
-            queue(port, destination, activation);
+        Map<String, String> administered = settings.settings(server, port, factory);
+        Map<String, String> lookups = new TreeMap<>();
+        if (destination != null) {
+            resources.destinations.bind(destination, activation, lookups);
         }
-        if (factory != null && factory.isMq()) {
-            activation.putAll(connections.of(factory));
+        if (factory != null && factory.isMq() && factory.isFactory()) {
+            lookups.put(PortPlan.FACTORY, factory.jndiName());
+            activation.putAll(resources.factories.address(factory.jndiName()));
+            administered.putAll(resources.factories.portSettings(factory.jndiName()));
         } else if (factory != null) {
             foreign(port, factory);
         }
         activation.putAll(settings.activation(server));
-        Map<String, String> administered = settings.settings(server, port, factory);
         if (destination != null && destination.isTopic()) {
+            TopicPlan topic = new TopicPlan(findings, port, beans);
+            topic.checkWildcards(destination);
             topic.subscription(activation, administered);
         }
         if (!administered.getOrDefault("maximumMessages", "1").equals("1")) {
             findings.add(Kind.BATCH, port.source(), "listener port " + port.name() + " has maxMessages "
                     + port.maxMessages() + ": each message is a transaction of its own here, so a failing one takes "
-                    + "no others back with it (C1); nothing is to be done");
+                    + "no others back with it; nothing is to be done");
         }
         return new PortPlan(port.name(), administered, activation, beans.stream().filter(bean -> !bean.bean().isEmpty())
-                .toList());
+                .toList(), jndiName(port), port.description(), lookups);
     }
 
-    private void queue(ListenerPortConfig port, Resource destination, Map<String, String> activation) {
-        String queue = destination.get("baseQueueName");
-        if (queue.isEmpty() && destination.isEmbedded()) {
-            queue = destination.get("name"); // the embedded server's queues have no other name
+    private String jndiName(ListenerPortConfig port) {
+        String wanted = PortPlan.jndiNameOf(port.name());
+        String name = resources.jndiNames.claim(wanted);
+        if (!name.equals(wanted)) {
+            findings.add(Kind.SAME_JNDI_NAME, port.source(), "listener port " + port.name() + " gets the JNDI name "
+                    + name + ", because " + wanted + " is taken");
         }
-        if (queue.contains("${")) {
-            findings.add(Kind.VARIABLE, destination.source(), "destination " + destination.jndiName()
-                    + ": variable in " + queue + " is defined at no scope; set queueName");
-        } else if (queue.isEmpty()) {
-            findings.add(Kind.NOT_FOUND, destination.source(), "destination " + destination.jndiName()
-                    + " of listener port " + port.name() + " names no queue; set queueName");
-        } else {
-            activation.put("queueName", queue);
-        }
-    }
-
-    private Resource find(ListenerPortConfig port, String what, String jndiName) {
-        Resource found = cell.find(server, jndiName).orElse(null);
-        if (found == null) {
-            findings.add(Kind.NOT_FOUND, port.source(), what + " " + (jndiName.isEmpty() ? "(none)" : jndiName)
-                    + " of listener port " + port.name() + " is defined at no scope that " + server.path() + " sees; "
-                    + "set what it would say");
-        }
-        return found;
+        return name;
     }
 
     private void foreign(ListenerPortConfig port, Resource factory) {
         if (factory.isEmbedded()) {
             findings.add(Kind.EMBEDDED_SERVER, factory.source(), "listener port " + port.name() + " uses WebSphere's "
                     + "embedded JMS server, which ends with WebSphere; give it a queue manager with its queues, and "
-                    + "set hostName, port and channel. That server moved a message at its fifth failure (C36), which "
+                    + "set hostName, port and channel. That server moved a message at its fifth failure, which "
                     + "backoutThreshold=5 of the port does from now on");
         } else {
             findings.add(Kind.OTHER_PROVIDER, factory.source(), "listener port " + port.name() + " uses "
@@ -123,49 +129,51 @@ public final class Planner {
         }
     }
 
-    private void bean(BeanBinding bean) {
+    /** Checks a bean's binding. Returns its activation specification, if that can become a port. */
+    private Optional<Resource> bean(BeanBinding bean, Set<String> portNames) {
+        Optional<Resource> specification = Optional.empty();
         String subject = "bean " + bean.bean() + " of " + bean.application() + "/" + bean.module();
         if (bean.bean().isEmpty()) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), "the bean that is bound to listener port " + bean.port()
                     + " is not in ejb-jar.xml; name it in the descriptors by hand");
+        } else if (bean.port().isEmpty() && bean.activationSpec().isEmpty()) {
+            findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), subject + " is bound to neither a listener port nor "
+                    + "an activation specification; bind it and migrate again");
         } else if (bean.port().isEmpty()) {
-            findings.add(Kind.ACTIVATION_SPECIFICATION, bean.source(), subject + " is bound to activation "
-                    + "specification " + bean.activationSpec() + ", not to a listener port; it is left alone");
-        } else if (server.ports().stream().noneMatch(port -> port.name().equals(bean.port()))) {
+            specification = resources.require("activation specification", bean.activationSpec(), subject, bean.source())
+                    .filter(resource -> resource.isMq() && resource.isActivationSpec());
+            if (specification.isEmpty()) {
+                findings.add(Kind.ACTIVATION_SPECIFICATION, bean.source(), subject + " gets no listener port, because "
+                        + bean.activationSpec() + " is not an IBM MQ activation specification; bind it by hand");
+            }
+        } else if (!portNames.contains(bean.port())) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), subject + " wants listener port " + bean.port()
                     + ", which " + server.path() + " does not have");
         }
         if (bean.durable()) {
             findings.add(Kind.DURABLE_SUBSCRIPTION, bean.source(), subject + " has a durable subscription, whose name "
-                    + "differs from server to server (C29); delete the old one when the new one is in place, or "
+                    + "differs from server to server; delete the old one when the new one is in place, or "
                     + "messages pile up there");
         }
+        return specification;
     }
 
-    private PoolPlan pool(Resource factory) {
-        long ports = server.ports().stream().filter(port -> port.connectionFactory().equals(factory.jndiName()))
-                .count();
-        if (Numbers.isIn(factory.maximum(), 0, Integer.MAX_VALUE) && Integer.parseInt(factory.maximum()) > 0
-                && Integer.parseInt(factory.maximum()) < ports) {
-            findings.add(Kind.POOL_TOO_SMALL, factory.source(), "connection factory " + factory.jndiName() + " has "
-                    + factory.maximum() + " connections for " + ports + " listener ports, so some could not start; "
-                    + "ports take none from the pool here, and it may stay as it is");
-        }
-        return new PoolPlan(factory.jndiName(), !factory.get("XAEnabled").equals("false"),
-                Numbers.isIn(factory.maximum(), 1, Integer.MAX_VALUE) ? factory.maximum() : "",
-                connections.of(factory));
-    }
-
-    private void sameNames(List<PortPlan> ports) {
-        Map<String, String> known = new LinkedHashMap<>();
+    private void expressions(List<PortPlan> ports, List<ApplicationPlan> applications) {
+        Set<String> texts = new LinkedHashSet<>();
         for (PortPlan port : ports) {
-            String other = known.putIfAbsent(port.jndiName(), port.name());
-            if (other != null) {
-                findings.add(Kind.SAME_JNDI_NAME, server.source(), "listener ports " + other + " and " + port.name()
-                        + " would both have the settings " + port.jndiName() + "; give one of them another name, as "
-                        + "listenerPortJndi too");
-            }
+            texts.addAll(port.activation().values());
+            texts.add(port.description());
+            port.beans().forEach(bean -> texts.add(bean.bean()));
         }
+        cell.resources(server).forEach(resource -> texts.add(resource.jndiName()));
+        for (ApplicationPlan application : applications) {
+            texts.add(application.name());
+            application.modules().stream().flatMap(module -> module.references().stream())
+                    .forEach(bound -> texts.addAll(List.of(bound.reference().name(), bound.jndiName())));
+        }
+        texts.stream().filter(text -> text.contains("${")).forEach(text -> findings.add(Kind.EXPRESSION,
+                server.source(), text + " is not resolved by a WebSphere variable and stays plain text. Payara and "
+                        + "Liberty cannot escape ${ and get $_{ instead; define the variable or change the text"));
     }
 
     private void members() {

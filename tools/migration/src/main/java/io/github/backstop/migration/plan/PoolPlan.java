@@ -8,9 +8,19 @@ import java.util.Map;
  *
  * @param maximum    connections; blank: the server's default
  * @param properties how the queue manager is reached
+ * @param type       simple name of its interface, such as {@code QueueConnectionFactory}
+ * @param secrets    further properties, whose values the user supplies
+ * @param name       of the pool
  */
-public record PoolPlan(String jndiName, boolean xa, String maximum, Map<String, String> properties) {
-    public String name() {
-        return jndiName.replaceAll("[^A-Za-z0-9._-]", "_") + "_pool";
+public record PoolPlan(String jndiName, boolean xa, String maximum, Map<String, String> properties, String type,
+                       Map<String, Placeholder> secrets, String name) {
+
+    /** A plain {@code ConnectionFactory} without secrets. */
+    public PoolPlan(String jndiName, boolean xa, String maximum, Map<String, String> properties) {
+        this(jndiName, xa, maximum, properties, "ConnectionFactory", Map.of(), nameOf(jndiName));
+    }
+
+    static String nameOf(String jndiName) {
+        return UniqueNames.plain(jndiName) + "_pool";
     }
 }

@@ -8,13 +8,9 @@ import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 
 /** WebSphere's names and values as those of the administered object and the activation specification: C.1, C.4. */
 final class PortSettingsPlan {
-    /** Of what its process does, not of what happens to messages. */
-    private static final Set<String> POOLING = Set.of("MQJMS.POOLING.THRESHOLD", "MQJMS.POOLING.TIMEOUT",
-            "DYNAMIC.CONFIGURATION.ENABLED", "SERVER.SESSION.POOL.REAP.TIME");
     private static final int FIXED_THRESHOLD = 5;
 
     private final Findings findings;
@@ -53,17 +49,16 @@ final class PortSettingsPlan {
 
     /** What has no equivalent, once for a server. */
     void complain(ServerConfig server) {
-        server.services().forEach((name, value) -> {
-            if (POOLING.contains(name) || name.startsWith("SERVER.SESSION.POOL.UNUSED.TIMEOUT")) {
-                findings.add(Kind.NO_EQUIVALENT, server.source(), "message listener service of " + server.path()
-                        + ": " + name + "=" + value + " has no equivalent, and needs none: sessions and connections "
-                        + "of a port live as long as it runs");
-            } else if (!Set.of("MAX.RECOVERY.RETRIES", "RECOVERY.RETRY.INTERVAL", "NON.ASF.RECEIVE.TIMEOUT",
-                    "NON.ASF.BMT.ROLLBACK.ENABLED").contains(name)) {
-                findings.add(Kind.NO_EQUIVALENT, server.source(), "message listener service of " + server.path()
-                        + ": " + name + "=" + value + " has no equivalent");
-            }
-        });
+        Attributes service = new Attributes("message listener service of " + server.path(), server.source(),
+                server.services(), findings);
+        if (service.take("NON.ASF.RECEIVE.TIMEOUT").isEmpty()) {
+            service.withoutEffect("ASF mode", "NON.ASF.BMT.ROLLBACK.ENABLED");
+        }
+        service.takeIf("NON.ASF.BMT.ROLLBACK.ENABLED", "true", "false");
+        service.take("MAX.RECOVERY.RETRIES");
+        service.take("RECOVERY.RETRY.INTERVAL");
+        Rule.apply(Rules.LISTENER_SERVICE, service);
+        service.reportRemaining();
     }
 
     private void service(Map<String, String> settings, ServerConfig server, String name, String ours, int least) {

@@ -26,19 +26,8 @@ final class TopicPlan {
         this.beans = beans;
     }
 
-    /** Of the destination; before the connection is known. */
-    void topic(Resource destination, Map<String, String> activation) {
-        activation.put("destinationType", "jakarta.jms.Topic");
-        String topic = destination.get(destination.isEmbedded() ? "topic" : "baseTopicName");
-        if (topic.contains("${")) {
-            findings.add(Kind.VARIABLE, destination.source(), "destination " + destination.jndiName()
-                    + ": variable in " + topic + " is defined at no scope; set topicName");
-        } else if (topic.isEmpty()) {
-            findings.add(Kind.NOT_FOUND, destination.source(), "destination " + destination.jndiName()
-                    + " of listener port " + port.name() + " names no topic; set topicName");
-        } else {
-            activation.put("topicName", topic);
-        }
+    void checkWildcards(Resource destination) {
+        String topic = destination.get("baseTopicName");
         if (destination.get("wildcardFormat").startsWith("character") && topic.matches(".*[*?].*")) {
             complain("has a topic with wildcards for characters, " + topic + "; those of levels are meant here: + is "
                     + "one, # any number");
@@ -55,7 +44,7 @@ final class TopicPlan {
         }
         if (settings.remove("backoutThreshold") != null) {
             settings.remove("backoutRequeueQueue");
-            complain("moved publications at their fifth failure (C36); set BOTHRESH and BOQNAME of the model queue "
+            complain("moved publications at their fifth failure; set BOTHRESH and BOQNAME of the model queue "
                     + "that the topic object names");
         }
     }

@@ -2,10 +2,10 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.plan.PoolPlan;
-import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The plan for Payara, to be run once the adapter is deployed as {@code backstop}. */
@@ -17,23 +17,34 @@ public final class AsadminCommands {
     /** Words of each command, without {@code asadmin} and without a shell's quotes. */
     public static List<List<String>> of(ServerPlan plan) {
         List<List<String>> commands = new ArrayList<>();
-        plan.ports().forEach(port -> commands.add(port(port)));
         plan.pools().forEach(pool -> {
             commands.add(pool(pool));
-            commands.add(List.of("create-connector-resource", "--poolname", pool.name(), pool.jndiName()));
+            commands.add(command(List.of("create-connector-resource", "--poolname", pool.name()), pool.jndiName()));
         });
+        plan.destinations().forEach(destination -> commands.add(adminObject("jakarta.jms." + destination.type(),
+                Dialect.PAYARA.text(destination.properties()), destination.jndiName())));
+        plan.ports().forEach(port -> commands.add(adminObject("io.github.backstop.ra.ListenerPortSettings",
+                Dialect.PAYARA.properties(port), port.jndiName())));
         return commands;
     }
 
-    private static List<String> port(PortPlan port) {
-        return List.of("create-admin-object", "--raname", ADAPTER, "--restype",
-                "io.github.backstop.ra.ListenerPortSettings", "--property", Quoting.properties(port.settings()),
-                port.jndiName());
+    private static List<String> adminObject(String type, Map<String, String> properties, String jndiName) {
+        return command(List.of("create-admin-object", "--raname", ADAPTER, "--restype", type, "--property",
+                Quoting.properties(properties)), jndiName);
+    }
+
+    private static List<String> command(List<String> options, String operand) {
+        List<String> words = new ArrayList<>(options);
+        if (operand.startsWith("-")) {
+            words.add("--");
+        }
+        words.add(Dialect.PAYARA.text(operand));
+        return words;
     }
 
     private static List<String> pool(PoolPlan pool) {
         List<String> words = new ArrayList<>(List.of("create-connector-connection-pool", "--raname", ADAPTER,
-                "--connectiondefinition", "jakarta.jms.ConnectionFactory", "--transactionsupport",
+                "--connectiondefinition", "jakarta.jms." + pool.type(), "--transactionsupport",
                 pool.xa() ? "XATransaction" : "LocalTransaction"));
         if (!pool.maximum().isEmpty()) {
             words.addAll(List.of("--maxpoolsize", pool.maximum()));
@@ -41,16 +52,16 @@ public final class AsadminCommands {
                 words.addAll(List.of("--steadypoolsize", "0")); // the server's own default would be more
             }
         }
-        if (!pool.properties().isEmpty()) {
-            words.addAll(List.of("--property", Quoting.properties(pool.properties())));
+        Map<String, String> properties = Dialect.PAYARA.properties(pool);
+        if (!properties.isEmpty()) {
+            words.addAll(List.of("--property", Quoting.properties(properties)));
         }
-        words.add(pool.name());
-        return words;
+        return command(words, pool.name());
     }
 
     /** For a POSIX shell; ends at the first command that fails. */
     static String script(ServerPlan plan) {
-        return "#!/bin/sh\n# Listener ports of " + plan.server().path().replaceAll("\\p{Cntrl}", " ")
+        return "#!/bin/sh\n# Listener ports of " + Quoting.line(plan.server().path())
                 + ". Before: asadmin deploy --name backstop backstop.rar\nset -e\n"
                 + of(plan).stream().map(words -> words.stream().map(Quoting::shell)
                 .collect(Collectors.joining(" ", "asadmin ", "\n"))).collect(Collectors.joining());

@@ -2,74 +2,133 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.cell.Reference;
+import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
 import io.github.backstop.migration.plan.PortPlan;
-import io.github.backstop.migration.plan.ServerPlan;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Which port each bean of a module listens to, as the servers' own descriptors say it. */
+/** The ports and references of one module, as Payara's and WildFly's own descriptors say them. */
 final class BeanDescriptors {
-    /** Application and file name of a module. */
-    record Module(String application, String name) implements Comparable<Module> {
-        @Override
-        public int compareTo(Module other) {
-            return (application + "/" + name).compareTo(other.application + "/" + other.name);
-        }
+    private static final class Bean {
+        private final List<BoundReference> references = new ArrayList<>();
+        private String type = "message-driven";
+        private PortPlan port;
+        private BeanBinding binding;
     }
 
-    private BeanDescriptors() { }
+    private final Map<String, Bean> beans = new TreeMap<>();
+    private final List<BoundReference> webReferences = new ArrayList<>();
 
-    /** For each module the activation properties of its beans, by their names. */
-    static Map<Module, Map<String, Map<String, String>>> modules(ServerPlan plan, String jndiPrefix) {
-        Map<Module, Map<String, Map<String, String>>> modules = new TreeMap<>();
-        for (PortPlan port : plan.ports()) {
-            Map<String, String> activation = new LinkedHashMap<>(port.activation());
-            activation.put("listenerPortJndi", jndiPrefix + port.jndiName());
-            for (BeanBinding bean : port.beans()) {
-                modules.computeIfAbsent(new Module(bean.application(), bean.module()), module -> new TreeMap<>())
-                        .put(bean.bean(), activation);
+    void add(PortPlan port, BeanBinding binding) {
+        Bean bean = beans.computeIfAbsent(binding.bean(), name -> new Bean());
+        bean.port = port;
+        bean.binding = binding;
+    }
+
+    void add(BoundReference bound) {
+        if (bound.reference().bean().isEmpty()) {
+            webReferences.add(bound);
+            return;
+        }
+        Bean bean = beans.computeIfAbsent(bound.reference().bean(), name -> new Bean());
+        bean.type = bound.reference().beanType();
+        bean.references.add(bound);
+    }
+
+    /** The beans that get a port. */
+    List<BeanBinding> listeners() {
+        return beans.values().stream().map(bean -> bean.binding).filter(Objects::nonNull).toList();
+    }
+
+    /** The JNDI name of the port's destination, if the bean names one of its own that must be overridden. */
+    Optional<String> overridingDestination(String name) {
+        Bean bean = beans.get(name);
+        return Optional.ofNullable(bean.port.lookups().get("destinationLookup")).filter(lookup ->
+                Stream.of("destination", "destinationLookup").anyMatch(bean.binding.properties()::containsKey));
+    }
+
+    /** By file name. */
+    Map<String, String> files() {
+        Map<String, String> files = new TreeMap<>();
+        if (!beans.isEmpty()) {
+            files.put("glassfish-ejb-jar.xml", payara());
+            files.put("jboss-ejb3.xml", wildFly());
+        }
+        if (!webReferences.isEmpty()) {
+            files.put("glassfish-web.xml",
+                    references(new XmlWriter().open("glassfish-web-app"), webReferences, Dialect.PAYARA).finish());
+            files.put("jboss-web.xml",
+                    references(new XmlWriter().open("jboss-web"), webReferences, Dialect.WILDFLY).finish());
+        }
+        return files;
+    }
+
+    private String payara() {
+        XmlWriter xml = new XmlWriter().open("glassfish-ejb-jar").open("enterprise-beans");
+        beans.forEach((name, bean) -> {
+            references(xml.open("ejb").text("ejb-name", Dialect.PAYARA.text(name)), bean.references, Dialect.PAYARA);
+            if (bean.port != null) {
+                xml.open("mdb-resource-adapter").text("resource-adapter-mid", "backstop");
+                activation(xml, Dialect.PAYARA.activation(bean.port, bean.binding));
+                xml.close();
             }
+            xml.close();
+        });
+        return xml.finish();
+    }
+
+    private String wildFly() {
+        XmlWriter xml = new XmlWriter().open("""
+                jboss:ejb-jar xmlns:jboss="urn:jboss:jakarta:2.0" xmlns="https://jakarta.ee/xml/ns/jakartaee"
+                               xmlns:r="urn:resource-adapter-binding:2.0" version="4.0" impl-version="2.0"\
+                """).open("enterprise-beans");
+        beans.forEach((name, bean) -> {
+            if (bean.type.equals("entity")) {
+                return; // WildFly has none, and the report says so
+            }
+            xml.open(bean.type).text("ejb-name", Dialect.WILDFLY.text(name));
+            if (bean.port != null) {
+                activation(xml, Dialect.WILDFLY.activation(bean.port, bean.binding));
+            }
+            references(xml, bean.references, Dialect.WILDFLY).close();
+        });
+        xml.close().open("assembly-descriptor");
+        listeners().forEach(bean -> xml.open("r:resource-adapter-binding")
+                .text("ejb-name", Dialect.WILDFLY.text(bean.bean())).text("r:resource-adapter-name", "backstop.rar")
+                .close());
+        return xml.finish();
+    }
+
+    private static XmlWriter references(XmlWriter xml, List<BoundReference> references, Dialect dialect) {
+        for (Reference.Type type : Reference.Type.values()) {
+            references.stream().filter(bound -> isWrittenAs(type, bound, dialect)).forEach(bound -> xml
+                    .open(type.element()).text(type.nameElement(), dialect.text(bound.reference().name()))
+                    .text(dialect == Dialect.PAYARA ? "jndi-name" : "lookup-name",
+                            dialect.text(dialect.jndi(bound.jndiName()))).close());
         }
-        return modules;
+        return xml;
     }
 
-    /** {@code META-INF/glassfish-ejb-jar.xml} of a module. */
-    static String payara(Map<String, Map<String, String>> beans) {
-        StringBuilder xml = new StringBuilder("<glassfish-ejb-jar>\n  <enterprise-beans>\n");
-        beans.forEach((bean, activation) -> xml.append("    <ejb>\n      <ejb-name>").append(Quoting.xml(bean))
-                .append("</ejb-name>\n      <mdb-resource-adapter>\n"
-                        + "        <resource-adapter-mid>backstop</resource-adapter-mid>\n")
-                .append(activation(activation, "        ")).append("      </mdb-resource-adapter>\n    </ejb>\n"));
-        return xml.append("  </enterprise-beans>\n</glassfish-ejb-jar>\n").toString();
+    /**
+     * Payara files an annotated destination by the field's type, Queue or Destination, whichever element WebSphere's
+     * binding used. It gets both, and skips the one that does not match.
+     */
+    private static boolean isWrittenAs(Reference.Type type, BoundReference bound, Dialect dialect) {
+        return dialect == Dialect.PAYARA && bound.target() == ApplicationPlan.Target.DESTINATION
+                && !bound.reference().declared() ? type != Reference.Type.RESOURCE : type == bound.reference().type();
     }
 
-    /** {@code META-INF/jboss-ejb3.xml} of a module. */
-    static String wildFly(Map<String, Map<String, String>> beans) {
-        StringBuilder xml = new StringBuilder("""
-                <jboss:ejb-jar xmlns:jboss="urn:jboss:jakarta:2.0" xmlns="https://jakarta.ee/xml/ns/jakartaee"
-                               xmlns:r="urn:resource-adapter-binding:2.0" version="4.0" impl-version="2.0">
-                  <enterprise-beans>
-                """);
-        beans.forEach((bean, activation) -> xml.append("    <message-driven>\n      <ejb-name>")
-                .append(Quoting.xml(bean)).append("</ejb-name>\n").append(activation(activation, "      "))
-                .append("    </message-driven>\n"));
-        xml.append("  </enterprise-beans>\n  <assembly-descriptor>\n");
-        beans.keySet().forEach(bean -> xml.append("    <r:resource-adapter-binding>\n      <ejb-name>")
-                .append(Quoting.xml(bean)).append("</ejb-name>\n"
-                        + "      <r:resource-adapter-name>backstop.rar</r:resource-adapter-name>\n"
-                        + "    </r:resource-adapter-binding>\n"));
-        return xml.append("  </assembly-descriptor>\n</jboss:ejb-jar>\n").toString();
-    }
-
-    private static String activation(Map<String, String> properties, String indent) {
-        StringBuilder xml = new StringBuilder(indent + "<activation-config>\n");
-        properties.forEach((name, value) -> xml.append(indent).append("  <activation-config-property>\n")
-                .append(indent).append("    <activation-config-property-name>").append(Quoting.xml(name))
-                .append("</activation-config-property-name>\n").append(indent)
-                .append("    <activation-config-property-value>").append(Quoting.xml(value))
-                .append("</activation-config-property-value>\n").append(indent)
-                .append("  </activation-config-property>\n"));
-        return xml.append(indent).append("</activation-config>\n").toString();
+    private static void activation(XmlWriter xml, Map<String, String> properties) {
+        xml.open("activation-config");
+        properties.forEach((name, value) -> xml.open("activation-config-property")
+                .text("activation-config-property-name", name).text("activation-config-property-value", value).close());
+        xml.close();
     }
 }

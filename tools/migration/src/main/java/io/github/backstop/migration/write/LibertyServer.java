@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import static io.github.backstop.migration.write.Dialect.LIBERTY;
+
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -14,7 +18,7 @@ import java.util.TreeMap;
  * says of a JMS listener is ignored in silence.
  */
 final class LibertyServer {
-    private final StringBuilder xml = new StringBuilder();
+    private final XmlWriter xml = new XmlWriter().open("server");
 
     private LibertyServer() { }
 
@@ -22,47 +26,54 @@ final class LibertyServer {
         return new LibertyServer().write(plan);
     }
 
+    static String specificationId(BeanBinding bean) {
+        return LIBERTY.text(withoutSuffix(bean.application()) + "/" + withoutSuffix(bean.module()) + "/" + bean.bean());
+    }
+
     private String write(ServerPlan plan) {
-        xml.append("""
-                <server>
-                  <featureManager>
-                    <feature>mdb-4.0</feature>
-                    <feature>connectors-2.1</feature>
-                    <feature>messaging-3.1</feature>
-                  </featureManager>
-                  <resourceAdapter id="backstop" location="${server.config.dir}/backstop.rar"/>
-                """);
-        for (PortPlan port : plan.ports()) {
-            element("adminObject", port.jndiName(), Map.of("jndiName", port.jndiName()), port.settings());
-            Map<String, String> activation = new LinkedHashMap<>(port.activation());
-            activation.put("listenerPortJndi", port.jndiName());
-            for (BeanBinding bean : port.beans()) {
-                element("jmsActivationSpec", withoutSuffix(bean.application()) + "/" + withoutSuffix(bean.module())
-                        + "/" + bean.bean(), Map.of(), activation);
-            }
-        }
+        features(plan);
+        xml.empty("resourceAdapter", sorted(Map.of("id", "backstop", "location", "${server.config.dir}/backstop.rar")));
         for (PoolPlan pool : plan.pools()) {
-            xml.append("  <connectionManager id=\"").append(Quoting.xml(pool.name())).append('"');
-            if (!pool.maximum().isEmpty()) {
-                xml.append(" maxPoolSize=\"").append(pool.maximum()).append('"');
-            }
-            xml.append("/>\n");
-            element("jmsConnectionFactory", pool.jndiName(), Map.of("jndiName", pool.jndiName(),
-                    "connectionManagerRef", pool.name()), pool.properties());
+            xml.empty("connectionManager", pool.maximum().isEmpty() ? Map.of("id", pool.name())
+                    : sorted(Map.of("id", pool.name(), "maxPoolSize", pool.maximum())));
+            element("jms" + pool.type(), pool.jndiName(), Map.of("jndiName", pool.jndiName(),
+                    "connectionManagerRef", pool.name()), LIBERTY.properties(pool));
         }
-        return xml.append("</server>\n").toString();
+        for (DestinationPlan destination : plan.destinations()) {
+            element("jms" + destination.type(), destination.jndiName(), Map.of("jndiName", destination.jndiName()),
+                    LIBERTY.text(destination.properties()));
+        }
+        for (PortPlan port : plan.ports()) {
+            element("adminObject", port.jndiName(), Map.of("jndiName", port.jndiName()), LIBERTY.properties(port));
+            for (BeanBinding bean : port.beans()) {
+                element("jmsActivationSpec", specificationId(bean), Map.of(), LIBERTY.activation(port, bean));
+            }
+        }
+        plan.applications().stream().filter(application -> application.archive().isPresent())
+                .map(ArchiveCopy::fileName).forEach(file -> xml.empty(file.endsWith(".jar") ? "ejbApplication"
+                        : "application", Map.of("location", LIBERTY.text(file))));
+        return xml.finish();
+    }
+
+    private void features(ServerPlan plan) {
+        xml.open("featureManager");
+        List.of("mdb-4.0", "connectors-2.1", "messaging-3.1", "jndi-1.0", "enterpriseBeansLite-4.0")
+                .forEach(feature -> xml.text("feature", feature));
+        if (plan.applications().stream().filter(application -> application.archive().isPresent())
+                .flatMap(application -> application.modules().stream()).anyMatch(one -> one.module().isWeb())) {
+            xml.text("feature", "servlet-6.0");
+        }
+        xml.close();
     }
 
     private void element(String name, String id, Map<String, String> attributes, Map<String, String> properties) {
-        xml.append("  <").append(name).append(" id=\"").append(Quoting.xml(id)).append('"');
-        new TreeMap<>(attributes).forEach(this::attribute);
-        xml.append(">\n    <properties.backstop");
-        properties.forEach(this::attribute);
-        xml.append("/>\n  </").append(name).append(">\n");
+        Map<String, String> all = new LinkedHashMap<>(Map.of("id", id));
+        all.putAll(sorted(attributes));
+        xml.open(name, LIBERTY.text(all)).empty("properties.backstop", properties).close();
     }
 
-    private void attribute(String name, String value) {
-        xml.append(' ').append(name).append("=\"").append(Quoting.xml(value)).append('"');
+    private static Map<String, String> sorted(Map<String, String> attributes) {
+        return new TreeMap<>(attributes);
     }
 
     private static String withoutSuffix(String file) {

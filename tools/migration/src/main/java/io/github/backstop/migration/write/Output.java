@@ -1,19 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.plan.Finding;
+import io.github.backstop.migration.cell.Archive;
+import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The files of each server's plan, below a directory of its own: {@code node1.server1/payara.sh}. */
 public final class Output {
-    private final Path directory;
+    private record Conversion(Archive archive, Map<String, Map<String, String>> descriptors) { }
 
-    /** @param directory is made if it is not there; files of an earlier run are replaced */
+    private final Path directory;
+    private final Consumer<Path> converting;
+    /** Members of a cluster mostly get the same archive. */
+    private final Map<Path, Conversion> converted = new HashMap<>();
+
+    /** @param directory is made if it is not there; files of an earlier run are replaced, except secrets.env */
     public Output(Path directory) {
+        this(directory, archive -> { });
+    }
+
+    /** @param converting is told of each application before it is converted, which may take a while */
+    public Output(Path directory, Consumer<Path> converting) {
         this.directory = directory;
+        this.converting = converting;
     }
 
     /** @return where the files are */
@@ -22,32 +44,74 @@ public final class Output {
         file(server.resolve("payara.sh"), AsadminCommands.script(plan));
         file(server.resolve("wildfly.cli"), WildFlyCommands.script(plan));
         file(server.resolve("liberty-server.xml"), LibertyServer.xml(plan));
-        for (var module : BeanDescriptors.modules(plan, "").entrySet()) {
-            file(module(server, module.getKey()).resolve("glassfish-ejb-jar.xml"),
-                    BeanDescriptors.payara(module.getValue()));
+        file(server.resolve("report.txt"), Report.text(plan));
+        secrets(server.resolve("secrets.env"), plan);
+        Map<String, Map<String, BeanDescriptors>> beans = new TreeMap<>();
+        plan.applications().forEach(application -> beans.put(application.name(), new TreeMap<>()));
+        plan.ports().forEach(port -> port.beans().forEach(bean -> beans
+                .computeIfAbsent(bean.application(), name -> new TreeMap<>())
+                .computeIfAbsent(bean.module(), name -> new BeanDescriptors()).add(port, bean)));
+        for (var entry : beans.entrySet()) {
+            application(server, plan.applications().stream().filter(one -> one.name().equals(entry.getKey())).findAny()
+                    .orElse(new ApplicationPlan(entry.getKey(), Optional.empty(), List.of())), entry.getValue());
         }
-        for (var module : BeanDescriptors.modules(plan, "java:/").entrySet()) {
-            file(module(server, module.getKey()).resolve("jboss-ejb3.xml"), BeanDescriptors.wildFly(module.getValue()));
-        }
-        file(server.resolve("report.txt"), report(plan));
         return server;
     }
 
-    private static Path module(Path server, BeanDescriptors.Module module) {
-        return server.resolve(module.application()).resolve(module.name());
+    private void application(Path server, ApplicationPlan application, Map<String, BeanDescriptors> beans)
+            throws IOException {
+        Map<String, Map<String, String>> modules = new TreeMap<>();
+        for (ApplicationPlan.ModulePlan module : application.modules()) {
+            BeanDescriptors own = beans.computeIfAbsent(module.module().path(), path -> new BeanDescriptors());
+            module.references().forEach(own::add);
+            modules.put(module.module().path(), new LibertyBindings(module, own).files());
+        }
+        beans.forEach((path, own) -> modules.computeIfAbsent(path, key -> new TreeMap<>()).putAll(own.files()));
+        for (var module : modules.entrySet()) {
+            for (var descriptor : module.getValue().entrySet()) {
+                file(server.resolve(application.name()).resolve(module.getKey()).resolve(descriptor.getKey()),
+                        descriptor.getValue());
+            }
+        }
+        if (application.archive().isPresent()) {
+            archive(new Conversion(application.archive().get(), modules),
+                    server.resolve("apps").resolve(ArchiveCopy.fileName(application)));
+        }
     }
 
-    private static String report(ServerPlan plan) {
-        StringBuilder text = new StringBuilder("Server " + plan.server().path() + ": " + plan.ports().size()
-                + " listener ports, " + plan.pools().size() + " connection factories, " + plan.findings().size()
-                + " findings\n");
-        plan.ports().forEach(port -> text.append("port ").append(port.name()).append(": ").append(port.settings())
-                .append(' ').append(port.activation()).append('\n'));
-        plan.findings().stream().map(Finding::line).forEach(line -> text.append(line).append('\n'));
-        return text.toString();
+    private void archive(Conversion conversion, Path target) throws IOException {
+        converted.remove(target);
+        Optional<Path> same = converted.keySet().stream().filter(copy -> converted.get(copy).equals(conversion))
+                .findAny();
+        if (Files.exists(target) && Files.isSameFile(target, conversion.archive().file())) {
+            throw new IOException(target + " is also an input; choose another output directory");
+        }
+        Files.createDirectories(target.getParent());
+        if (same.isPresent()) {
+            Files.copy(same.get(), target, StandardCopyOption.REPLACE_EXISTING);
+        } else {
+            converting.accept(target);
+            ArchiveCopy.write(conversion.archive(), conversion.descriptors(), target);
+            converted.put(target, conversion);
+        }
     }
 
-    private static void file(Path file, String text) throws IOException {
+    private static void secrets(Path file, ServerPlan plan) throws IOException {
+        if (plan.placeholders().isEmpty()) {
+            return;
+        }
+        if (!Files.exists(file) && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        String existing = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        Files.writeString(file, Report.missingSecrets(plan, existing), StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    private void file(Path file, String text) throws IOException {
+        if (!file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize())) {
+            throw new IOException(file + " is outside the output directory");
+        }
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
     }

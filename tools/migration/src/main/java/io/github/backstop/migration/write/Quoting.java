@@ -16,13 +16,18 @@ final class Quoting {
     /** The value of {@code --property}: asadmin splits it at colons and equals signs that have no backslash. */
     static String properties(Map<String, String> properties) {
         return properties.entrySet().stream().map(property -> property.getKey() + "="
-                + property.getValue().replace("\\", "\\\\").replace(":", "\\:").replace("=", "\\="))
-                .collect(Collectors.joining(":"));
+                + property.getValue().replace("\\", "\\\\").replace(":", "\\:").replace("=", "\\=")
+                        .replace("\"", "\\\"")).collect(Collectors.joining(":"));
     }
 
     /** A string of WildFly's command line. */
     static String cli(String value) {
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    /** A comment, or a line of the report. */
+    static String line(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
     }
 
     /** Text or attribute of XML. */

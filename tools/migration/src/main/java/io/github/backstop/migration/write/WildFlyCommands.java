@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** The plan for WildFly's command line, to be run once backstop.rar is deployed. */
 final class WildFlyCommands {
     private static final String ADAPTER = "/subsystem=resource-adapters/resource-adapter=backstop";
 
     private final StringBuilder script = new StringBuilder();
+    private final Set<String> objectNames = new HashSet<>();
 
     private WildFlyCommands() { }
 
@@ -19,25 +23,48 @@ final class WildFlyCommands {
     }
 
     private String write(ServerPlan plan) {
-        script.append("# Listener ports of ").append(plan.server().path().replaceAll("\\p{Cntrl}", " "))
+        script.append("# Listener ports of ").append(Quoting.line(plan.server().path()))
                 .append(". Before: deploy backstop.rar\nbatch\n");
         line(":add(archive=backstop.rar, transaction-support=XATransaction)");
+        plan.pools().forEach(this::pool);
         for (PortPlan port : plan.ports()) {
-            String at = "/admin-objects=" + Quoting.cli(port.name());
-            line(at + ":add(class-name=io.github.backstop.ra.ListenerPortSettings, jndi-name="
-                    + Quoting.cli("java:/" + port.jndiName()) + ")");
-            properties(at, port.settings());
+            adminObject(port.name(), "ListenerPortSettings", port.jndiName(), Dialect.WILDFLY.properties(port));
         }
-        for (PoolPlan pool : plan.pools()) {
-            String at = "/connection-definitions=" + Quoting.cli(pool.name());
-            line(at + ":add(class-name=io.github.backstop.ra.outbound.BackstopManagedConnectionFactory, jndi-name="
-                    + Quoting.cli("java:/" + pool.jndiName()) + ", enabled=true"
-                    + (pool.maximum().isEmpty() ? "" : ", max-pool-size=" + pool.maximum()) + ")");
-            properties(at, pool.properties());
+        for (DestinationPlan destination : plan.destinations()) {
+            adminObject(destination.jndiName(), "Backstop" + destination.type(), destination.jndiName(),
+                    Dialect.WILDFLY.text(destination.properties()));
         }
         script.append("run-batch\n");
         line(":activate");
         return script.toString();
+    }
+
+    private void pool(PoolPlan pool) {
+        Map<String, String> properties = Dialect.WILDFLY.properties(pool);
+        String at = "/connection-definitions=" + Quoting.cli(pool.name());
+        // WildFly recovers no transactions of a pool that has no recovery user
+        String recovery = properties.containsKey("userName") && properties.containsKey("password")
+                ? ", recovery-username=" + Quoting.cli(properties.get("userName")) + ", recovery-password="
+                        + Quoting.cli(properties.get("password")) : "";
+        line(at + ":add(class-name=io.github.backstop.ra.outbound.BackstopManaged" + pool.type() + ", jndi-name="
+                + jndi(pool.jndiName()) + ", enabled=true"
+                + (pool.maximum().isEmpty() ? "" : ", max-pool-size=" + pool.maximum()) + recovery + ")");
+        properties(at, properties);
+    }
+
+    /** The command line expands variables in an address, so the name there has plain characters only. */
+    private void adminObject(String name, String className, String jndiName, Map<String, String> properties) {
+        String plain = name.replaceAll("[^A-Za-z0-9 ._-]", "_");
+        while (!objectNames.add(plain)) {
+            plain += "_" + objectNames.size();
+        }
+        String at = "/admin-objects=" + Quoting.cli(plain);
+        line(at + ":add(class-name=io.github.backstop.ra." + className + ", jndi-name=" + jndi(jndiName) + ")");
+        properties(at, properties);
+    }
+
+    private static String jndi(String name) {
+        return Quoting.cli(Dialect.WILDFLY.text(Dialect.WILDFLY.jndi(name)));
     }
 
     private void properties(String at, Map<String, String> properties) {

@@ -76,7 +76,8 @@ class CellLayoutsTest {
             assertThat(plan.ports().get(2).settings()).as("a topic has that of its model queue")
                     .doesNotContainKeys("backoutThreshold", "backoutRequeueQueue");
             assertThat(findings(plan)).containsExactlyInAnyOrder("TOPIC", "TOPIC", "TOPIC", "TOPIC",
-                    "EMBEDDED_SERVER", "PORT_WITHOUT_BEAN", "DURABLE_SUBSCRIPTION");
+                    "EMBEDDED_SERVER", "PORT_WITHOUT_BEAN", "DURABLE_SUBSCRIPTION", "NO_EQUIVALENT", "NOT_MIGRATED",
+                    "NOT_MIGRATED");
             assertThat(plan.findings()).extracting(Finding::line).anySatisfy(line -> assertThat(line)
                     .startsWith("BSTP0508W").contains("listener port NewsLP has 2 beans"));
         });
@@ -118,9 +119,11 @@ class CellLayoutsTest {
     void whatIsPeculiarToTheClusterIsFound() throws Exception {
         List<ServerPlan> plans = plans("cluster");
 
-        assertThat(findings(plans.get(0))).containsExactlyInAnyOrder("ACTIVATION_SPECIFICATION", "MEMBERS_DIFFER");
+        assertThat(findings(plans.get(0))).containsExactlyInAnyOrder("ACTIVATION_SPECIFICATION", "MEMBERS_DIFFER",
+                "NOT_FOUND", "TRANSACTIONS", "NOT_MIGRATED", "NOT_MIGRATED");
         assertThat(findings(plans.get(1))).containsExactlyInAnyOrder("NO_EQUIVALENT", "OTHER_PROVIDER",
-                "PORT_WITHOUT_BEAN", "ACTIVATION_SPECIFICATION", "MEMBERS_DIFFER", "NOT_FOUND");
+                "PORT_WITHOUT_BEAN", "ACTIVATION_SPECIFICATION", "MEMBERS_DIFFER", "NOT_FOUND", "NOT_FOUND",
+                "NOT_MIGRATED", "NOT_MIGRATED");
     }
 
     /** C36: its threshold was 5 and could not be changed; C6: a port with six retries or more never stops. */
@@ -134,7 +137,7 @@ class CellLayoutsTest {
             assertThat(port.activation()).containsEntry("queueName", "OrderQueue").doesNotContainKey("hostName");
             assertThat(port.beans()).extracting(BeanBinding::bean).containsExactly("LegacyBean");
         });
-        assertThat(findings(plan)).containsExactly("EMBEDDED_SERVER", "PORT_WITHOUT_BEAN", "EMBEDDED_SERVER",
-                "PORT_WITHOUT_BEAN", "EMBEDDED_SERVER", "SAME_JNDI_NAME");
+        assertThat(findings(plan)).containsExactly("NOT_MIGRATED", "NOT_MIGRATED", "EMBEDDED_SERVER",
+                "PORT_WITHOUT_BEAN", "EMBEDDED_SERVER", "PORT_WITHOUT_BEAN", "EMBEDDED_SERVER", "SAME_JNDI_NAME");
     }
 }

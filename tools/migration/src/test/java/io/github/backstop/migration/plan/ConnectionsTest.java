@@ -3,7 +3,6 @@ package io.github.backstop.migration.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.Source;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,8 +13,7 @@ class ConnectionsTest {
     private final Findings findings = new Findings();
 
     private Map<String, String> migrate(Map<String, String> values) {
-        return new Connections(findings).of(new Resource("jms/CF", "MQConnectionFactory", values, "",
-                new Source(Path.of("resources.xml"), 1)));
+        return Connections.of(new Attributes("jms/CF", new Source(Path.of("resources.xml"), 1), values, findings));
     }
 
     @Test

@@ -25,6 +25,7 @@ class WrittenNamesTest {
         Planner.of(Cell.read(Path.of("src/test/resources/cells").resolve(cell))).forEach(plan -> {
             for (PortPlan port : plan.ports()) {
                 accept(AdapterProperties.LISTENER_PORT_SETTINGS, port.settings());
+                accept(AdapterProperties.PORT_OBJECT, port.administered(name -> name));
                 accept(AdapterProperties.ACTIVATION_SPEC, port.activation());
                 assertThat(AdapterProperties.ACTIVATION_SPEC.find("listenerPortJndi")).isPresent();
             }

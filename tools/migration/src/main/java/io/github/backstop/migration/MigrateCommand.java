@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import io.github.backstop.migration.cell.Cell;
+import io.github.backstop.migration.cell.UnreadableCellException;
+import io.github.backstop.migration.plan.Planner;
+import io.github.backstop.migration.plan.ServerPlan;
+import io.github.backstop.migration.write.Output;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The {@code migrate} command. It returns 0 if the files were written, with or without findings, and 1 if not. */
+@Command(name = "migrate", mixinStandardHelpOptions = true, versionProvider = MigrateCommand.Version.class,
+        description = {"Migrate a WebSphere cell to Payara, WildFly and Open Liberty.",
+            "Writes scripts, converted applications and a report for each server. The cell is not changed."})
+public final class MigrateCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "CELL",
+            description = "A WebSphere profile, a cell directory, or a .car or .zip archive of either.")
+    private Path cell;
+
+    @Parameters(index = "1", paramLabel = "OUTPUT", description = "The directory to write to.")
+    private Path directory;
+
+    @Option(names = "--ear", paramLabel = "FILE", description = "An EAR, EJB jar or WAR to convert, if the cell does "
+            + "not hold it or you have a newer build. Repeat it for several.")
+    private List<Path> archives = new ArrayList<>();
+
+    @Option(names = "--json", description = "Print the result as JSON.")
+    private boolean json;
+
+    private final int unreadable;
+    private final int notWritten;
+
+    public MigrateCommand() {
+        this(1, 1);
+    }
+
+    /** For {@link Main}, which has an exit code for each kind of failure. */
+    MigrateCommand(int unreadable, int notWritten) {
+        this.unreadable = unreadable;
+        this.notWritten = notWritten;
+    }
+
+    @Override
+    public Integer call() {
+        Summary summary = new Summary(spec.commandLine().getOut(), spec.commandLine().getErr(), json);
+        try {
+            migrate(summary);
+            summary.done();
+            return 0;
+        } catch (UnreadableCellException e) {
+            summary.failed("BSTP0523E", e.getMessage());
+            return unreadable;
+        } catch (IOException | InvalidPathException e) {
+            summary.failed("BSTP0524E", directory + ": cannot be written: " + e);
+            return notWritten;
+        } catch (OutOfMemoryError e) {
+            // Each file is within its limit, but not their sum. What was read is garbage by now.
+            summary.failed("BSTP0523E", cell + ": does not fit the heap limit of "
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; raise it with -Xmx");
+            return unreadable;
+        }
+    }
+
+    private void migrate(Summary summary) throws UnreadableCellException, IOException {
+        List<ServerPlan> plans = Planner.of(Cell.read(cell, archives));
+        for (Path archive : archives) {
+            if (plans.stream().flatMap(plan -> plan.applications().stream())
+                    .flatMap(application -> application.archive().stream())
+                    .noneMatch(used -> used.file().equals(archive))) {
+                throw new UnreadableCellException(archive + ": runs on no server of the cell that has messaging "
+                        + "resources or message-driven beans; nothing is written");
+            }
+        }
+        Output output = new Output(directory, summary::converting);
+        for (ServerPlan plan : plans) {
+            summary.written(plan, output.write(plan));
+        }
+    }
+
+    static final class Version implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"Backstop " + Objects.requireNonNullElse(
+                    MigrateCommand.class.getPackage().getImplementationVersion(), "(development build)")};
+        }
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import io.github.backstop.migration.plan.DestinationPlan;
+import io.github.backstop.migration.plan.Placeholder;
+import io.github.backstop.migration.plan.PoolPlan;
+import io.github.backstop.migration.plan.PortPlan;
+import io.github.backstop.migration.plan.ServerPlan;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import org.json.JSONArray;
+import org.json.JSONObject;
+
+/** What the command prints: lines of text, or one JSON document at the end. */
+final class Summary {
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final boolean json;
+    private final JSONArray servers = new JSONArray();
+
+    Summary(PrintWriter out, PrintWriter err, boolean json) {
+        this.out = out;
+        this.err = err;
+        this.json = json;
+    }
+
+    void converting(Path archive) {
+        print(err, "BSTP0720I converting " + archive);
+    }
+
+    void written(ServerPlan plan, Path directory) {
+        servers.put(new JSONObject().put("server", plan.server().path()).put("directory", directory.toString())
+                .put("ports", plan.ports().stream().map(PortPlan::name).toList())
+                .put("connectionFactories", plan.pools().stream().map(PoolPlan::jndiName).toList())
+                .put("destinations", plan.destinations().stream().map(DestinationPlan::jndiName).toList())
+                .put("secrets", plan.placeholders().stream().map(Placeholder::variable).toList())
+                .put("findings", plan.findings().stream().map(finding -> message(finding.kind().id(), finding.text())
+                        .put("file", finding.source().file().toString()).put("line", finding.source().line()))
+                        .toList()));
+        if (!json) {
+            print(out, "BSTP0522I server " + plan.server().path() + ": " + plan.ports().size()
+                    + " listener ports, written to " + directory);
+            plan.findings().forEach(finding -> print(out, finding.line()));
+        }
+    }
+
+    void done() {
+        if (json) {
+            print(out, new JSONObject().put("servers", servers).toString());
+        } else if (servers.isEmpty()) {
+            print(out, "BSTP0521I cell: no server has a listener port, a message-driven bean or a messaging "
+                    + "resource; nothing is written");
+        }
+    }
+
+    void failed(String id, String text) {
+        print(err, id + " " + text);
+        if (json) {
+            print(out, new JSONObject().put("servers", servers).put("error", message(id, text)).toString());
+        }
+    }
+
+    private static JSONObject message(String id, String text) {
+        return new JSONObject().put("id", id).put("text", text);
+    }
+
+    /** File names may hold control characters, which a terminal would act on. */
+    private static void print(PrintWriter to, String line) {
+        to.println(line.replaceAll("\\p{Cc}", " "));
+        to.flush();
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.cell;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An application of the cell, or one that was given as an archive.
+ *
+ * @param name    file name, such as {@code shop.ear}
+ * @param targets servers ({@code node1/server1}) and clusters where it is installed; empty if unknown
+ */
+public record Application(String name, Optional<Archive> archive, List<ModuleConfig> modules, List<String> targets) {
+
+    /** Returns the application with only the modules that are mapped to the server. */
+    Application on(ServerConfig server) {
+        return new Application(name, archive, modules.stream().map(module -> server.isAmong(module.targets())
+                ? module : module.mappedElsewhere()).toList(), targets);
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.cell;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
+
+/** Streams through a packed application, collects its modules and enforces the size limits. Extracts nothing. */
+final class ArchiveReader {
+    private static final Pattern NESTED = Pattern.compile("(?i).*\\.([jwe]ar|zip)");
+    private static final Pattern ESCAPING = Pattern.compile("^[/\\\\]|^\\w:|(^|[/\\\\])\\.\\.([/\\\\]|$)|\\x00");
+
+    private final Path shown;
+    private final Map<String, ModuleFiles> modules = new TreeMap<>();
+    private final byte[] buffer = new byte[65_536];
+    private long unpacked;
+    private int entries;
+
+    private ArchiveReader(Path shown) {
+        this.shown = shown;
+    }
+
+    /** Returns the modules and libraries by their paths. A single module has its file name as its path. */
+    static Map<String, ModuleFiles> read(Path shown, Path file, boolean isModule) throws UnreadableCellException {
+        ArchiveReader reader = new ArchiveReader(shown);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            Limits.checkSize(shown, Files.size(file), Limits.ARCHIVE_BYTES);
+            reader.scan(shown, in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
+        } catch (IOException | InvalidPathException e) {
+            throw new UnreadableCellException(shown + ": cannot be read as an archive: " + e.getMessage());
+        }
+        if (reader.entries == 0) {
+            throw new UnreadableCellException(shown + ": cannot be read as an archive: it has no entries");
+        }
+        return reader.modules;
+    }
+
+    /** Depth 0 is the EAR, 1 a module, and more a library inside a module. */
+    private void scan(Path archive, InputStream in, String module, int depth)
+            throws IOException, UnreadableCellException {
+        Limits.checkCount(shown, depth, Limits.ARCHIVE_DEPTH, "nested archives");
+        if (depth == 1) {
+            files(module, archive);
+        }
+        try (ZipArchiveInputStream zip = new ZipArchiveInputStream(CloseShieldInputStream.wrap(in))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                String name = entry.getName();
+                Limits.checkCount(shown, ++entries, Limits.ARCHIVE_ENTRIES, "entries");
+                count(0, entry.getSize());
+                if (depth == 0 && ESCAPING.matcher(name).find()) {
+                    throw new UnreadableCellException(shown + ": entry " + name + " points outside the archive");
+                }
+                Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(name);
+                if (NESTED.matcher(name).matches()) {
+                    scan(archive.resolve(name), zip, depth == 0 ? name : module, depth + 1);
+                } else if (descriptor.matches() && depth == (descriptor.group(1) == null ? 1 : 0)) {
+                    Path file = archive.resolve(name);
+                    files(depth == 0 ? descriptor.group(1) : module, archive).descriptors
+                            .put(descriptor.group(2), new Descriptor(file, bytes(file, zip)));
+                } else if (depth == 1 && name.endsWith(".class")) {
+                    files(module, archive).addClass(archive, bytes(archive, zip));
+                }
+                for (int read = zip.read(buffer); read >= 0; read = zip.read(buffer)) {
+                    count(read, 0);
+                }
+            }
+        }
+    }
+
+    private ModuleFiles files(String module, Path archive) {
+        return modules.computeIfAbsent(module, path -> new ModuleFiles(archive));
+    }
+
+    private byte[] bytes(Path file, InputStream in) throws IOException, UnreadableCellException {
+        byte[] bytes = Limits.read(file, in);
+        count(bytes.length, 0);
+        return bytes;
+    }
+
+    private void count(int read, long announced) throws UnreadableCellException {
+        unpacked += read;
+        if (announced > Limits.ARCHIVE_BYTES - unpacked) {
+            throw new UnreadableCellException(shown + ": unpacks to more than the limit of "
+                    + Limits.ARCHIVE_BYTES / Limits.MIB + " MiB");
+        }
+    }
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.cell.ServerConfig;
+import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.plan.Finding.Kind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns a bean with an IBM MQ activation specification into a listener port and a connection factory. Each bean gets
+ * its own, because WebSphere counts failures and pauses delivery for each bean separately.
+ */
+final class ActivationSpecs {
+    private final ServerResources resources;
+    private final UniqueNames portNames = new UniqueNames();
+    private final Map<String, Long> beansBySpec;
+
+    ActivationSpecs(ServerResources resources, ServerConfig server, List<BeanBinding> beans) {
+        this.resources = resources;
+        server.ports().forEach(port -> portNames.claim(port.name()));
+        beansBySpec = beans.stream().collect(Collectors.groupingBy(BeanBinding::activationSpec, Collectors.counting()));
+    }
+
+    PortPlan port(Resource specification, BeanBinding bean) {
+        String name = portNames.claim(specification.values().getOrDefault("name", specification.jndiName())
+                + (beansBySpec.get(bean.activationSpec()) > 1 ? "." + bean.bean() : ""));
+        String jndiName = resources.jndiNames.claim(PortPlan.jndiNameOf(name));
+        Attributes from = Attributes.of("activation specification", specification, resources.findings);
+        from.take("activationSpec"); // an xmi:id within the file
+        bean.properties().forEach((property, value) -> from.override(property, value, "bean " + bean.bean()));
+        from.override("authenticationAlias", bean.alias(), "the binding of " + bean.bean());
+        from.override("destinationLookup", bean.destination(), "the binding of " + bean.bean());
+
+        Map<String, String> activation = new LinkedHashMap<>(Map.of("listenerPort", name));
+        Map<String, String> lookups = new TreeMap<>();
+        destination(from, specification.source(), activation, lookups);
+        activation.putAll(Rule.apply(Rules.ACTIVATION, from));
+        if (activation.containsKey("nonASFTimeout")) {
+            activation.putIfAbsent("nonASFRollbackEnabled", "false");
+        }
+        if (!bean.durable() && "Durable".equalsIgnoreCase(activation.get("subscriptionDurability"))) {
+            from.report(Kind.DURABLE_SUBSCRIPTION, "has a durable subscription; check with DISPLAY SUB that the port "
+                    + "has resumed it, and otherwise drain and delete the old one");
+        }
+        Map<String, String> settings = settings(from);
+        String factory = factory(from, jndiName);
+        lookups.put(PortPlan.FACTORY, factory);
+        activation.putAll(resources.factories.address(factory));
+        settings.putAll(resources.factories.portSettings(factory));
+        return new PortPlan(name, settings, activation, List.of(bean), jndiName, specification.get("description"),
+                lookups);
+    }
+
+    /** A factory that the specification looks up wins over its own connection properties. */
+    private String factory(Attributes from, String port) {
+        Optional<Resource> named = resources.find(from.peek(PortPlan.FACTORY))
+                .filter(resource -> resource.isMq() && resource.isFactory());
+        if (named.isEmpty()) {
+            String factory = resources.jndiNames.claim(port + "_factory");
+            resources.factories.create(factory, "ConnectionFactory", from);
+            return factory;
+        }
+        from.take(PortPlan.FACTORY);
+        String factory = resources.factories.withAlias(named.get(), from.take("authenticationAlias"));
+        from.withoutEffect("connectionFactoryLookup wins", Stream.concat(Connections.ADDRESS.stream().sorted(),
+                Stream.of(Rules.CONNECTION, Rules.BROKER).flatMap(List::stream).flatMap(rule -> rule.names().stream()))
+                .toArray(String[]::new));
+        from.reportRemaining();
+        return factory;
+    }
+
+    private void destination(Attributes from, Source source, Map<String, String> activation,
+                             Map<String, String> lookups) {
+        boolean topic = from.takeIf("destinationType", "javax.jms.Topic", "jakarta.jms.Topic");
+        from.takeIf("destinationType", "javax.jms.Queue", "jakarta.jms.Queue");
+        from.takeIf("useJNDI", "false");
+        boolean jndi = from.takeIf("useJNDI", "true") || from.peek("destination").isEmpty()
+                || !(from.peek("destinationLookup") + from.peek("destinationJndiName")).isEmpty();
+        String name = from.take("destinationLookup", "destinationJndiName", "destination");
+        from.withoutEffect(name + " wins", "destinationJndiName", "destination");
+        if (jndi) {
+            resources.require("destination", name, from.subject(), source)
+                    .ifPresent(found -> resources.destinations.bind(found, activation, lookups));
+        } else {
+            activation.put("destinationType", topic ? "jakarta.jms.Topic" : "jakarta.jms.Queue");
+            activation.put(topic ? "topicName" : "queueName", name);
+        }
+    }
+
+    /** A specification counts failures in a row, of any messages. It has no limit for a single message. */
+    private static Map<String, String> settings(Attributes from) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("maximumRetries", "-1");
+        from.takeIf("was_stopEndpointIfDeliveryFails", "true");
+        if (from.takeIf("was_stopEndpointIfDeliveryFails", "false")) {
+            from.withoutEffect("the endpoint never stops", "was_failureDeliveryCount");
+        } else {
+            settings.put("maxSequentialDeliveryFailures", number(from, "was_failureDeliveryCount", 0, "0"));
+        }
+        settings.put("maximumSessions", number(from, "maxPoolDepth", 1, "10"));
+        settings.put("maximumMessages", number(from, "maxMessages", 1, "1"));
+        from.takeIf("WAS_EndpointInitialState", "ACTIVE");
+        settings.put("initialState", from.takeIf("WAS_EndpointInitialState", "INACTIVE") ? "STOPPED" : "STARTED");
+        settings.put("recoveryRetries", number(from, "provider.reconnectionRetryCount", 0, "5"));
+        long millis = Long.parseLong(number(from, "provider.reconnectionRetryInterval", 1, "300000"));
+        settings.put("recoveryInterval", String.valueOf((millis + 999) / 1000));
+        return settings;
+    }
+
+    private static String number(Attributes from, String name, int least, String fallback) {
+        String value = from.take(name);
+        if (Numbers.isIn(value, least, Integer.MAX_VALUE)) {
+            return value;
+        } else if (!value.isEmpty()) {
+            from.report(Kind.VALUE_NOT_ALLOWED, "has " + name + "=" + value + ", which is not a number from " + least
+                    + " up; " + fallback + " is used");
+        }
+        return fallback;
+    }
+}

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.cell.Archive;
+import io.github.backstop.migration.cell.ModuleConfig;
+import io.github.backstop.migration.cell.Reference;
+import java.util.List;
+import java.util.Optional;
+
+/** An application with the references of its modules, bound as they are to be on the new server. */
+public record ApplicationPlan(String name, Optional<Archive> archive, List<ModulePlan> modules) {
+
+    /** A module and its references. */
+    public record ModulePlan(ModuleConfig module, List<BoundReference> references) { }
+
+    /** What a reference is bound to. The migration creates the first two kinds. */
+    public enum Target { FACTORY, DESTINATION, OTHER }
+
+    /** A reference and its resource on the new server. */
+    public record BoundReference(Reference reference, String jndiName, Target target) { }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.cell.Application;
+import io.github.backstop.migration.cell.ModuleConfig;
+import io.github.backstop.migration.cell.Reference;
+import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
+import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
+import io.github.backstop.migration.plan.ApplicationPlan.Target;
+import io.github.backstop.migration.plan.Finding.Kind;
+import java.util.List;
+import java.util.Optional;
+
+/** Binds the references of applications to the new server's resources. */
+final class Applications {
+    private final ServerResources resources;
+    private final Findings findings;
+
+    Applications(ServerResources resources) {
+        this.resources = resources;
+        findings = resources.findings;
+    }
+
+    ApplicationPlan plan(Application application) {
+        return new ApplicationPlan(application.name(), application.archive(), application.modules().stream()
+                .map(module -> module("module " + application.name() + "/" + module.path(), module)).toList());
+    }
+
+    private ModulePlan module(String subject, ModuleConfig module) {
+        module.notes().forEach(note -> findings.add(Kind.APPLICATION, note.source(), subject + " " + note.text()));
+        List<BoundReference> references = module.references().stream()
+                .flatMap(reference -> bind(subject, reference).stream()).toList();
+        List<String> own = module.files().stream().filter(file -> file.matches("(glassfish|jboss)-.*")).sorted()
+                .toList();
+        if (!own.isEmpty() && !(references.isEmpty() && module.beans().isEmpty())) {
+            findings.add(Kind.APPLICATION, module.source(), subject + " already has " + own + "; one that is replaced "
+                    + "stays in the copy as *.original, so merge what you still need");
+        }
+        return new ModulePlan(module, references);
+    }
+
+    private Optional<BoundReference> bind(String subject, Reference reference) {
+        Optional<Resource> target = resources.find(reference.jndiName());
+        if (target.isPresent() && target.get().isMq() && target.get().isFactory()) {
+            return Optional.of(new BoundReference(reference,
+                    resources.factories.withAlias(target.get(), reference.alias()), Target.FACTORY));
+        } else if (resources.destinations.has(reference.jndiName())) {
+            return Optional.of(new BoundReference(reference, reference.jndiName(), Target.DESTINATION));
+        }
+        // WebSphere's tools also bind an injected MessageDrivenContext, to a name that nothing has
+        boolean bind = target.isPresent() || reference.declared() || reference.type() != Reference.Type.RESOURCE_ENV;
+        findings.add(Kind.REFERENCE, reference.source(), subject + " binds reference " + reference.name() + " to "
+                + reference.jndiName() + (reference.alias().isEmpty() ? "" : " with alias " + reference.alias())
+                + ", which is not an IBM MQ resource of this server; "
+                + (bind ? "create it under that name before you deploy" : "if it is a resource, create and bind it"));
+        return bind ? Optional.of(new BoundReference(reference, reference.jndiName(), Target.OTHER)) : Optional.empty();
+    }
+}

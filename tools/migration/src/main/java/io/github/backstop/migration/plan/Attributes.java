@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.plan.Finding.Kind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The attributes of a resource that are not yet accounted for. Translating an attribute takes it out. Whatever is left
+ * at the end becomes a finding, so an attribute that no code knows cannot get lost.
+ */
+final class Attributes {
+    private final String subject;
+    private final Source source;
+    private final Findings findings;
+    private final Map<String, String> remaining;
+
+    Attributes(String subject, Source source, Map<String, String> values, Findings findings) {
+        this.subject = subject;
+        this.source = source;
+        this.findings = findings;
+        remaining = new LinkedHashMap<>(values);
+    }
+
+    static Attributes of(String type, Resource resource, Findings findings) {
+        Attributes attributes = new Attributes(type + " " + resource.jndiName(), resource.source(), resource.values(),
+                findings);
+        attributes.take("jndiName");
+        attributes.withoutEffect("label", "name", "description", "category", "providerType");
+        return attributes;
+    }
+
+    String subject() {
+        return subject;
+    }
+
+    /** Returns a value, or an empty string, without accounting for it. */
+    String peek(String name) {
+        return remaining.getOrDefault(name, "");
+    }
+
+    /** Takes the first of these names that has a value, and those that repeat it. The caller must carry it over. */
+    String take(String... names) {
+        String value = Stream.of(names).map(this::peek).filter(one -> !one.isEmpty()).findFirst().orElse("");
+        Stream.of(names).forEach(name -> remaining.remove(name, value));
+        return value;
+    }
+
+    /** Accounts for an attribute if it has one of these values, and returns whether it had. */
+    boolean takeIf(String name, String... values) {
+        return Stream.of(values).anyMatch(peek(name)::equalsIgnoreCase) && remaining.remove(name) != null;
+    }
+
+    /** Sets a value that WebSphere prefers to the resource's own. */
+    void override(String name, String value, String by) {
+        if (!value.isEmpty() && !value.equals(peek(name))) {
+            withoutEffect("overridden by " + by, name);
+            remaining.put(name, value);
+        }
+    }
+
+    /** Lists attributes in the report that have no effect on messaging in WebSphere either. */
+    void withoutEffect(String reason, String... names) {
+        List<String> present = Stream.of(names).filter(remaining::containsKey).map(name -> name + "=" + take(name))
+                .toList();
+        if (!present.isEmpty()) {
+            findings.remark(subject + ": " + String.join(", ", present) + " (" + reason + ")");
+        }
+    }
+
+    void report(Kind kind, String text) {
+        findings.add(kind, source, subject + " " + text);
+    }
+
+    void reportRemaining() {
+        remaining.forEach((name, value) -> report(Kind.NO_EQUIVALENT, "has " + name + "=" + value
+                + ", which is not carried over; " + remedy(name)));
+    }
+
+    private static String remedy(String name) {
+        if (name.matches("(connection|session|thread)Pool\\..*")) {
+            return "tune the new server's pool if you need it";
+        } else if (name.startsWith("clientReconnect")) {
+            return "ports and pools reconnect by themselves, see recoveryRetries";
+        } else if (name.matches("(?i)(SERVER.SESSION.POOL|MQJMS.?POOLING|poolTimeout).*")) {
+            return "a port keeps its sessions and its connection for as long as it runs";
+        }
+        return "look for an equivalent in docs/adapter-properties.md";
+    }
+}

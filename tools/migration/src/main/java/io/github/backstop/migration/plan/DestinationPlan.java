@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import java.util.Map;
+
+/**
+ * A queue or topic as an administered object of the adapter.
+ *
+ * @param type {@code Queue} or {@code Topic}
+ */
+public record DestinationPlan(String jndiName, String type, Map<String, String> properties) { }

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.plan.Finding.Kind;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The connection factories of one new server. */
+final class Factories {
+    private final Findings findings;
+    private final UniqueNames names;
+    private final Credentials credentials;
+    private final Map<String, PoolPlan> pools = new LinkedHashMap<>();
+    private final Map<List<String>, String> copies = new HashMap<>();
+    private final Map<String, Map<String, String>> portSettings = new HashMap<>();
+
+    Factories(Findings findings, UniqueNames names, Credentials credentials) {
+        this.findings = findings;
+        this.names = names;
+        this.credentials = credentials;
+    }
+
+    List<PoolPlan> all() {
+        return List.copyOf(pools.values());
+    }
+
+    /** Returns what a port shows of its factory: the address and the client id. */
+    Map<String, String> address(String jndiName) {
+        Map<String, String> address = new LinkedHashMap<>(pools.get(jndiName).properties());
+        address.keySet().removeIf(name -> !Connections.ADDRESS.contains(name) && !name.equals("clientId"));
+        return address;
+    }
+
+    Map<String, String> portSettings(String jndiName) {
+        return portSettings.get(jndiName);
+    }
+
+    void add(Resource factory, long ports) {
+        if (Numbers.isIn(factory.maximum(), 1, Integer.MAX_VALUE) && Integer.parseInt(factory.maximum()) < ports) {
+            findings.add(Kind.POOL_TOO_SMALL, factory.source(), "connection factory " + factory.jndiName() + " has "
+                    + factory.maximum() + " connections for " + ports + " listener ports, so some could not start; "
+                    + "ports take none from the pool here, and it may stay as it is");
+        }
+        Attributes from = Attributes.of("connection factory", factory, findings);
+        if (ports == 0 && !from.takeIf("msgRetention", "true")) {
+            from.withoutEffect("no listener port uses the factory", "msgRetention");
+        }
+        create(factory.jndiName(), type(factory), from);
+    }
+
+    /** Returns the JNDI name of the factory, or of a copy if a reference signs on with another alias. */
+    String withAlias(Resource factory, String alias) {
+        String own = factory.values().getOrDefault("mapping.authDataAlias", factory.get("authDataAlias"));
+        if (alias.isEmpty() || alias.equals(own)) {
+            return factory.jndiName();
+        }
+        return copies.computeIfAbsent(List.of(factory.jndiName(), alias), key -> {
+            Attributes from = Attributes.of("connection factory", factory, findings);
+            from.override("mapping.authDataAlias", alias, "a reference");
+            from.override("authDataAlias", alias, "a reference");
+            String jndiName = names.claim(factory.jndiName() + "_" + UniqueNames.plain(alias));
+            create(jndiName, type(factory), from);
+            return jndiName;
+        });
+    }
+
+    private static String type(Resource factory) {
+        return (factory.isTopic() ? "Topic" : factory.kind().contains("Queue") ? "Queue" : "") + "ConnectionFactory";
+    }
+
+    /** Creates a factory from the attributes, and reports those that are then left. */
+    void create(String jndiName, String type, Attributes from) {
+        Map<String, String> properties = Connections.of(from);
+        leaveUnsupported(from, properties.containsKey("ccdtURL"));
+        properties.putAll(Rule.apply(Rules.CONNECTION, from));
+        properties.putAll(Rule.apply(Rules.BROKER, from));
+        portSettings.put(jndiName, Rule.apply(Rules.RETENTION, from));
+        Map<String, Placeholder> secrets = new LinkedHashMap<>();
+        credentials.signOn(jndiName, from, properties, secrets);
+        credentials.tls(from, properties, secrets);
+        // Left out, a host would become localhost and a peer name would go unchecked.
+        properties.forEach((name, value) -> {
+            if (value.contains("${") || value.equals(Resource.HIDDEN)) {
+                secrets.put(name, credentials.placeholder(jndiName + "_" + name, name + " of " + from.subject()));
+                from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which cannot be resolved; fill in "
+                        + secrets.get(name).variable() + " in secrets.env");
+            }
+        });
+        properties.keySet().removeAll(secrets.keySet());
+        Stream.of("securityExit", "sendExit", "receiveExit", "sslSocketFactory", "ccdtURL")
+                .filter(properties::containsKey).forEach(name -> from.report(Kind.EXTERNAL_FILE, "has " + name + "="
+                        + properties.get(name) + "; make it available to the adapter on the new server"));
+        from.takeIf("XAEnabled", "true");
+        boolean xa = !from.takeIf("XAEnabled", "false");
+        if (!xa) {
+            from.report(Kind.TRANSACTIONS, "has XAEnabled=false. Payara's pool gets local transactions; pools on "
+                    + "WildFly and Liberty, and all ports, use XA within a container transaction");
+        }
+        String maximum = poolSize(from);
+        Rule.apply(Rules.POOLS, from);
+        from.reportRemaining();
+        pools.put(jndiName, new PoolPlan(jndiName, xa, maximum, properties, type, secrets,
+                names.claim(PoolPlan.nameOf(jndiName))));
+    }
+
+    /** The adapter would refuse the whole factory for one of these. */
+    private static void leaveUnsupported(Attributes from, boolean channelTable) {
+        if (from.peek("providerVersion").matches("[1-6](\\..*)?")) {
+            from.report(Kind.NO_EQUIVALENT, "has providerVersion=" + from.take("providerVersion") + ", but the adapter "
+                    + "does not use migration mode; give the channel a SHARECNV above 0");
+        }
+        if (channelTable) {
+            from.withoutEffect("the channel table wins", "headerCompression", "compressHeaders", "messageCompression",
+                    "compressPayload", "localAddress");
+            Stream.of("sslCipherSuite", "SSLCIPHERSUITE", "sslPeerName", "secExit", "secExitInitData", "securityExit",
+                    "securityExitInit", "sendExit", "sendExitInit", "sendExitInitData", "rcvExit", "rcvExitInitData",
+                    "receiveExit", "receiveExitInit").filter(name -> !from.peek(name).isEmpty())
+                    .forEach(name -> from.report(Kind.NO_EQUIVALENT, "has " + name + "=" + from.take(name)
+                            + ", but the channel table decides that; make sure that the table has it"));
+        }
+    }
+
+    /** WebSphere pools sessions within each connection. The adapter takes a pooled connection for each session. */
+    private static String poolSize(Attributes from) {
+        String connections = "connectionPool.maxConnections";
+        String sessions = "sessionPool.maxConnections";
+        if (!Numbers.isIn(from.peek(connections), 1, Integer.MAX_VALUE)) {
+            return "";
+        }
+        long each = Numbers.isIn(from.peek(sessions), 1, Integer.MAX_VALUE) ? Long.parseLong(from.take(sessions)) : 10;
+        return String.valueOf(Math.min(each * Long.parseLong(from.take(connections)), Integer.MAX_VALUE));
+    }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.cell.Cell;
+import io.github.backstop.migration.cell.ListenerPortConfig;
+import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.cell.ServerConfig;
+import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.plan.Finding.Kind;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The messaging resources that one server sees, and what they become. */
+final class ServerResources {
+    final Findings findings = new Findings();
+    final UniqueNames jndiNames = new UniqueNames();
+    final Destinations destinations = new Destinations(findings);
+    final Factories factories;
+    private final Cell cell;
+    private final ServerConfig server;
+
+    ServerResources(Cell cell, ServerConfig server) {
+        this.cell = cell;
+        this.server = server;
+        factories = new Factories(findings, jndiNames, new Credentials(cell.security(), server));
+        Map<String, Long> ports = server.ports().stream()
+                .collect(Collectors.groupingBy(ListenerPortConfig::connectionFactory, Collectors.counting()));
+        Set<String> specifications = cell.beans(server).stream()
+                .filter(bean -> bean.port().isEmpty() && !bean.bean().isEmpty()).map(BeanBinding::activationSpec)
+                .collect(Collectors.toSet());
+        cell.resources(server).forEach(resource -> jndiNames.claim(resource.jndiName()));
+        for (Resource resource : cell.resources(server)) {
+            if (!resource.isBound()) {
+                leave(resource, "its JNDI name is missing, or repeated within its scope");
+            } else if (!resource.isMq()) {
+                leave(resource, "it does not belong to WebSphere's IBM MQ provider");
+            } else if (resource.isFactory()) {
+                factories.add(resource, ports.getOrDefault(resource.jndiName(), 0L));
+            } else if (!resource.isActivationSpec()) {
+                destinations.add(resource);
+            } else if (!specifications.contains(resource.jndiName())) {
+                leave(resource, "no bean of this server is bound to it");
+            }
+        }
+    }
+
+    private void leave(Resource resource, String reason) {
+        String subject = resource.kind() + " " + resource.jndiName();
+        findings.add(Kind.NOT_MIGRATED, resource.source(), subject + " is not migrated: " + reason
+                + "; report.txt lists its attributes, in case you need to create it");
+        findings.remark(subject + ": " + resource.values() + " (not migrated)");
+    }
+
+    Optional<Resource> find(String jndiName) {
+        return cell.find(server, jndiName);
+    }
+
+    /** Finds a resource, and reports it if it is missing. */
+    Optional<Resource> require(String type, String jndiName, String user, Source source) {
+        Optional<Resource> found = find(jndiName);
+        if (found.isEmpty()) {
+            findings.add(Kind.NOT_FOUND, source, type + " " + (jndiName.isEmpty() ? "(none)" : jndiName) + " of " + user
+                    + " is defined at no scope that " + server.path() + " sees; define it and migrate again");
+        }
+        return found;
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.write;
+
+import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.ServerPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The two files that are written for the user to read: report.txt and secrets.env. */
+final class Report {
+    private Report() { }
+
+    static String text(ServerPlan plan) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Server " + plan.server().path() + ": " + plan.ports().size() + " listener ports, "
+                + plan.pools().size() + " connection factories, " + plan.findings().size() + " findings");
+        plan.findings().forEach(finding -> lines.add(finding.line()));
+        lines.addAll(List.of("", "Carried over"));
+        plan.ports().forEach(port -> lines.add("port " + port.name() + ": " + port.administered(name -> name) + " "
+                + port.activation() + " beans " + port.beans().stream().map(BeanBinding::bean).toList()));
+        plan.pools().forEach(pool -> lines.add(pool.type() + " " + pool.jndiName() + ": " + pool.properties()
+                + (pool.secrets().isEmpty() ? "" : ", and from secrets.env " + pool.secrets().keySet())));
+        plan.destinations().forEach(one -> lines.add(one.type() + " " + one.jndiName() + ": " + one.properties()));
+        for (ApplicationPlan application : plan.applications()) {
+            lines.add("application " + application.name() + ": " + (application.archive().isPresent()
+                    ? "converted to apps/" + ArchiveCopy.fileName(application)
+                    : "descriptors only, because the cell has no archive; pass it with --ear"));
+            application.modules().forEach(module -> module.references().forEach(bound -> lines.add("  "
+                    + module.module().path() + " " + bound.reference().bean() + ": " + bound.reference().name()
+                    + " -> " + bound.jndiName())));
+        }
+        if (!plan.remarks().isEmpty()) {
+            lines.addAll(List.of("", "Left behind"));
+            lines.addAll(plan.remarks());
+        }
+        return lines.stream().map(line -> Quoting.line(line) + "\n").collect(Collectors.joining());
+    }
+
+    /** Returns the entries that the existing file lacks, so that a second run keeps what the user has filled in. */
+    static String missingSecrets(ServerPlan plan, String existing) {
+        Set<String> present = existing.lines().map(line -> line.replaceFirst("^export ", "").split("=", 2)[0].strip())
+                .collect(Collectors.toSet());
+        return plan.placeholders().stream().filter(secret -> !present.contains(secret.variable()))
+                .map(secret -> "\n# " + Quoting.line(secret.description()) + "\n" + secret.variable() + "=\n")
+                .collect(Collectors.joining("", existing.isEmpty()
+                        ? "# Fill these in and put them into the new server's environment.\n" : "", ""));
+    }
+}

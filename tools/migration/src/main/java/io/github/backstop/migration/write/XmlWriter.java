@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.write;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Writes indented XML. */
+final class XmlWriter {
+    private final StringBuilder xml = new StringBuilder();
+    private final Deque<String> open = new ArrayDeque<>();
+
+    /** Opens an element. The tag may include constant attributes. */
+    XmlWriter open(String tag) {
+        return open(tag, Map.of());
+    }
+
+    XmlWriter open(String tag, Map<String, String> attributes) {
+        line(start(tag, attributes) + ">");
+        open.push(tag.split(" ", 2)[0]);
+        return this;
+    }
+
+    XmlWriter empty(String name, Map<String, String> attributes) {
+        return line(start(name, attributes) + "/>");
+    }
+
+    XmlWriter text(String name, String text) {
+        return line("<" + name + ">" + Quoting.xml(text) + "</" + name + ">");
+    }
+
+    XmlWriter close() {
+        return line("</" + open.pop() + ">");
+    }
+
+    /** Closes what is still open. */
+    String finish() {
+        while (!open.isEmpty()) {
+            close();
+        }
+        return xml.toString();
+    }
+
+    private static String start(String tag, Map<String, String> attributes) {
+        return attributes.entrySet().stream().map(one -> " " + one.getKey() + "=\"" + Quoting.xml(one.getValue()) + '"')
+                .collect(Collectors.joining("", "<" + tag, ""));
+    }
+
+    private XmlWriter line(String text) {
+        xml.append("  ".repeat(open.size())).append(text).append('\n');
+        return this;
+    }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Oversized input gets one line with the file and the limit. */
+class LimitsTest {
+    private TestCell cell;
+
+    @BeforeEach
+    void copyCell(@TempDir Path directory) throws IOException {
+        cell = new TestCell(directory);
+    }
+
+    private void assertRefusedWithSmallHeap(String message) throws Exception {
+        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+                Main.class.getName(), cell.root.toString(), cell.output.toString()).redirectErrorStream(true).start();
+
+        assertThat(process.inputReader().lines().filter(line -> !line.startsWith("Picked up")))
+                .singleElement().asString().startsWith("BSTP0523E").endsWith(message);
+        assertThat(process.waitFor()).isEqualTo(Main.UNREADABLE);
+    }
+
+    private Path sparse(String name, long size) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(cell.root.resolve(name).toFile(), "rw")) {
+            file.setLength(size);
+        }
+        return cell.root.resolve(name);
+    }
+
+    private void ear(byte[] bytes) throws IOException {
+        Files.write(cell.root.resolve("applications/claims.ear/claims.ear"), bytes);
+    }
+
+    @Test
+    void aLargeXmlFileIsRefused() throws Exception {
+        sparse("resources.xml", 83_000_000);
+        assertRefusedWithSmallHeap("resources.xml: larger than the limit of 32 MiB");
+    }
+
+    @Test
+    void aDenseXmlFileIsRefused() throws Exception {
+        cell.write("resources.xml", "<XMI>" + "<e a='1' b='2' c='3' d='4' e='5'/>".repeat(250_000) + "</XMI>");
+        assertRefusedWithSmallHeap("resources.xml: exceeds the limit of 200000 elements");
+    }
+
+    @Test
+    void aDescriptorThatUnpacksTooLargeIsRefused() throws Exception {
+        ear(InputsTest.zip(Map.of("a.jar", InputsTest.zip(Map.of("META-INF/ejb-jar.xml", new byte[33 << 20])))));
+        assertRefusedWithSmallHeap("ejb-jar.xml: larger than the limit of 32 MiB");
+    }
+
+    @Test
+    void aLargeArchiveIsRefused() throws Exception {
+        Path large = sparse("large.zip", 3L << 30);
+
+        assertThat(List.of(cell.run(large), cell.run(cell.root, "--ear=" + large)))
+                .allSatisfy(run -> assertThat(run.err()).contains("large.zip: larger than the limit of 2048 MiB"));
+    }
+
+    @Test
+    void anArchiveThatUnpacksTooLargeIsRefused() throws Exception {
+        // the flags and the unpacked size of the first entry's header
+        ear(ByteBuffer.wrap(InputsTest.zip(Map.of("data", new byte[1]))).order(ByteOrder.LITTLE_ENDIAN)
+                .putShort(6, (short) 0).putInt(22, 3 << 30).array());
+
+        assertThat(cell.run(cell.root).err()).contains("claims.ear: unpacks to more than the limit of 2048 MiB");
+    }
+
+    @Test
+    void deeplyNestedArchivesAreRefused() throws Exception {
+        byte[] archive = new byte[0];
+        for (int depth = 0; depth < 20; depth++) {
+            archive = InputsTest.zip(Map.of("a.jar", archive));
+        }
+        ear(archive);
+
+        assertThat(cell.run(cell.root).err()).contains("claims.ear: exceeds the limit of 8 nested archives");
+    }
+}

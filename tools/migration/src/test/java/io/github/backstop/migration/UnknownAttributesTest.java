@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whatever is added to a messaging resource, wherever in it, becomes a finding. */
+class UnknownAttributesTest {
+    private static final Pattern TAG = Pattern.compile("<(factories|j2cActivationSpec|listenerPorts|services|mapping"
+            + "|connectionPool|sessionPool|stateManagement|resourceProperties)\\b([^>]*?)(/?)>");
+
+    @Test
+    void randomAttributesPropertiesAndElementsAreFindings(@TempDir Path directory) throws Exception {
+        for (int seed = 0; seed < 25; seed++) {
+            TestCell cell = new TestCell(directory.resolve("seed" + seed));
+            String withPort = cell.read(TestCell.SERVER);
+            cell.factory("", "<connectionPool/><sessionPool/><mapping/>").specification()
+                    .resource("MQTopic", "jndiName='jms/T' baseTopicName='t'").write(TestCell.SERVER, withPort);
+            Random random = new Random(seed);
+            List<String> added = new ArrayList<>();
+            for (String file : List.of("resources.xml", TestCell.SERVER)) {
+                cell.write(file, TAG.matcher(cell.read(file)).replaceAll(tag -> "<$1$2" + addition(random, added)
+                        + (tag.group(3).isEmpty() ? "" : "</$1>")));
+            }
+
+            assertThat(added).hasSize(24);
+            assertThat(cell.plan().findings().toString()).as("seed " + seed).contains(added);
+        }
+    }
+
+    private static String addition(Random random, List<String> added) {
+        String name = "a" + Long.toHexString(random.nextLong());
+        String value = "v" + Long.toHexString(random.nextLong());
+        added.addAll(List.of(name, value));
+        List<String> forms = List.of(" %s='%s'>", " xmi:%s='%s'>", "><child><deeper %s='%s'/></child>",
+                "><%s>%s</%1$s>", "><propertySet><resourceProperties name='%s' value='%s'/></propertySet>",
+                "><resourceProperties name='arbitraryProperties' value='%s=\"%s\"'/>");
+        return forms.get(random.nextInt(forms.size())).formatted(name, value);
+    }
+}
