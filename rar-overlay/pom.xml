@@ -198,7 +198,7 @@
               </arguments>
             </configuration>
           </execution>
-          <!-- by hand, after a change of the tables: mvn compile -pl rar-overlay -am -Ddocs.phase=compile -->
+          <!-- after changing a table: mvn package -DskipTests -pl rar-overlay -am -Ddocs.phase=compile -->
           <execution>
             <id>documentation</id>
             <phase>${docs.phase}</phase>

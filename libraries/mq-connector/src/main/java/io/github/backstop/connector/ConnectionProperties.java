@@ -90,7 +90,7 @@ public final class ConnectionProperties {
 
     static final List<ClientProperty> CLIENT_OPTIONS = List.of(FAIL_IF_QUIESCE,
             ClientProperty.number("CCSID", WMQConstants.WMQ_QMGR_CCSID, 819, 65535,
-                    "Character set of the connection. The CCSID of a queue or topic sets that of message text."),
+                    "Character set of the connection, not of message text. Refused on the resource adapter."),
             ClientProperty.enabled("shareConvAllowed", WMQConstants.WMQ_SHARE_CONV_ALLOWED,
                     "Whether connections may share a socket."),
             ClientProperty.parsed("providerVersion", WMQConstants.WMQ_PROVIDER_VERSION, "unspecified",

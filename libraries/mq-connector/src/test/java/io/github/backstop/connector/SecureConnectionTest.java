@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.MQQueueManager;
 import jakarta.jms.Connection;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,6 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecureConnectionTest {
+    private static final String NO_STORES = "sslKeyStore= sslKeyStorePassword= sslTrustStore= sslTrustStorePassword=";
+
     @TempDir
     private static Path directory;
     private static TlsQueueManager server;
@@ -121,6 +129,17 @@ class SecureConnectionTest {
         assertThat(RecordingExit.SEEN).contains("security a");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void usesASocketFactoryClassWithItsArgument(ClientApi api) throws Exception {
+        Map<String, String> properties = with(NO_STORES);
+        properties.put("sslSocketFactory", DirectorySocketFactory.class.getName() + "(" + directory + ")");
+        api.connect(properties);
+
+        properties.put("sslSocketFactory", DirectorySocketFactory.class.getName() + "(sesame)");
+        assertThat(api.failure(properties)).contains("creating it failed").doesNotContain("sesame");
+    }
+
     @Test
     void usesAReplacedKeyStoreForTheNextConnection() throws Exception {
         Path file = Files.copy(directory.resolve("other.p12"), directory.resolve("renewed.p12"));
@@ -134,7 +153,7 @@ class SecureConnectionTest {
     @ParameterizedTest
     @EnumSource
     void usesTheStoresOfTheJvmWhereNoneIsConfigured(ClientApi api) throws Exception {
-        Map<String, String> jvm = with("sslKeyStore= sslKeyStorePassword= sslTrustStore= sslTrustStorePassword=");
+        Map<String, String> jvm = with(NO_STORES);
         Properties before = (Properties) System.getProperties().clone();
         try {
             for (String name : List.of("KeyStore", "KeyStorePassword", "TrustStore", "TrustStorePassword")) {
@@ -143,12 +162,29 @@ class SecureConnectionTest {
             }
             api.connect(with("sslKeyStore= sslKeyStorePassword="));
             api.connect(jvm);
+            assertFailsWithoutRevocationList(api);
             jvm.put("sslFipsRequired", "true");
             assertThat(api.failure(jvm)).containsPattern("2392|2400");
             jvm.put("sslCipherSuite", "*TLS12ORHIGHER");
             assertThat(api.failure(jvm)).contains("the TLS connection failed");
         } finally {
             System.setProperties(before);
+        }
+    }
+
+    /** The LDAP server hangs up when it gets a request. */
+    private static void assertFailsWithoutRevocationList(ClientApi api) throws IOException {
+        try (ServerSocket ldap = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<Boolean> asked = CompletableFuture.supplyAsync(() -> {
+                try (Socket socket = ldap.accept(); ldap) {
+                    return socket.getInputStream().read() >= 0;
+                } catch (IOException e) {
+                    return false;
+                }
+            });
+            assertThat(api.failure(with(NO_STORES + " sslCertStores=ldap://127.0.0.1:" + ldap.getLocalPort())))
+                    .contains("the TLS connection failed");
+            assertThat(asked).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(true);
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The channel of a port's cluster: a topic of its queue manager, on a connection of its own that no delivery needs.
- * Connects and publishes on threads of the server, one step after the other. Decision 0096.
+ * Connects and publishes on threads of the server, one step after the other. See docs/design/configuration.md.
  */
 public final class ControlTopic implements ClusterChannel {
     private final String port;

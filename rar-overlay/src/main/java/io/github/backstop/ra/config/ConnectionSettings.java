@@ -53,6 +53,10 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
     /** @param table what is inherited */
     static void fill(PropertyValues.Builder values, PropertyTable table, ConnectionBean bean, ConnectionBean adapter) {
         if (adapter != null) {
+            if (adapter.getCCSID() != null) {
+                throw new InvalidPropertyException("CCSID", adapter.getCCSID(), "set it on the connection factory or "
+                        + "activation specification; a server may copy the adapter's value to every queue and topic");
+            }
             table.forEach(property -> values.set(property.name(), adapter.get(property),
                     SettingSource.RESOURCE_ADAPTER));
         }

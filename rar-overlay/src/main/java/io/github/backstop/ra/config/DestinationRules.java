@@ -43,7 +43,7 @@ final class DestinationRules {
         return !values.get(AdapterProperties.DESTINATION_LOOKUP).isBlank()
                 || (!destination.isBlank() && values.get(AdapterProperties.USE_JNDI))
                 || (unnamed && !values.get(AdapterProperties.LISTENER_PORT_JNDI).isBlank())
-                || (destination.matches("(java:|jms/).*") && values.get(DESTINATION_TYPE).endsWith("Queue"));
+                || (destination.matches("java:.*|[^:]*/[^:]*") && values.get(DESTINATION_TYPE).endsWith("Queue"));
     }
 
     static void checkQueue(PropertyValues values, boolean wrapped) {

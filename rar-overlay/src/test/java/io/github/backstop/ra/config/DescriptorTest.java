@@ -114,7 +114,7 @@ class DescriptorTest {
     @Test
     void theDocumentedPropertiesAreThoseOfTheTable() throws Exception {
         assertThat(Files.readString(Path.of("../docs/adapter-properties.md")))
-                .as("write it anew: mvn compile -pl rar-overlay -am -Ddocs.phase=compile")
+                .as("write it anew: mvn package -DskipTests -pl rar-overlay -am -Ddocs.phase=compile")
                 .isEqualTo(PropertyDocumentation.text());
     }
 

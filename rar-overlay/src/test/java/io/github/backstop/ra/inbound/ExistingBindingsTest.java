@@ -178,6 +178,12 @@ class ExistingBindingsTest {
     }
 
     @Test
+    void theAdapterRefusesACcsidThatLibertyWouldCopyToItsQueues() {
+        site.adapter().setCCSID("819");
+        assertThatThrownBy(() -> activate(bean, "destination=Q1")).hasMessageStartingWith("CCSID=819 is not allowed");
+    }
+
+    @Test
     void theLowerCaseUserNameOverridesAValueCopiedFromTheAdapter() throws Exception {
         site.adapter().setUsername("inherited");
         BackstopActivationSpec spec = new BackstopActivationSpec();
