@@ -6,12 +6,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyValues;
 import java.net.MalformedURLException;
-import java.net.URI;
 import java.net.URL;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertStore;
-import java.security.cert.LDAPCertStoreParameters;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,8 +18,6 @@ import java.util.Vector;
 /** Validated connection properties. Creating one reads no file and opens no connection. */
 public final class ConnectionConfig {
     enum Transport { CLIENT, BINDINGS, BINDINGS_THEN_CLIENT }
-
-    private static final int LDAP_PORT = 389;
 
     private final PropertyValues values;
     private final String password;
@@ -91,23 +84,7 @@ public final class ConnectionConfig {
     Map<String, Object> clientOptions() {
         Map<String, Object> all = new LinkedHashMap<>(options);
         SocketFactories.of(values).ifPresent(factory -> all.put(WMQConstants.WMQ_SSL_SOCKET_FACTORY, factory));
-        String servers = get(SecurityProperties.CERT_STORES);
-        if (!servers.isEmpty()) {
-            all.put(WMQConstants.WMQ_SSL_CERT_STORES_COL,
-                    Arrays.stream(servers.split("\\s+", -1)).map(ConnectionConfig::certStore).toList());
-        }
         all.replaceAll((key, value) -> value instanceof List<?> list ? new Vector<>(list) : value);
         return all;
-    }
-
-    private static CertStore certStore(String server) {
-        URI uri = URI.create(server);
-        try {
-            return CertStore.getInstance("LDAP",
-                    new LDAPCertStoreParameters(uri.getHost(), uri.getPort() < 0 ? LDAP_PORT : uri.getPort()));
-        } catch (GeneralSecurityException e) {
-            throw new InvalidPropertyException(SecurityProperties.CERT_STORES.name(), server,
-                    "an LDAP server that answers (" + e.getMessage() + ")");
-        }
     }
 }

@@ -36,9 +36,9 @@ public final class SecurityProperties {
             "Name of an SSLSocketFactory class to use instead of the stores, optionally followed by a constructor "
                     + "argument in parentheses.").asConfidential();
     static final PropertyDefinition<String> CERT_STORES = text("sslCertStores",
-            "LDAP servers that hold certificate revocation lists.")
-            .withAllowed(new AllowedValues<>(text -> text.matches("(ldap://[A-Za-z0-9.-]+(:\\d{1,5})?/?(\\s+|$))*"),
-                    "ldap://host or ldap://host:port, several separated by spaces"));
+            "Refused, because IBM's client can connect without having read the revocation lists.")
+            .withAllowed(new AllowedValues<>(String::isEmpty,
+                    "blank; use the JVM's revocation checking (com.sun.net.ssl.checkRevocation)"));
     static final PropertyDefinition<Boolean> FIPS_REQUIRED = PropertyDefinition.of("sslFipsRequired", Boolean.class,
             false, "Whether the connection must use the FIPS provider of IBM's Java runtime.");
 
@@ -97,7 +97,7 @@ public final class SecurityProperties {
             refuse(values, List.of(KEY_STORE, TRUST_STORE), "sslSocketFactory replaces the stores; remove one of them");
         }
         if (isSet(values, SOCKET_FACTORY) || isSet(values, KEY_STORE) || isSet(values, TRUST_STORE)) {
-            refuse(values, List.of(FIPS_REQUIRED, CERT_STORES), "it applies only to the JVM's own stores; remove "
+            refuse(values, List.of(FIPS_REQUIRED), "it applies only to the JVM's own stores; remove "
                     + "sslKeyStore, sslTrustStore and sslSocketFactory");
         }
     }

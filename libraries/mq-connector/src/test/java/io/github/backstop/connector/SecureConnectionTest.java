@@ -5,19 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.MQQueueManager;
 import jakarta.jms.Connection;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +83,7 @@ class SecureConnectionTest {
             transportType=BINDINGS                 | uses no channel
             ccdtURL=file:/table.json               | takes it from the channel table
             sslFipsRequired=true                   | only to the JVM's own stores
+            sslCertStores=ldap://127.0.0.1         | use the JVM's revocation checking
             sendExitInit=sesame                    | it requires sendExit
             sslSocketFactory=a.Factory(sesame)     | replaces the stores
             pasword=sesame                         | did you mean password?
@@ -162,29 +157,12 @@ class SecureConnectionTest {
             }
             api.connect(with("sslKeyStore= sslKeyStorePassword="));
             api.connect(jvm);
-            assertFailsWithoutRevocationList(api);
             jvm.put("sslFipsRequired", "true");
             assertThat(api.failure(jvm)).containsPattern("2392|2400");
             jvm.put("sslCipherSuite", "*TLS12ORHIGHER");
             assertThat(api.failure(jvm)).contains("the TLS connection failed");
         } finally {
             System.setProperties(before);
-        }
-    }
-
-    /** The LDAP server hangs up when it gets a request. */
-    private static void assertFailsWithoutRevocationList(ClientApi api) throws IOException {
-        try (ServerSocket ldap = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<Boolean> asked = CompletableFuture.supplyAsync(() -> {
-                try (Socket socket = ldap.accept(); ldap) {
-                    return socket.getInputStream().read() >= 0;
-                } catch (IOException e) {
-                    return false;
-                }
-            });
-            assertThat(api.failure(with(NO_STORES + " sslCertStores=ldap://127.0.0.1:" + ldap.getLocalPort())))
-                    .contains("the TLS connection failed");
-            assertThat(asked).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(true);
         }
     }
 }

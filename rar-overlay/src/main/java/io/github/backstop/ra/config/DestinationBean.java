@@ -7,16 +7,20 @@ import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
+import jakarta.resource.Referenceable;
 import java.util.Map;
+import javax.naming.Reference;
 
 /**
  * An administered queue or topic. It does not extend IBM's classes: Payara chooses a setter by the type of the getter,
- * and their int getters would rule out values such as {@code targetClient=MQ}.
+ * and their int getters would rule out values such as {@code targetClient=MQ}. It is {@link Referenceable}
+ * because WildFly hides any other administered object behind a proxy.
  */
-public abstract class DestinationBean extends PropertyBean implements Destination {
+public abstract class DestinationBean extends PropertyBean implements Destination, Referenceable {
     private static final long serialVersionUID = 1L;
 
     private transient volatile Resolved resolved;
+    private transient Reference reference;
 
     private record Resolved(Map<String, String> properties, Destination destination) { }
 
@@ -48,6 +52,16 @@ public abstract class DestinationBean extends PropertyBean implements Destinatio
             resolved = last;
         }
         return last.destination();
+    }
+
+    @Override
+    public Reference getReference() {
+        return reference;
+    }
+
+    @Override
+    public void setReference(Reference newReference) {
+        reference = newReference;
     }
 
     @Override
