@@ -77,7 +77,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
 
     /** As much of a start as ports need. */
     void startPorts(BootstrapContext context) {
-        threads = new ServerThreads(context.getWorkManager());
+        threads = new ServerThreads(context);
         adapters = new DelegateAdapters(context);
         explanation = ExplanationRegistration.open();
     }

@@ -3,14 +3,17 @@ package io.github.backstop.ra;
 
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
+import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /** The server's work manager, and one thread of our own that only waits. */
 final class ServerThreads implements AutoCloseable {
+    private final BootstrapContext context;
     private final WorkManager workManager;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "backstop-timer");
@@ -19,13 +22,23 @@ final class ServerThreads implements AutoCloseable {
         return thread;
     });
 
-    ServerThreads(WorkManager workManager) {
-        this.workManager = workManager;
+    ServerThreads(BootstrapContext context) {
+        this.context = context;
+        workManager = context.getWorkManager();
         timer.setRemoveOnCancelPolicy(true);
     }
 
     WorkManager workManager() {
         return workManager;
+    }
+
+    /** Null if the server offers none. */
+    TransactionSynchronizationRegistry transactions() {
+        try {
+            return context.getTransactionSynchronizationRegistry();
+        } catch (RuntimeException e) {
+            return null; // it only serves to explain rollbacks
+        }
     }
 
     PortWork work() {

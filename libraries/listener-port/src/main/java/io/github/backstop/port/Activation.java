@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortSettings;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * One life of a consumer, from {@link Delegate#activate} on. Reports through it are ignored once the port has gone on
@@ -10,6 +14,8 @@ import io.github.backstop.port.settings.PortSettings;
 public final class Activation {
     private final ListenerPort port;
     private final PortSettings settings;
+    /** The problem of each bean that cannot be called, by its name. */
+    final Map<String, String> unavailableBeans = new ConcurrentHashMap<>();
 
     Activation(ListenerPort port, PortSettings settings) {
         this.port = port;
@@ -19,6 +25,32 @@ public final class Activation {
     /** The settings in force for this life: they were asked for anew. */
     public PortSettings settings() {
         return settings;
+    }
+
+    /** Returns false once the port has begun to stop or to recover. */
+    public boolean isCurrent() {
+        return port.isCurrent(this);
+    }
+
+    /** The server cannot begin a delivery to the bean. The port is stalled until {@link #beanAvailable}. */
+    public void beanUnavailable(String bean, Throwable cause) {
+        FailureCause root = FailureCause.of(cause);
+        String problem = "no delivery to " + bean + " can begin: " + root.exceptionClass() + ": " + root.message();
+        if (unavailableBeans.put(bean, problem) == null) {
+            port.notices.write(PortMessage.BEAN_UNAVAILABLE, "", problem);
+        }
+    }
+
+    /** A delivery to the bean has begun. */
+    public void beanAvailable(String bean) {
+        if (unavailableBeans.remove(bean) != null) {
+            port.notices.write(PortMessage.BEAN_AVAILABLE, "", bean);
+        }
+    }
+
+    /** The bean's consumer has closed, so the bean no longer stalls the port. */
+    public void beanLeft(String bean) {
+        unavailableBeans.remove(bean);
     }
 
     /** The connection broke: the port recovers. Repeated reports count once. */

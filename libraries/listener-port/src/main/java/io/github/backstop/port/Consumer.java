@@ -46,6 +46,7 @@ final class Consumer {
     private CompletableFuture<PortState> starting; // null = no start or attempt to connect is under way
     private CompletableFuture<PortState> stopping; // the last stop
     private PortScheduler.Timer timer = () -> { };
+    private boolean startedOnRequest;
     private final HalfOpenMode halfOpen = new HalfOpenMode();
 
     // touched by the serial work only
@@ -84,6 +85,11 @@ final class Consumer {
         return starting != null;
     }
 
+    /** Whether somebody has started the port since it last stopped, as opposed to its application or a timer. */
+    boolean wasStartedOnRequest() {
+        return startedOnRequest;
+    }
+
     /** Whether one message is to decide if the port goes on. */
     boolean isProbing() {
         return halfOpen.isProbing();
@@ -103,6 +109,7 @@ final class Consumer {
 
     /** Somebody starts the port: with all its sessions, whatever it was about. */
     CompletableFuture<PortState> beginStart() {
+        startedOnRequest = true;
         halfOpen.forget();
         return beginAgain(false);
     }
@@ -255,8 +262,7 @@ final class Consumer {
         guarded.deliveries.bar(bean);
         CompletableFuture<Void> promise = new CompletableFuture<>();
         guarded.work.add(() -> {
-            closing(() -> members.remove(member));
-            awaitDeliveries(() -> guarded.deliveries.active(bean));
+            drain(() -> closing(() -> members.remove(member)), () -> guarded.deliveries.active(bean));
             promise.complete(null);
         });
         return promise;
@@ -270,23 +276,26 @@ final class Consumer {
         CompletableFuture<PortState> promise = new CompletableFuture<>();
         stopping = promise;
         guarded.work.add(() -> {
-            closeHandle();
-            awaitDeliveries(guarded.deliveries::active);
+            drain(this::closeHandle, guarded.deliveries::active);
             guarded.change(() -> stopped(by, reason, failure));
             promise.complete(guarded.read(guarded::state));
         });
         return promise;
     }
 
-    private void awaitDeliveries(IntSupplier active) {
+    /** Closing and waiting share one drainTimeout. */
+    private void drain(Runnable close, IntSupplier active) {
+        long began = System.nanoTime();
+        close.run();
         Duration drainTimeout = guarded.read(guarded::settings).drainTimeout();
-        int running = guarded.awaitDeliveries(drainTimeout, active);
+        int running = guarded.awaitDeliveries(drainTimeout.minusNanos(System.nanoTime() - began), active);
         if (running > 0) {
             log.write(PortMessage.DRAIN_TIMED_OUT, name(), running, drainTimeout.toSeconds());
         }
     }
 
     private void stopped(StoppedBy by, String reason, Optional<FailedDelivery> failure) {
+        startedOnRequest = false;
         String next = halfOpen.stopped(by, guarded.settings());
         guarded.transition(new PortState.Stopped(guarded.now(), by, reason, next), failure);
         pause(by);

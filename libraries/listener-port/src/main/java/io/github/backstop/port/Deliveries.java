@@ -6,8 +6,8 @@ import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailedMessages;
-import io.github.backstop.port.policy.FailuresInARow;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.FailuresInARow;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.stream.Stream;
 
 /** The deliveries in flight and the counts of those before. Everything here is guarded by the port's lock. */
 final class Deliveries {
@@ -58,15 +59,20 @@ final class Deliveries {
         return delivery;
     }
 
-    /** Not once the port is stopped: it may have waited in vain for the delivery to get that far (drainTimeout). */
-    boolean started(Delivery delivery, String messageId, int providerCount, PortState state) {
-        if (state.kind() == PortState.Kind.STOPPED) {
-            return false;
-        }
+    void started(Delivery delivery, String messageId, int providerCount) {
         delivery.messageId = messageId;
         delivery.deliveryCount = ledger.begun(messageId, providerCount);
         delivered++;
-        return true;
+    }
+
+    /** The deliveries that have reached their bean. */
+    Stream<Delivery> running() {
+        return inFlight.stream().filter(delivery -> delivery.startedAt != null);
+    }
+
+    /** The port stops at a message without delivering it. */
+    void withheld(FailedDelivery failure) {
+        lastFailure = failure;
     }
 
     /** The one thing here that needs no lock. */
@@ -101,9 +107,13 @@ final class Deliveries {
         return inFlight.stream().filter(delivery -> delivery.isMeantBy(messageId)).toList();
     }
 
-    /** Takes the delivery out; the result is the failure to judge, if it was one. */
-    Optional<FailedDelivery> leave(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
-        inFlight.remove(delivery);
+    /** Takes the delivery out; false if it has left before. */
+    boolean leave(Delivery delivery) {
+        return inFlight.remove(delivery);
+    }
+
+    /** The result is the failure to judge, if it was one. */
+    Optional<FailedDelivery> count(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
         delivery.countedInARow = inARow.ended(outcome, delivery.rejection != null);
         if (outcome == DeliveryOutcome.COMMITTED) {
             committed++;
@@ -128,7 +138,8 @@ final class Deliveries {
             return FailedDelivery.rejected(messageId, delivery.deliveryCount, delivery.rejection, now);
         }
         // what the interceptor saw in the bean is nearer to the cause than what the container made of it
-        FailureCause cause = delivery.reported.isKnown() ? delivery.reported : FailureCause.of(thrown);
+        FailureCause cause = delivery.reported.isKnown() ? delivery.reported
+                : delivery.diagnosis.isKnown() ? delivery.diagnosis : FailureCause.of(thrown);
         return new FailedDelivery(messageId, delivery.deliveryCount, cause, now);
     }
 

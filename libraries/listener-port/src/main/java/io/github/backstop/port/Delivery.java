@@ -5,6 +5,7 @@ import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Rejection;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,7 @@ public final class Delivery implements Admission {
 
     private final ListenerPort port;
     private final Object[] slot = CURRENT.get(); // of the thread that entered
+    final Thread thread = Thread.currentThread();
     final Object bean;
     final boolean probe; // it decides whether a port that is half open goes on
     // guarded by the port's lock
@@ -28,7 +30,12 @@ public final class Delivery implements Admission {
     FailureCause reported = FailureCause.NONE;
     volatile Rejection rejection; // null unless the bean has asked; read without the lock, by the thread that delivers
     String rejectionRefused = ""; // why it may not
-    boolean completed;
+    volatile FailureCause diagnosis = FailureCause.NONE;
+    Instant startedAt; // null until the bean is called
+    Activation activation;
+    boolean acknowledged;
+    boolean hung;
+    boolean judged; // before it completes, if its transaction times out
     boolean countedInARow;
 
     Delivery(ListenerPort port, Object bean, boolean probe) {
@@ -48,7 +55,7 @@ public final class Delivery implements Admission {
      *         {@link DeliveryOutcome#REFUSED_BY_GATE}
      */
     public boolean started(String id, int providerCount, boolean redelivered) {
-        return port.deliveryStarted(this, id, counted(providerCount, redelivered));
+        return port.reports.started(this, id, counted(providerCount, redelivered));
     }
 
     /**
@@ -86,7 +93,25 @@ public final class Delivery implements Admission {
      * @return the failure after which the port goes on; empty if there was none, or the port stops because of it
      */
     public Optional<FailedDelivery> completed(DeliveryOutcome outcome, Throwable thrown) {
-        return port.deliveryCompleted(this, outcome, thrown);
+        return port.reports.completed(this, outcome, thrown);
+    }
+
+    /** The message has left its queue for good, so {@link #started} must let it through rather than lose it. */
+    public void alreadyAcknowledged() {
+        acknowledged = true;
+    }
+
+    /** Gives the cause of a rollback that was not an exception of the bean. Call it before {@link #completed}. */
+    public void diagnosed(FailureCause cause) {
+        diagnosis = cause;
+    }
+
+    /**
+     * The transaction is being rolled back while the bean still runs. The failure counts now, because the bean may
+     * never return, and not again in {@link #completed}. May be called from any thread.
+     */
+    public void timedOut(FailureCause cause) {
+        port.reports.timedOut(this, cause);
     }
 
     /** The thread that entered has nothing to do with it any more. */

@@ -4,8 +4,10 @@ package io.github.backstop.port;
 import io.github.backstop.port.policy.DeliveryDecision;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.FailuresInARow;
 import io.github.backstop.port.policy.RetryPolicy;
+import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
 import java.util.Optional;
@@ -15,13 +17,11 @@ record Judgement(GuardedState guarded, Consumer consumer) {
 
     /** The result is the failure that the port goes on after. */
     Optional<FailedDelivery> of(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
-        if (delivery.completed) {
+        if (delivery.judged) {
             return Optional.empty();
         }
-        delivery.completed = true;
-        delivery.left();
-        Optional<FailedDelivery> failure = guarded.deliveries.leave(delivery, outcome, thrown);
-        guarded.signalDeliveryLeft();
+        delivery.judged = true;
+        Optional<FailedDelivery> failure = guarded.deliveries.count(delivery, outcome, thrown);
         Kind kind = guarded.state().kind();
         if (delivery.probe && kind == Kind.HALF_OPEN && consumer.isProbing()) {
             return judgeProbe(delivery, outcome, failure);
@@ -35,6 +35,28 @@ record Judgement(GuardedState guarded, Consumer consumer) {
             stops |= stopIfTooManyInARow(failure.map(EventText::last).orElse(""), failure);
         }
         return stops ? Optional.empty() : failure;
+    }
+
+    /**
+     * Stops the port at a message that used up its deliveries unseen by this port, as one does that crashes the server.
+     *
+     * @return whether the bean must not get the message
+     */
+    boolean stopsBefore(String messageId, int providerCount) {
+        PortSettings settings = guarded.settings();
+        if (providerCount <= 1 || !settings.stopBeforeDelivery() || consumer.wasStartedOnRequest()
+                || providerCount <= RetryPolicy.of(settings).deliveriesBeforeStop().orElse(Long.MAX_VALUE)
+                || guarded.deliveries.failed(messageId).isPresent()) {
+            return false;
+        }
+        if (guarded.state().kind() != Kind.STOPPING) {
+            FailedDelivery failure = new FailedDelivery(messageId == null ? "" : messageId, providerCount - 1,
+                    new FailureCause("not delivered again", "it failed before this start or on another server, and may "
+                            + "have crashed it (stopBeforeDelivery=true)", ""), guarded.now());
+            guarded.deliveries.withheld(failure);
+            consumer.beginStop(StoppedBy.POISON, EventText.poison(failure, settings), Optional.of(failure));
+        }
+        return true;
     }
 
     /** A failure stops the port whatever its limits are; what is neither failure nor success decides nothing. */

@@ -5,10 +5,8 @@ import io.github.backstop.port.cluster.ClusterMember;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortEventListener;
 import io.github.backstop.port.event.PortHistory;
-import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.policy.DeliveryOutcome;
-import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Rejection;
@@ -46,7 +44,9 @@ public final class ListenerPort implements AutoCloseable {
     private final GuardedState guarded;
     private final Consumer consumer;
     private final Judgement judgement;
-    private final PortLog log = new PortLog();
+    private final PortHealth health;
+    final PortNotices notices;
+    final DeliveryReports reports;
     private final List<Runnable> closeActions = new CopyOnWriteArrayList<>();
     private final Function<PortSettings, Map<String, String>> surroundings;
     private final List<String> beans = new CopyOnWriteArrayList<>();
@@ -68,6 +68,10 @@ public final class ListenerPort implements AutoCloseable {
         history = new PortHistory(builder.identity.name());
         messages = new MessageOperations(builder.identity.name(), builder.messages, history, builder.clock);
         guarded.events.listen(history);
+        notices = new PortNotices(builder.identity.name(), history, builder.clock);
+        reports = new DeliveryReports(this, guarded, judgement, notices);
+        health = new PortHealth(guarded, consumer, builder.scheduler, notices);
+        guarded.events.listen(event -> health.stateChanged());
         cluster = builder.cluster;
         cluster.bind(new ClusterCommands(this, guarded, consumer));
         guarded.events.listen(cluster);
@@ -95,6 +99,10 @@ public final class ListenerPort implements AutoCloseable {
     /** What happened to it, the latest first; what operators do through {@link #messages} included. */
     public List<HistoryEntry> history() {
         return history.entries();
+    }
+
+    public PortHealth health() {
+        return health;
     }
 
     public PortCounts counts() {
@@ -433,37 +441,16 @@ public final class ListenerPort implements AutoCloseable {
         guarded.read(() -> delivery.rejectionRefused = why);
     }
 
-    boolean deliveryStarted(Delivery delivery, String messageId, int providerCount) {
-        guarded.lock();
-        try {
-            return guarded.deliveries.started(delivery, messageId, providerCount, guarded.state());
-        } finally {
-            guarded.release();
-        }
-    }
-
     int deliveryNumber(String messageId, int providerCount) {
         return guarded.deliveries.number(messageId, providerCount);
     }
 
-    Optional<FailedDelivery> deliveryCompleted(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
-        Optional<FailedDelivery> failure;
-        guarded.lock();
-        try {
-            failure = judgement.of(delivery, outcome, thrown);
-        } finally {
-            guarded.release();
-        }
-        if (failure.isPresent()) {
-            RetryLog.write(log, identity().name(), failure.get(), snapshot().settings());
-        }
-        return failure;
+    boolean isCurrent(Activation activation) {
+        return guarded.read(consumer::current) == activation;
     }
 
     void moved(MovedMessage message) {
         guarded.change(() -> guarded.deliveries.moved(message));
-        log.write(PortMessage.MESSAGE_MOVED, identity().name(), message.messageId(), message.text());
-        history.add(message.at(), PortMessage.MESSAGE_MOVED, PortMessage.MESSAGE_MOVED.text(identity().name(),
-                message.messageId(), message.text()), message.messageId(), "");
+        notices.write(PortMessage.MESSAGE_MOVED, message.messageId(), message.messageId(), message.text());
     }
 }

@@ -73,6 +73,9 @@ public interface GatedEndpoint extends MessageEndpoint, MessageListener {
     /** The message was got but could not be delivered: its transaction must not commit, or the message is lost. */
     void forbidCommit();
 
+    /** The next message has left its queue for good, so the port must not turn it back. */
+    default void alreadyAcknowledged() { }
+
     /** Without a transaction: the session's own unit of work could not be committed, as its connection broke. */
     void unitOfWorkFailed();
 

@@ -6,6 +6,7 @@ import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory {
     private final MessageEndpointFactory factory;
     private final Supplier<ListenerPort> port;
     private volatile BackoutRequeue requeue = BackoutRequeue.NONE;
+    private volatile TransactionSynchronizationRegistry registry;
 
     /** @param port asked at each endpoint, as port and factory need each other */
     public GatedEndpointFactory(MessageEndpointFactory factory, Supplier<ListenerPort> port) {
@@ -61,6 +63,15 @@ public final class GatedEndpointFactory implements MessageEndpointFactory {
     /** From now on these messages do not reach the bean; for one life of the consumer. */
     public void requeueWith(BackoutRequeue engine) {
         requeue = engine;
+    }
+
+    /** Lets endpoints find out why a transaction rolled back. The registry may be null. */
+    public void diagnoseWith(TransactionSynchronizationRegistry transactions) {
+        registry = transactions;
+    }
+
+    TransactionSynchronizationRegistry registry() {
+        return registry;
     }
 
     /** Whether the port lets messages in now, for this bean. */

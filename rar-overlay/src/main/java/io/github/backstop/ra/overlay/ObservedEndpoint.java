@@ -27,7 +27,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     private final MessageEndpoint endpoint;
     private final ObservedXaResource resource;
     private final ListenerPort port;
-    private final Object bean; // what the port tells its beans apart by
+    private final GatedEndpointFactory bean; // what the port tells its beans apart by
     private final BackoutRequeue requeue;
 
     private Delivery delivery; // null outside a delivery
@@ -37,11 +37,12 @@ final class ObservedEndpoint implements GatedEndpoint {
     private boolean late;      // the port had stopped before the bean could see the message
     private boolean undone;    // the unit of work of a session without a transaction
     private Throwable thrown;
+    private RollbackDiagnosis diagnosis; // null unless the bean has returned in a transaction
     private BackoutRequeue.Move move; // null unless the message was kept from the bean
     private Optional<FailedDelivery> failure = Optional.empty();
 
-    ObservedEndpoint(MessageEndpoint endpoint, ObservedXaResource resource, ListenerPort port, Object bean,
-                     BackoutRequeue requeue) {
+    ObservedEndpoint(MessageEndpoint endpoint, ObservedXaResource resource, ListenerPort port,
+                     GatedEndpointFactory bean, BackoutRequeue requeue) {
         this.endpoint = endpoint;
         this.resource = resource;
         this.port = port;
@@ -53,7 +54,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     public void enter() throws ResourceException {
         Admission admission = port.enter(bean);
         if (admission instanceof Admission.Refused refused) {
-            throw new ResourceException(refused.reason());
+            throw new GateClosedException(refused.reason());
         }
         delivery = (Delivery) admission;
         begun = false;
@@ -62,6 +63,7 @@ final class ObservedEndpoint implements GatedEndpoint {
         late = false;
         undone = false;
         thrown = null;
+        diagnosis = null;
         move = null;
     }
 
@@ -92,7 +94,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     @Override
     public void requireOpenPort() throws ResourceException {
         if (!port.admits(bean)) {
-            throw new ResourceException("port " + port.identity().name() + " is stopping: nothing is got any more");
+            throw new GateClosedException("port " + port.identity().name() + " is stopping: nothing is got any more");
         }
     }
 
@@ -101,6 +103,11 @@ final class ObservedEndpoint implements GatedEndpoint {
         if (resource != null) {
             resource.veto();
         }
+    }
+
+    @Override
+    public void alreadyAcknowledged() {
+        delivery.alreadyAcknowledged();
     }
 
     @Override
@@ -144,7 +151,7 @@ final class ObservedEndpoint implements GatedEndpoint {
 
     private void handOver(Message message) {
         try {
-            ((MessageListener) endpoint).onMessage(message);
+            callBean(message);
         } finally {
             if (delivery.rejection().isPresent()) {
                 undo(delivery.rejection().get());
@@ -152,6 +159,28 @@ final class ObservedEndpoint implements GatedEndpoint {
         }
         if (delivery.rejection().isPresent() && !isInTransaction()) {
             throw new IllegalStateException("the bean has rejected the message");
+        }
+    }
+
+    private void callBean(Message message) {
+        if (resource == null) {
+            ((MessageListener) endpoint).onMessage(message);
+            return;
+        }
+        Delivery running = delivery;
+        Thread own = Thread.currentThread();
+        resource.beforeRollback(() -> {
+            if (Thread.currentThread() != own) { // only the transaction manager's timer does that
+                running.timedOut(RollbackDiagnosis.timeout(resource.secondsSinceStart()));
+            }
+        });
+        try {
+            ((MessageListener) endpoint).onMessage(message);
+        } finally {
+            resource.beforeRollback(null);
+        }
+        if (isInTransaction()) {
+            diagnosis = RollbackDiagnosis.begin(bean.registry(), resource.secondsSinceStart());
         }
     }
 
@@ -253,6 +282,9 @@ final class ObservedEndpoint implements GatedEndpoint {
         begun = false;
         if (ended == null) {
             return;
+        }
+        if (diagnosis != null && outcome == DeliveryOutcome.ROLLED_BACK) {
+            ended.diagnosed(diagnosis.cause(resource, thrown));
         }
         if (move == null) {
             failure = ended.completed(late ? DeliveryOutcome.REFUSED_BY_GATE : outcome, thrown);

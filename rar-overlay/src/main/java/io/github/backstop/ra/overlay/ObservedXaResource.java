@@ -16,6 +16,7 @@ import javax.transaction.xa.Xid;
 final class ObservedXaResource extends TransactionTrace implements XAResource {
     private final XAResource resource;
     private volatile boolean vetoed;
+    private volatile Runnable beforeRollback;
 
     private ObservedXaResource(XAResource resource) {
         this.resource = resource;
@@ -29,6 +30,18 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     /** The branch must not commit, whatever the transaction manager thinks: it is rolled back in place of the vote. */
     void veto() {
         vetoed = true;
+    }
+
+    /** The action runs before the message is available again, perhaps twice. Null removes it. */
+    void beforeRollback(Runnable action) {
+        beforeRollback = action;
+    }
+
+    private void announceRollback() {
+        Runnable action = beforeRollback;
+        if (action != null) {
+            action.run();
+        }
     }
 
     private void rollBackIfVetoed(Xid xid) throws XAException {
@@ -53,6 +66,9 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
 
     @Override
     public void end(Xid xid, int flags) throws XAException {
+        if (flags == TMFAIL) {
+            announceRollback();
+        }
         try {
             resource.end(xid, flags);
         } catch (XAException e) {
@@ -65,6 +81,7 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         rollBackIfVetoed(xid);
         try {
             int vote = resource.prepare(xid);
+            prepared();
             if (vote == XA_RDONLY) {
                 committed(); // the manager will not come back
             }
@@ -89,6 +106,7 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
+        announceRollback();
         try {
             resource.rollback(xid);
         } catch (XAException e) {
@@ -119,6 +137,7 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
 
     @Override
     public boolean setTransactionTimeout(int seconds) throws XAException {
+        timeout(seconds);
         return resource.setTransactionTimeout(seconds);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 
 /** What the transaction manager did with the message's branch. A rollback may come from its timer's thread. */
@@ -10,12 +11,44 @@ abstract class TransactionTrace {
     private boolean committed;
     private boolean rolledBack;
     private boolean broken;
+    private boolean prepared;
+    private boolean failed;
+    private long startedAt;
+    private int timeoutSeconds; // 0 = the manager has not said
 
     synchronized void started() {
         started = true;
         committed = false;
         rolledBack = false;
         broken = false;
+        prepared = false;
+        failed = false;
+        startedAt = System.nanoTime();
+    }
+
+    synchronized void timeout(int seconds) {
+        timeoutSeconds = seconds;
+    }
+
+    synchronized boolean isPastTimeout(long seconds) {
+        return timeoutSeconds > 0 && seconds >= timeoutSeconds;
+    }
+
+    synchronized long secondsSinceStart() {
+        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedAt);
+    }
+
+    synchronized void prepared() {
+        prepared = true;
+    }
+
+    synchronized boolean wasPrepared() {
+        return prepared;
+    }
+
+    /** Whether the resource has refused a call for this branch. */
+    synchronized boolean hasFailed() {
+        return failed;
     }
 
     synchronized void committed() {
@@ -31,6 +64,7 @@ abstract class TransactionTrace {
     }
 
     synchronized void failed(XAException e) {
+        failed = true;
         if (e.errorCode >= XAException.XA_RBBASE && e.errorCode <= XAException.XA_RBEND) {
             rolledBack = true;
         } else if (e.errorCode == XAException.XAER_RMFAIL) {

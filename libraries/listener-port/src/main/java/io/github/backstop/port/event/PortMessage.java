@@ -51,7 +51,17 @@ public enum PortMessage {
     WORK_REJECTED("BSTP0023W", "the server had no thread to start or stop it: %s; a thread of its own is used"),
     STEP_FAILED("BSTP0025E", "an unexpected error while it was started or stopped; look at its state, and report this"),
     MANAGEMENT_FAILED("BSTP0024W", "JMX %s could not be registered: %s; the port works, but the console does not show "
-            + "it");
+            + "it"),
+    BEAN_UNAVAILABLE("BSTP0360W", "%s; messages stay on the queue and the port keeps trying; look in the server's log "
+            + "for a failed injection or @PostConstruct method"),
+    BEAN_AVAILABLE("BSTP0361I", "deliveries to %s can begin again"),
+    DELIVERY_HUNG("BSTP0362W", "%s; take a thread dump and unblock the bean, or raise hungDeliveryThreshold and the "
+            + "transaction timeout if it needs this long"),
+    HUNG_DELIVERY_ENDED("BSTP0363I", "the hung delivery of message %s ended after %s s"),
+    AT_RETRY_LIMIT("BSTP0364W", "message %s goes to the bean as delivery %s (limit %s); if the server crashes now, "
+            + "move this message, or set stopBeforeDelivery=true"),
+    ROLLED_BACK_BY_UNDEPLOYMENT("BSTP0365W", "the delivery of message %s was rolled back while its application was "
+            + "being undeployed; this counts towards the backout threshold; stop the port before you redeploy");
 
     private final String id;
     private final String pattern;

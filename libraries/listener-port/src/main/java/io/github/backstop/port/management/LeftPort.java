@@ -74,7 +74,8 @@ public final class LeftPort {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         Map<String, Object> shown = new HashMap<>(seen);
         shown.putAll(Map.of("getState", PortState.Kind.STOPPED.name(), "getStateSince", Instant.now().toString(),
-                "getStoppedBy", STOPPED_BY, "getReason", reason, "getAdvice", advice, "getActiveSessions", 0));
+                "getStoppedBy", STOPPED_BY, "getReason", reason, "getAdvice", advice, "getActiveSessions", 0,
+                "getProblem", "", "isStalled", false, "isStarting", false));
         PortIdentity other = new PortIdentity(identity.name() + " of " + beans, beans, identity.destination());
         try {
             return register(server, identity.objectName(), shown);

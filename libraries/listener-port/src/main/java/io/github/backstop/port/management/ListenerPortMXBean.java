@@ -35,6 +35,21 @@ public interface ListenerPortMXBean {
      */
     String getAdvice();
 
+    /** Describes the beans that cannot be created and the deliveries that hang; empty if there are none. */
+    default String getProblem() {
+        return "";
+    }
+
+    /** Whether the port is running but cannot deliver: a bean cannot be created, or all its sessions hang. */
+    default boolean isStalled() {
+        return false;
+    }
+
+    /** Whether a start or an attempt to reconnect is under way. The state changes when it succeeds or fails. */
+    default boolean isStarting() {
+        return false;
+    }
+
     /** The application and bean that the port delivers to; several are separated by a comma. */
     String getApplication();
 

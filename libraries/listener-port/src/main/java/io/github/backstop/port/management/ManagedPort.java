@@ -55,7 +55,22 @@ final class ManagedPort implements ListenerPortMXBean {
 
     @Override
     public String getReason() {
-        return port.state().reason();
+        return port.health().reason();
+    }
+
+    @Override
+    public String getProblem() {
+        return port.health().problem();
+    }
+
+    @Override
+    public boolean isStalled() {
+        return port.health().isStalled();
+    }
+
+    @Override
+    public boolean isStarting() {
+        return port.health().isStarting();
     }
 
     @Override

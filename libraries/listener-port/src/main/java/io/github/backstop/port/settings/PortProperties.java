@@ -119,6 +119,25 @@ public final class PortProperties {
             .withInteraction("They are not interrupted: after the wait the port is stopped and they finish by "
                     + "themselves.");
 
+    public static final PropertyDefinition<Integer> CONNECT_TIMEOUT = PropertyDefinition
+            .of("connectTimeout", Integer.class, 60, "How long a start waits for the queue manager to answer.")
+            .withAllowed(AllowedValues.range(1, 3600)).withUnit("seconds")
+            .withInteraction("A timeout is a failed attempt to connect: see recoveryRetries. Refused behind a wrapped "
+                    + "adapter, which has its own timeouts.");
+
+    public static final PropertyDefinition<Integer> HUNG_DELIVERY_THRESHOLD = PropertyDefinition
+            .of("hungDeliveryThreshold", Integer.class, 600, "How long a delivery may run before it is reported as "
+                    + "hung, with its message and thread. 0: never.")
+            .withAllowed(AllowedValues.range(0, 86_400)).withUnit("seconds")
+            .withInteraction("The delivery is not interrupted. Health is DOWN while all sessions of a bean hang.");
+
+    public static final PropertyDefinition<Boolean> STOP_BEFORE_DELIVERY = PropertyDefinition
+            .of("stopBeforeDelivery", Boolean.class, false, "Whether the port stops without calling the bean when a "
+                    + "message arrives that has already used up maximumRetries. This ends a restart loop caused by a "
+                    + "message that crashes the server.")
+            .withInteraction("After an operator starts the port, the message is delivered once more. Has no effect "
+                    + "while maximumRetries is -1.");
+
     public static final PropertyDefinition<RequeueEngine> ENGINE = PropertyDefinition
             .choice("engine", RequeueEngine.AUTO, "Who moves a message that was backed out too often, and who finds "
                     + "the messages. IBM: the provider's consumer does both, by BOTHRESH and BOQNAME of the queue; "
@@ -225,7 +244,8 @@ public final class PortProperties {
     public static final PropertyTable TABLE = PropertyTable.of(LISTENER_PORT, DESCRIPTION, MAXIMUM_RETRIES,
             RETRY_COUNTING, MAX_SEQUENTIAL_DELIVERY_FAILURES, MAXIMUM_SESSIONS, MAXIMUM_MESSAGES, INITIAL_STATE,
             RECOVERY_RETRIES, RECOVERY_INTERVAL, HALF_OPEN_AFTER, HALF_OPEN_ATTEMPTS, STATE_RETENTION, STOP_SCOPE,
-            STOP_TOPIC, DRAIN_TIMEOUT, ENGINE, BACKOUT_THRESHOLD, BACKOUT_REQUEUE_QUEUE, DEAD_LETTER_QUEUE,
+            STOP_TOPIC, DRAIN_TIMEOUT, CONNECT_TIMEOUT, HUNG_DELIVERY_THRESHOLD, STOP_BEFORE_DELIVERY,
+            ENGINE, BACKOUT_THRESHOLD, BACKOUT_REQUEUE_QUEUE, DEAD_LETTER_QUEUE,
             DISCARD_MESSAGE, REQUEUE_AT, FAILURE_DETAILS, REDELIVERY_DELAY, REDELIVERY_DELAY_MULTIPLIER,
             MAXIMUM_REDELIVERY_DELAY, REDELIVERY_COLLISION_AVOIDANCE_FACTOR, MESSAGE_RETENTION,
             DEAD_LETTER_RULES, DEAD_LETTER_INTERVAL);

@@ -117,6 +117,21 @@ public final class PortSettings {
         return Duration.ofSeconds(values.get(PortProperties.DRAIN_TIMEOUT));
     }
 
+    /** 1 to 3600 seconds; default 60 seconds. */
+    public Duration connectTimeout() {
+        return Duration.ofSeconds(values.get(PortProperties.CONNECT_TIMEOUT));
+    }
+
+    /** Zero = never reported; default ten minutes. */
+    public Duration hungDeliveryThreshold() {
+        return Duration.ofSeconds(values.get(PortProperties.HUNG_DELIVERY_THRESHOLD));
+    }
+
+    /** Default false. */
+    public boolean stopBeforeDelivery() {
+        return values.get(PortProperties.STOP_BEFORE_DELIVERY);
+    }
+
     /** Default {@link RequeueEngine#AUTO}; what it comes to says {@code EngineChoice}. */
     public RequeueEngine engine() {
         return values.get(PortProperties.ENGINE);

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port;
+
+import io.github.backstop.port.event.PortLog;
+import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.policy.DeliveryOutcome;
+import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.RetryPolicy;
+import io.github.backstop.port.state.PortState;
+import java.util.Optional;
+
+/** Takes the reports of a {@link Delivery}: decides under the port's lock, and logs after releasing it. */
+record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgement, PortNotices notices) {
+
+    private static final PortLog LOG = new PortLog();
+
+    boolean started(Delivery delivery, String messageId, int providerCount) {
+        guarded.lock();
+        try {
+            if (!delivery.acknowledged && (guarded.state().kind() == PortState.Kind.STOPPED
+                    || judgement.stopsBefore(messageId, providerCount))) {
+                return false;
+            }
+            guarded.deliveries.started(delivery, messageId, providerCount);
+            port.health().watch(delivery);
+        } finally {
+            guarded.release();
+        }
+        // With the default limit of one delivery, every new message is "at its limit".
+        if (delivery.deliveryCount > 1) {
+            long limit = RetryPolicy.of(guarded.read(guarded::settings)).deliveriesBeforeStop().orElse(Long.MAX_VALUE);
+            if (delivery.deliveryCount >= limit) {
+                LOG.write(PortMessage.AT_RETRY_LIMIT, notices.port(), messageId, delivery.deliveryCount, limit);
+            }
+        }
+        return true;
+    }
+
+    void timedOut(Delivery delivery, FailureCause cause) {
+        Optional<FailedDelivery> failure;
+        guarded.lock();
+        try {
+            if (delivery.judged || delivery.startedAt == null) {
+                return;
+            }
+            delivery.diagnosis = cause;
+            delivery.hung = true;
+            failure = judgement.of(delivery, DeliveryOutcome.ROLLED_BACK, null);
+        } finally {
+            guarded.release();
+        }
+        port.health().reportHung(delivery);
+        failure.ifPresent(this::logRetry);
+    }
+
+    Optional<FailedDelivery> completed(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
+        Optional<FailedDelivery> failure;
+        boolean undeployed;
+        guarded.lock();
+        try {
+            if (!guarded.deliveries.leave(delivery)) {
+                return Optional.empty();
+            }
+            delivery.left();
+            guarded.signalDeliveryLeft();
+            undeployed = outcome.countsAsFailure() && !delivery.judged && delivery.rejection == null
+                    && (port.isClosed() || guarded.deliveries.isBarred(delivery.bean));
+            if (undeployed) {
+                delivery.diagnosis = new FailureCause("undeployment", "the application ended during the delivery"
+                        + (thrown == null ? "" : "; " + FailureCause.of(thrown).line()), "");
+            }
+            failure = judgement.of(delivery, outcome, thrown);
+        } finally {
+            guarded.release();
+        }
+        if (delivery.hung) {
+            port.health().reportEnded(delivery);
+        }
+        if (undeployed) {
+            notices.write(PortMessage.ROLLED_BACK_BY_UNDEPLOYMENT, delivery.messageId, delivery.messageId);
+        }
+        failure.ifPresent(this::logRetry);
+        return failure;
+    }
+
+    private void logRetry(FailedDelivery failure) {
+        RetryLog.write(LOG, notices.port(), failure, guarded.read(guarded::settings));
+    }
+}

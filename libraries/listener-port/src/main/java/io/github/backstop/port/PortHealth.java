@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port;
+
+import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.state.PortState;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a port's state alone does not show: a bean that cannot be created, deliveries that hang, and a start that is
+ * still connecting. Thread safe.
+ */
+public final class PortHealth {
+
+    private final GuardedState guarded;
+    private final Consumer consumer;
+    private final PortScheduler scheduler;
+    private final PortNotices notices;
+
+    // guarded by the port's lock; one timer serves all deliveries, and an idle port has none
+    private PortScheduler.Timer timer;
+
+    PortHealth(GuardedState guarded, Consumer consumer, PortScheduler scheduler, PortNotices notices) {
+        this.guarded = guarded;
+        this.consumer = consumer;
+        this.scheduler = scheduler;
+        this.notices = notices;
+    }
+
+    /** Describes the beans that cannot be created and the deliveries that hang; empty if there are none. */
+    public String problem() {
+        return guarded.read(() -> Stream.concat(unavailableBeans().stream(), hung().map(this::describe))
+                .collect(Collectors.joining("; ")));
+    }
+
+    /** Returns whether the port is running but cannot deliver to one of its beans. */
+    public boolean isStalled() {
+        return guarded.read(() -> consumer.current() != null && (!unavailableBeans().isEmpty() || allSessionsHang()));
+    }
+
+    /** Returns whether a start or an attempt to reconnect is under way. */
+    public boolean isStarting() {
+        return guarded.read(consumer::isStartUnderWay);
+    }
+
+    /** Returns the reason for the port's state, led by the news that a stopped port is being started. */
+    public String reason() {
+        return guarded.read(() -> consumer.isStartUnderWay() && guarded.state() instanceof PortState.Stopped stopped
+                && stopped.by() != null ? "it is being started and is still connecting; it was stopped because: "
+                + stopped.cause() : guarded.state().reason());
+    }
+
+    private boolean allSessionsHang() {
+        Activation current = consumer.current();
+        return hung().filter(delivery -> delivery.activation == current)
+                .collect(Collectors.groupingBy(delivery -> delivery.bean, Collectors.counting()))
+                .values().stream().anyMatch(count -> count >= current.settings().maximumSessions());
+    }
+
+    private Collection<String> unavailableBeans() {
+        return consumer.current() == null ? List.of() : consumer.current().unavailableBeans.values();
+    }
+
+    private Stream<Delivery> hung() {
+        return guarded.deliveries.running().filter(delivery -> delivery.hung);
+    }
+
+    private String describe(Delivery delivery) {
+        return "the delivery of message " + delivery.messageId + " has been running for " + age(delivery).toSeconds()
+                + " s on thread " + delivery.thread.getName()
+                + (delivery.judged ? ", and its transaction has timed out" : "");
+    }
+
+    private Duration age(Delivery delivery) {
+        return Duration.between(delivery.startedAt, guarded.now());
+    }
+
+    /** The bean is about to be called. Call it under the port's lock. */
+    void watch(Delivery delivery) {
+        delivery.startedAt = guarded.now();
+        delivery.activation = consumer.current();
+        if (timer == null) {
+            scheduleCheck();
+        }
+    }
+
+    /** A timer would keep a closed port alive, and outlast a change of the threshold. */
+    void stateChanged() {
+        guarded.lock();
+        try {
+            scheduleCheck();
+        } finally {
+            guarded.unlock();
+        }
+    }
+
+    private void scheduleCheck() {
+        Duration threshold = guarded.settings().hungDeliveryThreshold();
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+        if (threshold.isZero()) {
+            return;
+        }
+        try {
+            guarded.deliveries.running().filter(delivery -> !delivery.hung).map(this::age).max(Duration::compareTo)
+                    .ifPresent(oldest -> timer = scheduler.schedule(threshold.minus(oldest), this::check));
+        } catch (RejectedExecutionException e) {
+            // the server is shutting down
+        }
+    }
+
+    private void check() {
+        guarded.read(() -> {
+            Duration threshold = guarded.settings().hungDeliveryThreshold();
+            List<Delivery> overdue = guarded.deliveries.running()
+                    .filter(delivery -> !delivery.hung && age(delivery).compareTo(threshold) >= 0).toList();
+            overdue.forEach(delivery -> delivery.hung = true);
+            scheduleCheck();
+            return overdue;
+        }).forEach(this::reportHung);
+    }
+
+    void reportHung(Delivery delivery) {
+        String frame = Arrays.stream(delivery.thread.getStackTrace())
+                .filter(element -> !"java.base".equals(element.getModuleName()))
+                .findFirst().map(element -> ", at " + element).orElse("");
+        notices.write(PortMessage.DELIVERY_HUNG, delivery.messageId, guarded.read(() -> describe(delivery)) + frame);
+    }
+
+    void reportEnded(Delivery delivery) {
+        notices.write(PortMessage.HUNG_DELIVERY_ENDED, delivery.messageId, delivery.messageId,
+                age(delivery).toSeconds());
+    }
+}

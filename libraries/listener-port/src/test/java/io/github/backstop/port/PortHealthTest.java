@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.event.HistoryEntry;
+import io.github.backstop.port.policy.DeliveryOutcome;
+import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.support.PortFixture;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class PortHealthTest {
+
+    private static final FailureCause TIMEOUT = new FailureCause("transaction timeout", "", "");
+
+    private static Delivery begin(PortFixture fixture, String id, int count) {
+        Delivery delivery = (Delivery) fixture.port.enter();
+        assertThat(delivery.started(id, count, count > 1)).isTrue();
+        return delivery;
+    }
+
+    private static void assertWithheld(PortFixture fixture, int count) {
+        Delivery delivery = (Delivery) fixture.port.enter();
+        assertThat(delivery.started("ID:1", count, true)).isFalse();
+        delivery.completed(DeliveryOutcome.REFUSED_BY_GATE, null);
+        fixture.work.runAll();
+        assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.POISON);
+        assertThat(fixture.port.state().reason()).contains("ID:1", "stopBeforeDelivery");
+    }
+
+    @Test
+    void namesEachHungDeliveryOnceAndIsStalledWhileAllSessionsHang() {
+        PortFixture fixture = new PortFixture("hungDeliveryThreshold", "10", "maximumSessions", "2").open();
+        PortHealth health = fixture.port.health();
+        Delivery first = begin(fixture, "ID:1", 1);
+        fixture.time.advance(Duration.ofSeconds(9));
+        begin(fixture, "ID:2", 1);
+        assertThat(health.problem()).isEmpty();
+
+        fixture.time.advance(Duration.ofSeconds(1));
+        assertThat(health.problem()).contains("ID:1", "10 s", Thread.currentThread().getName()).doesNotContain("ID:2");
+        assertThat(health.isStalled()).isFalse();
+
+        fixture.time.advance(Duration.ofSeconds(9));
+        assertThat(health.isStalled()).isTrue();
+
+        first.completed(DeliveryOutcome.COMMITTED, null);
+        assertThat(health.isStalled()).isFalse();
+        assertThat(fixture.port.history()).extracting(HistoryEntry::id)
+                .containsExactly("BSTP0363I", "BSTP0362W", "BSTP0362W", "BSTP0001I");
+    }
+
+    @Test
+    void aSessionThatWaitsForAMessageIsNotHungAndNeedsNoTimer() {
+        PortFixture fixture = new PortFixture().open();
+        fixture.deliver("ID:1", 1, DeliveryOutcome.COMMITTED, null);
+        fixture.port.enter();
+
+        fixture.time.advance(Duration.ofHours(1));
+
+        assertThat(fixture.port.health().problem()).isEmpty();
+        assertThat(fixture.time.timers()).isZero();
+    }
+
+    @Test
+    void aTimeoutCountsAtOnceAndOnlyOnce() {
+        PortFixture fixture = new PortFixture("maximumRetries", "2", "maximumSessions", "5").open();
+        Delivery first = begin(fixture, "ID:1", 1);
+        first.timedOut(TIMEOUT);
+        first.timedOut(TIMEOUT);
+        assertThat(fixture.port.admits()).isTrue();
+
+        begin(fixture, "ID:1", 2).timedOut(TIMEOUT);
+        first.completed(DeliveryOutcome.ROLLED_BACK, null);
+
+        assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.POISON);
+        assertThat(fixture.port.snapshot().rolledBack()).isEqualTo(2);
+        assertThat(fixture.port.snapshot().activeSessions()).isEqualTo(1);
+    }
+
+    @Test
+    void onlyAnOperatorLetsThroughAMessageThatMayHaveCrashedTheServer() {
+        PortFixture fixture = new PortFixture("maximumRetries", "2", "stopBeforeDelivery", "true",
+                "halfOpenAfter", "5").open();
+        begin(fixture, "ID:0", 2).completed(DeliveryOutcome.COMMITTED, null);
+        assertWithheld(fixture, 3);
+
+        fixture.time.advance(Duration.ofSeconds(5));
+        fixture.work.runAll();
+        assertWithheld(fixture, 4);
+
+        fixture.start();
+        begin(fixture, "ID:1", 5);
+    }
+
+    @Test
+    void aMessageThatCannotGoBackIsNotWithheld() {
+        PortFixture fixture = new PortFixture("stopBeforeDelivery", "true").open();
+        Delivery delivery = (Delivery) fixture.port.enter();
+
+        delivery.alreadyAcknowledged();
+
+        assertThat(delivery.started("ID:1", 5, true)).isTrue();
+    }
+
+    @Test
+    void aRollbackDuringUndeploymentSaysSo() {
+        PortFixture fixture = new PortFixture("maximumRetries", "2").open();
+        Delivery delivery = begin(fixture, "ID:1", 1);
+        fixture.port.close();
+
+        delivery.completed(DeliveryOutcome.ROLLED_BACK, null);
+
+        assertThat(fixture.port.snapshot().lastFailure().orElseThrow().cause().text()).startsWith("undeployment");
+        assertThat(fixture.port.history().get(0).text()).contains("ID:1", "stop the port before you redeploy");
+    }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.overlay;
+
+import io.github.backstop.port.policy.FailureCause;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+
+/**
+ * Works out why a transaction rolled back although the bean returned normally. Servers do not tell the adapter, so this
+ * notes how far the commit got. It registers after the bean has returned, and therefore runs after a JPA flush.
+ */
+final class RollbackDiagnosis implements Synchronization {
+
+    private enum Progress { UNKNOWN, MARKED_FOR_ROLLBACK, RETURNED, FLUSHED }
+
+    private final TransactionSynchronizationRegistry registry;
+    private final long seconds;
+    private volatile Progress progress = Progress.UNKNOWN;
+    private Object transaction;
+
+    private RollbackDiagnosis(TransactionSynchronizationRegistry registry, long seconds) {
+        this.registry = registry;
+        this.seconds = seconds;
+    }
+
+    /**
+     * Call it in the transaction, when the bean has returned.
+     *
+     * @param registry null if the server offers none
+     * @param seconds  since the transaction began
+     */
+    static RollbackDiagnosis begin(TransactionSynchronizationRegistry registry, long seconds) {
+        RollbackDiagnosis diagnosis = new RollbackDiagnosis(registry, seconds);
+        if (registry != null) {
+            diagnosis.register();
+        }
+        return diagnosis;
+    }
+
+    static FailureCause timeout(long seconds) {
+        return new FailureCause("transaction timeout", "the bean was still running after " + seconds
+                + " s; make it faster or raise the server's transaction timeout", "");
+    }
+
+    private void register() {
+        try {
+            int status = registry.getTransactionStatus();
+            transaction = registry.getTransactionKey();
+            if (status == Status.STATUS_ACTIVE) {
+                registry.registerInterposedSynchronization(this);
+                progress = Progress.RETURNED;
+            } else if (status != Status.STATUS_NO_TRANSACTION) {
+                progress = Progress.MARKED_FOR_ROLLBACK;
+            }
+        } catch (RuntimeException e) {
+            // The transaction ended meanwhile. A diagnosis must never fail a delivery.
+        }
+    }
+
+    @Override
+    public void beforeCompletion() {
+        if (registry.getTransactionStatus() != Status.STATUS_MARKED_ROLLBACK) {
+            progress = Progress.FLUSHED;
+        }
+    }
+
+    @Override
+    public void afterCompletion(int status) { }
+
+    /**
+     * Returns the cause of the rollback, or {@link FailureCause#NONE} if nothing is known.
+     *
+     * @param thrown by the server when it ended the transaction, or null
+     */
+    FailureCause cause(TransactionTrace branch, Throwable thrown) {
+        String returned = "the bean returned after " + seconds + " s, ";
+        String detail = thrown == null ? "; see the server's log" : "; " + FailureCause.of(thrown).line();
+        if (branch.wasPrepared() || progress == Progress.FLUSHED) {
+            return new FailureCause("prepare refused", returned + "then " + (branch.hasFailed() ? "the message provider"
+                    : "another resource of the transaction") + " refused to commit" + detail, "");
+        }
+        if (branch.isPastTimeout(seconds) || isExpired()) {
+            return timeout(seconds);
+        }
+        if (progress == Progress.RETURNED) {
+            return new FailureCause("commit failed before prepare", returned + "then a JPA flush or another "
+                    + "beforeCompletion callback failed" + detail, "");
+        }
+        // Timeouts are whole seconds, so a quicker bean has asked for the rollback itself.
+        return progress == Progress.MARKED_FOR_ROLLBACK && seconds > 0
+                ? new FailureCause("marked for rollback", returned + "and had either called setRollbackOnly or "
+                        + "exceeded the transaction timeout" + detail, "")
+                : FailureCause.NONE;
+    }
+
+    /** Payara and GlassFish give resources no timeout, but their transaction key is the transaction, which knows. */
+    private boolean isExpired() {
+        try {
+            return transaction != null && transaction.getClass().getMethod("getRemainingTimeout")
+                    .invoke(transaction) instanceof Integer remaining && remaining < 0;
+        } catch (ReflectiveOperationException | RuntimeException anotherServer) {
+            return false;
+        }
+    }
+}
