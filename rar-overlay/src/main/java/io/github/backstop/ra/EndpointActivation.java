@@ -9,27 +9,29 @@ import io.github.backstop.port.management.LeftPort;
 import io.github.backstop.port.management.PortRegistration;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.policy.DeliveryLedger;
+import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateFile;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
-import io.github.backstop.ra.asf.AsfEngine;
+import io.github.backstop.ra.asf.AsfConsumer;
 import io.github.backstop.ra.cluster.ControlTopic;
 import io.github.backstop.ra.cluster.MemberName;
 import io.github.backstop.ra.config.ActivationConfig;
-import io.github.backstop.ra.consumer.ConsumerEngine;
+import io.github.backstop.ra.consumer.MarkingConsumer;
 import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.delegate.JmsMessages;
 import io.github.backstop.ra.delegate.WrappedAdapter;
+import io.github.backstop.ra.inbound.ConsumerType;
+import io.github.backstop.ra.inbound.InboundEngine;
 import io.github.backstop.ra.inbound.MessageSource;
 import io.github.backstop.ra.inbound.PortDestination;
 import io.github.backstop.ra.inbound.Succession;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
-import io.github.backstop.ra.nonasf.NonAsfEngine;
-import io.github.backstop.ra.nonasf.ReceiveSettings;
+import io.github.backstop.ra.nonasf.NonAsfConsumer;
 import io.github.backstop.ra.overlay.BackoutRequeue;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
@@ -95,6 +97,7 @@ final class EndpointActivation implements AutoCloseable {
                 () -> port().snapshot().settings(),
                 () -> all.stream().map(other -> other.queueMessages).filter(Objects::nonNull).toList());
         GatedEndpointFactory gated = new GatedEndpointFactory(factory, this::port);
+        gated.diagnoseWith(threads.transactions());
         if (config.subscription().isPresent()) {
             gated.requeueWith(BackoutRequeue.refusing("only IBM's client knows the queue behind a subscription; send "
                     + "it on, or let it fail"));
@@ -164,13 +167,15 @@ final class EndpointActivation implements AutoCloseable {
     }
 
     private Delegate engine(MessageSource source, GatedEndpointFactory gated) {
+        return new InboundEngine(source, gated, this::consumerType);
+    }
+
+    private ConsumerType consumerType(PortSettings settings) {
         if (config.nonAsfTimeout().isPresent()) {
-            return new NonAsfEngine(source, new ReceiveSettings(config.nonAsfTimeout().get(),
-                    config.nonAsfRollbackEnabled()), gated);
+            return new NonAsfConsumer(config.nonAsfTimeout().get(), config.nonAsfRollbackEnabled());
         }
-        Delegate ibm = new AsfEngine(source, gated);
-        return config.subscription().isPresent() ? ibm
-                : new ChosenEngine(ibm, new ConsumerEngine(source, gated, sameQueue::selectors));
+        return config.subscription().isEmpty() && EngineChoice.of(settings).consuming()
+                ? new MarkingConsumer(sameQueue::selectors) : new AsfConsumer();
     }
 
     /** Whether messages are got in a unit of work that is not the server's. */
@@ -272,7 +277,7 @@ final class EndpointActivation implements AutoCloseable {
 
     /** Whether messages are found by the port itself at present. */
     boolean hasOwnConsumer() {
-        return port().consumer().equals(ConsumerEngine.NAME);
+        return port().consumer().equals(MarkingConsumer.NAME);
     }
 
     /** Whether it looks for messages, or will do so by itself. */

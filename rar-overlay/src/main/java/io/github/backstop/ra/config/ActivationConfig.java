@@ -22,6 +22,7 @@ import io.github.backstop.port.settings.SettingInForce;
 import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.port.settings.StateRetention;
 import io.github.backstop.port.settings.StopScope;
+import io.github.backstop.ra.config.ConnectionBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -226,7 +227,7 @@ public final class ActivationConfig {
             checkWrappedOnly(built);
         } else {
             checkThreshold(built);
-            checkScope(built);
+            checkWrapped(built);
         }
         return built;
     }
@@ -303,7 +304,11 @@ public final class ActivationConfig {
         }
     }
 
-    private static void checkScope(PortSettings settings) {
+    private static void checkWrapped(PortSettings settings) {
+        if (!settings.connectTimeout().equals(PortSettings.defaults().connectTimeout())) {
+            throw new InvalidPropertyException(PortProperties.CONNECT_TIMEOUT.name(),
+                    String.valueOf(settings.connectTimeout().toSeconds()), "set the wrapped adapter's own timeout");
+        }
         if (settings.stopScope() != StopScope.SERVER) {
             throw new InvalidPropertyException(PortProperties.STOP_SCOPE.name(), settings.stopScope().name(),
                     StopScope.SERVER + " with " + AdapterProperties.DELEGATE_CLASS.name() + ": servers that come later "

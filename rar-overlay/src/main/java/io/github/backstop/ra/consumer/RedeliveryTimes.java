@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.consumer;
 
+import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.policy.RedeliveryDelay;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,13 +18,14 @@ import java.util.function.LongSupplier;
  */
 final class RedeliveryTimes {
     /** @param due in milliseconds of the clock */
-    private record Waiting(BrowsedMessage message, long due) { }
+    private record Waiting(MessageReference message, long due) { }
 
     private final RedeliveryDelay delay;
     private final LongSupplier clock;
     private final DoubleSupplier random;
     // guarded by this; in the queue are also those that another time has taken the place of
     private final Map<String, Waiting> byToken = new HashMap<>();
+    private final Map<String, Integer> countById = new HashMap<>();
     private final PriorityQueue<Waiting> byTime = new PriorityQueue<>((one, other) -> Long.compare(one.due, other.due));
 
     /** @param clock of milliseconds, from wherever */
@@ -34,14 +36,14 @@ final class RedeliveryTimes {
     }
 
     /** A message was found. @return whether it has to wait; {@link #due} gives it back when it need not any more */
-    synchronized boolean holds(BrowsedMessage message) {
+    synchronized boolean holds(MessageReference message) {
         Waiting waiting = byToken.get(message.token());
         if (waiting != null && waiting.message.backoutCount() == message.backoutCount()) {
             return true;
         }
         Duration wait = delay.after(message.backoutCount(), random);
         if (wait.isZero()) {
-            byToken.remove(message.token());
+            forget(message);
             return false;
         }
         add(message, wait);
@@ -49,25 +51,38 @@ final class RedeliveryTimes {
     }
 
     /** The message waits that long, whatever its count. */
-    synchronized void hold(BrowsedMessage message, Duration wait) {
+    synchronized void hold(MessageReference message, Duration wait) {
         add(message, wait);
     }
 
-    private void add(BrowsedMessage message, Duration wait) {
+    private void add(MessageReference message, Duration wait) {
         Waiting waiting = new Waiting(message, clock.getAsLong() + wait.toMillis());
-        byToken.put(message.token(), waiting);
+        if (byToken.put(message.token(), waiting) == null) {
+            countById.merge(message.messageId(), 1, Integer::sum);
+        }
         byTime.add(waiting);
     }
 
+    private void forget(MessageReference message) {
+        if (byToken.remove(message.token()) != null) {
+            countById.computeIfPresent(message.messageId(), (id, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    /** Whether a message with this id is waiting. */
+    synchronized boolean hasId(String messageId) {
+        return countById.containsKey(messageId);
+    }
+
     /** @return a message that has waited long enough, and is forgotten here; null if there is none */
-    synchronized BrowsedMessage due() {
+    synchronized MessageReference due() {
         dropReplaced();
         Waiting first = byTime.peek();
         if (first == null || first.due > clock.getAsLong()) {
             return null;
         }
         byTime.remove();
-        byToken.remove(first.message.token());
+        forget(first.message);
         return first.message;
     }
 

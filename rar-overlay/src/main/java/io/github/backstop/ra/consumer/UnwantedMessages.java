@@ -2,67 +2,77 @@
 package io.github.backstop.ra.consumer;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.ra.inbound.MessageSource;
-import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.requeue.Requeue;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.ra.inbound.DeliveryLoop;
+import io.github.backstop.ra.inbound.DescriptorBrowser;
+import io.github.backstop.ra.inbound.JmsLookup;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
-import jakarta.jms.Session;
 import java.util.Enumeration;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Takes messages away that no active consumer of this adapter selects (B8, messageRetention=false).
+ * Takes away messages that no active consumer of this adapter selects (messageRetention=false).
  *
- * <p>The trap: a message that somebody has got is shown by no browser, and seems to be unwanted. It was rolled back if
- * it is there again, so its BackoutCount has changed, and the mover then leaves it alone.
+ * <p>That a browser does not show a message proves nothing: a session may hold it, or the browser may have ended at an
+ * unreadable one. So a message is removed only if it is shown when asked for by id, is not shown when asked for by id
+ * and any selector, and has not been got meanwhile.
+ *
+ * @param selectors of all active consumers; empty if one of them takes every message
  */
-final class UnwantedMessages {
+record UnwantedMessages(DeliveryLoop loop, DescriptorBrowser marks, JmsLookup lookup,
+                        Supplier<Optional<List<String>>> selectors) {
+
     /** At a time. */
     private static final int MOST = 1000;
 
-    private final MessageSource source;
-    private final Supplier<Optional<List<String>>> selectors;
-    private final Requeue requeue;
-
-    /** @param selectors of all active consumers; empty if one of them takes every message */
-    UnwantedMessages(MessageSource source, Supplier<Optional<List<String>>> selectors, Requeue requeue) {
-        this.source = source;
-        this.selectors = selectors;
-        this.requeue = requeue;
-    }
-
-    void takeAway(MarkingBrowser marks, Session session) throws MQException, JMSException {
-        Map<String, BrowsedMessage> unwanted = new LinkedHashMap<>();
-        // before the selectors are asked for: whoever has started since must find its messages
-        marks.unmarked(MOST).forEach(message -> unwanted.put(message.messageId(), message));
+    void takeAway() throws MQException, JMSException {
+        Set<String> candidates = new LinkedHashSet<>();
+        marks.list(null, CMQC.MQGMO_UNMARKED_BROWSE_MSG, MOST).forEach(message -> candidates.add(message.messageId()));
         Optional<List<String>> wanted = selectors.get();
         if (wanted.isEmpty()) {
             return;
         }
         for (String selector : wanted.get()) {
-            if (!unwanted.isEmpty()) {
-                keepSelected(session, selector, unwanted);
+            if (!candidates.isEmpty()) {
+                dropSelected(selector, candidates);
             }
         }
-        unwanted.values().forEach(message -> requeue.moveUnwanted(message.messageId(), message.backoutCount()));
+        for (String id : candidates) {
+            List<MessageReference> messages = marks.withId(id);
+            if (!messages.isEmpty() && loop.isAdmitting() && areUnwanted(id, messages)) {
+                messages.forEach(loop.requeue()::moveUnwanted);
+            }
+        }
     }
 
-    private void keepSelected(Session session, String selector, Map<String, BrowsedMessage> unwanted)
-            throws JMSException {
-        ContextLoader.callAsAdapter(() -> {
-            try (QueueBrowser browser = session.createBrowser(source.queue().queue(), selector)) {
-                Enumeration<?> selected = browser.getEnumeration();
-                while (!unwanted.isEmpty() && selected.hasMoreElements()) {
-                    unwanted.remove(((Message) selected.nextElement()).getJMSMessageID());
-                }
+    private void dropSelected(String selector, Set<String> candidates) throws JMSException {
+        try (QueueBrowser browser = lookup.session().createBrowser(lookup.queue(), selector)) {
+            Enumeration<?> selected = browser.getEnumeration();
+            for (Message message = JmsLookup.next(selected); message != null && !candidates.isEmpty();
+                    message = JmsLookup.next(selected)) {
+                candidates.remove(message.getJMSMessageID());
             }
-            return null;
-        });
+        }
+    }
+
+    private boolean areUnwanted(String id, List<MessageReference> messages) throws JMSException, MQException {
+        // asked again: a port that has started since must find its messages
+        Optional<List<String>> wanted = selectors.get();
+        if (wanted.isEmpty()) {
+            return false;
+        }
+        for (String selector : wanted.get()) {
+            if (lookup.shows(1, id, selector)) {
+                return false;
+            }
+        }
+        return lookup.shows(messages.size(), id, null) && marks.withId(id).equals(messages);
     }
 }

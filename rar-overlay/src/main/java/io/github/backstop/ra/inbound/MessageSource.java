@@ -15,7 +15,6 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
-import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
 import java.time.Duration;
@@ -54,17 +53,8 @@ public record MessageSource(String port, String bean, MqConnections connections,
         throw new IllegalStateException(destination + " is no queue");
     }
 
-    /** What becomes of messages that fail too often, for one activation of a connection consumer. */
-    public Requeue requeue(Activation activation) {
-        return requeue(activation, false);
-    }
-
-    /** As {@link #requeue}, for plain sessions: what nothing takes goes back to its queue, persistent or not (A30). */
-    public Requeue requeueOfSessions(Activation activation) {
-        return requeue(activation, true);
-    }
-
-    private Requeue requeue(Activation activation, boolean keepsAll) {
+    /** What becomes of messages that fail too often, for one activation. */
+    Requeue requeue(Activation activation, boolean keepsAll) {
         return destination instanceof PortQueue queue
                 ? Requeue.of(activation, connections, port, bean, queue.origin(), keepsAll) : Requeue.NONE;
     }
@@ -86,13 +76,14 @@ public record MessageSource(String port, String bean, MqConnections connections,
     /**
      * Has a thread of the server do the work.
      *
-     * @param rejected is told, maybe more than once, if there is none in time
+     * @param rejected is told instead if there is none in time
      */
-    public void schedule(Work task, Consumer<Throwable> rejected) {
+    void schedule(Runnable task, Consumer<Throwable> rejected) {
+        ScheduledWork scheduled = new ScheduledWork(task, rejected);
         try {
-            work.scheduleWork(task, startTimeout.toMillis(), null, new RejectionListener(rejected));
+            work.scheduleWork(scheduled, startTimeout.toMillis(), null, scheduled);
         } catch (WorkException | RuntimeException e) {
-            rejected.accept(e);
+            scheduled.reject(e);
         }
     }
 
@@ -102,8 +93,8 @@ public record MessageSource(String port, String bean, MqConnections connections,
     }
 
     /** Before there is a consumer of the connection: see {@link PortQueue#probe}. */
-    public void probe(Connection connection) throws JMSException {
-        destination.probe(connection);
+    QueueAccess probe(Connection connection) throws JMSException {
+        return destination.probe(connection);
     }
 
     /** Finds messages, and loads the pool's sessions with them, one each. */
@@ -120,7 +111,7 @@ public record MessageSource(String port, String bean, MqConnections connections,
      *
      * @throws InvalidPropertyException for a value that is refused, a selector say: no attempt to connect would mend it
      */
-    public ProviderException notStarted(Exception thrown) {
+    public ProviderException notStarted(Throwable thrown) {
         if (thrown instanceof InvalidPropertyException refused) {
             throw refused;
         }

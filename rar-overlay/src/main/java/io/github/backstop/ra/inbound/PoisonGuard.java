@@ -8,8 +8,8 @@ import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.Message;
 import java.util.Optional;
 
-/** Messages that failed too often, in one session: kept from the bean, and moved once their transaction is over. */
-public final class PoisonGuard {
+/** Messages that failed too often, in one delivery: kept from the bean, and moved once their transaction is over. */
+final class PoisonGuard {
     private final Requeue requeue;
     private MessageReference current; // null until a message has been received
     private boolean heldBack;
@@ -17,13 +17,6 @@ public final class PoisonGuard {
 
     public PoisonGuard(Requeue requeue) {
         this.requeue = requeue;
-    }
-
-    /** A delivery begins. */
-    public void begin() {
-        current = null;
-        heldBack = false;
-        failure = Optional.empty();
     }
 
     /** Whether the bean must not see the message; its transaction then cannot commit any more. */

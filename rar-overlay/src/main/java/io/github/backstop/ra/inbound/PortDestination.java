@@ -19,5 +19,5 @@ public sealed interface PortDestination permits PortQueue, PortTopic {
     MessageConsumer consumer(Session session, String selector) throws JMSException;
 
     /** Finds out what a consumer that opens would not tell. @throws JMSException if nothing could be got */
-    void probe(Connection connection) throws JMSException;
+    QueueAccess probe(Connection connection) throws JMSException;
 }

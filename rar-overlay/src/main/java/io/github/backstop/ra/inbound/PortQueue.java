@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.SourceQueue;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionConsumer;
@@ -45,10 +48,25 @@ public record PortQueue(String name, Queue queue, SourceQueue origin) implements
      * waits for that thread whenever another consumer of the connection closes.
      */
     @Override
-    public void probe(Connection connection) throws JMSException {
+    public QueueAccess probe(Connection connection) throws JMSException {
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+                Session second = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
                 MessageConsumer nobody = session.createConsumer(queue, NO_MESSAGE)) {
-            nobody.receiveNoWait();
+            boolean byId = !failsWith(CMQC.MQRC_MSG_ID_ERROR, nobody::receiveNoWait);
+            return new QueueAccess(name,
+                    failsWith(CMQC.MQRC_OBJECT_IN_USE, () -> second.createConsumer(queue, NO_MESSAGE)), byId);
+        }
+    }
+
+    private static boolean failsWith(int reason, ContextLoader.JmsCall<?> call) throws JMSException {
+        try {
+            call.call();
+            return false;
+        } catch (JMSException e) {
+            if (MqFailure.of(e).reason() != reason) {
+                throw e;
+            }
+            return true;
         }
     }
 

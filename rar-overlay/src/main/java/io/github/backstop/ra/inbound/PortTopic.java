@@ -46,7 +46,9 @@ public record PortTopic(Topic topic, SubscriptionSettings subscription) implemen
 
     /** A subscription of its own would say nothing of the port's. */
     @Override
-    public void probe(Connection connection) { }
+    public QueueAccess probe(Connection connection) {
+        return QueueAccess.UNRESTRICTED;
+    }
 
     @Override
     public String toString() {

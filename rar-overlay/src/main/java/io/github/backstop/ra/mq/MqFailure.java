@@ -3,6 +3,7 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.MQConstants;
+import io.github.backstop.connector.ConnectFailure;
 import jakarta.jms.JMSException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -60,7 +61,8 @@ public record MqFailure(Kind kind, int reason, String text) {
             return first(thrown);
         }
         // the base classes' own message has the number and nothing else
-        return thrown instanceof MQException ? describe(reason) : first(thrown) + " (" + describe(reason) + ")";
+        return thrown instanceof MQException && !(thrown instanceof ConnectFailure) ? describe(reason)
+                : first(thrown) + " (" + describe(reason) + ")";
     }
 
     /** {@code MQRC_Q_FULL 2053}. */

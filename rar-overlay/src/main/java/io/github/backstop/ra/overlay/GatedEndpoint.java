@@ -57,7 +57,7 @@ public interface GatedEndpoint extends MessageEndpoint, MessageListener {
      * @throws ResourceException if the server has not
      */
     default void requireTransaction() throws ResourceException {
-        if (!isInTransaction()) {
+        if (!isInTransaction() || hasResourceFailed()) {
             throw new ResourceException("the server has begun no transaction; its log says why");
         }
     }
@@ -81,6 +81,11 @@ public interface GatedEndpoint extends MessageEndpoint, MessageListener {
 
     /** Whether the end of the delivery's transaction has found the connection broken. */
     boolean isConnectionBroken();
+
+    /** Whether the delivery's XAResource has refused a call, which a server may keep to itself. */
+    default boolean hasResourceFailed() {
+        return isConnectionBroken();
+    }
 
     /** The failure that the last delivery was, if it was one and the port goes on after it. */
     Optional<FailedDelivery> failure();

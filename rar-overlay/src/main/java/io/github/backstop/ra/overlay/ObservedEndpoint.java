@@ -116,6 +116,11 @@ final class ObservedEndpoint implements GatedEndpoint {
     }
 
     @Override
+    public boolean hasResourceFailed() {
+        return resource != null && resource.hasFailed();
+    }
+
+    @Override
     public boolean isConnectionBroken() {
         return resource != null && resource.wasBroken();
     }
@@ -233,7 +238,11 @@ final class ObservedEndpoint implements GatedEndpoint {
             throw new jakarta.resource.spi.IllegalStateException("afterDelivery without beforeDelivery");
         }
         try {
-            endpoint.afterDelivery();
+            if (move != null && move.isDone()) {
+                LibertyTransactions.commitWithoutBean(endpoint);
+            } else {
+                endpoint.afterDelivery();
+            }
         } catch (ResourceException | RuntimeException | Error e) {
             if (reached) {
                 AdapterMessage.DELIVERY_NOT_ENDED.log(port.identity().name(), messageId, e);

@@ -9,7 +9,6 @@ import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import java.time.Clock;
-import java.util.Map;
 
 /**
  * Decides which messages the bean must not see, and moves them. The methods that move must be called after the
@@ -46,11 +45,6 @@ public interface Requeue extends AutoCloseable {
         return MessageTraits.reference("", "", browsed, token);
     }
 
-    /** Identifies a message of which nothing else is known. */
-    default MessageReference reference(String messageId, int backoutCount) {
-        return new MessageReference("", "", messageId, "", backoutCount, Map.of());
-    }
-
     /** Whether the bean must not see the message. Roll back, then call {@code moveHeldBack}. */
     default boolean holdsBack(MessageReference message) {
         return false;
@@ -73,14 +67,6 @@ public interface Requeue extends AutoCloseable {
     /** Records a failed delivery after which the port goes on, and moves the message if that is due. */
     default MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
         return MoveOutcome.NOT_DUE;
-    }
-
-    default boolean holdsBack(String messageId, int deliveryCount) {
-        return holdsBack(reference(messageId, deliveryCount - 1));
-    }
-
-    default void moveUnwanted(String messageId, int backoutCount) {
-        moveUnwanted(reference(messageId, backoutCount));
     }
 
     @Override

@@ -3,8 +3,10 @@ package io.github.backstop.ra.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.policy.RedeliveryDelay;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Which messages wait, and when each has waited long enough. */
@@ -15,8 +17,8 @@ class RedeliveryTimesTest {
     private final RedeliveryTimes times = new RedeliveryTimes(
             new RedeliveryDelay(Duration.ofMillis(100), 2, Duration.ofMillis(300), 0), () -> now, () -> 0);
 
-    private static BrowsedMessage message(String token, int backoutCount) {
-        return new BrowsedMessage(token, "ID:" + token, backoutCount);
+    private static MessageReference message(String token, int backoutCount) {
+        return new MessageReference("", "", "ID:" + token, token, backoutCount, Map.of());
     }
 
     @Test

@@ -231,13 +231,13 @@ class NonAsfDeliveryTest {
     }
 
     @Test
-    void aContainerThatBeginsNoTransactionGetsNoMessageAndThePortRecovers() throws Exception {
+    void aContainerThatBeginsNoTransactionGetsNoMessageAndStallsThePort() throws Exception {
         site = new Site("DEFINE QLOCAL(Q1)");
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
         bean.refuseToBegin(true);
         site.activate("nonasf", bean, waiting(spec -> { }));
         site.send("one");
-        Ports.awaitState("nonasf", "RECOVERING");
+        Consumers.soon().until(Ports.port("nonasf")::isStalled);
         assertThat(site.backoutCounts("Q1")).containsExactly(0);
         bean.refuseToBegin(false);
         await().until(() -> bean.bodies().contains("one"));

@@ -3,6 +3,7 @@ package io.github.backstop.ra.server;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -24,6 +25,20 @@ public final class TestTransaction {
             throw new IllegalStateException("start failed with " + e.errorCode, e);
         }
         branches.add(new Branch(resource, branch));
+    }
+
+    /** Rolls back on another thread while the bean runs, as WildFly does at a timeout. */
+    public void timeOut() {
+        CompletableFuture.runAsync(() -> {
+            try {
+                each(branch -> branch.resource().end(branch.xid(), XAResource.TMFAIL));
+            } catch (XAException e) {
+                // XA_RB* is the usual answer
+            }
+            rollBackWhatIsLeft();
+        }).join();
+        branches.clear();
+        rollbackOnly = true;
     }
 
     public void setRollbackOnly() {

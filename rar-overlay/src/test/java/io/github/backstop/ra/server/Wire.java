@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Wire implements AutoCloseable {
     private final ServerSocket listener;
     private final int target;
+    private volatile boolean silent;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     /** @param target TCP port on the loopback address */
@@ -35,6 +36,11 @@ public final class Wire implements AutoCloseable {
         open.forEach(this::end);
     }
 
+    /** Swallows all bytes, of new connections too, or stops doing so. Nobody sees a connection end. */
+    public void silent(boolean value) {
+        silent = value;
+    }
+
     private void accept() {
         try {
             while (true) {
@@ -54,7 +60,12 @@ public final class Wire implements AutoCloseable {
 
     private void pass(Socket from, Socket to) {
         try (from; to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            byte[] buffer = new byte[8192];
+            for (int read; (read = from.getInputStream().read(buffer)) >= 0;) {
+                if (!silent) {
+                    to.getOutputStream().write(buffer, 0, read);
+                }
+            }
         } catch (IOException e) {
             // cut
         } finally {

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.asf;
+package io.github.backstop.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.ra.inbound.PoisonGuard;
-import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.JMSException;
-import jakarta.jms.Session;
-import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -33,10 +29,8 @@ class SessionPoolTest {
         threads.shutdownNow();
     }
 
-    private static DeliverySession session() throws JMSException {
-        Session nothing = (Session) Proxy.newProxyInstance(SessionPoolTest.class.getClassLoader(),
-                new Class<?>[] {Session.class}, (proxy, method, arguments) -> null);
-        return new DeliverySession(null, PhysicalSession.acknowledging(nothing), new PoisonGuard(Requeue.NONE));
+    private static PooledSession session() throws JMSException {
+        return new PooledSession(null, null, false, null);
     }
 
     private void fill(int sessions) throws JMSException {
@@ -50,10 +44,10 @@ class SessionPoolTest {
         fill(3);
         int rounds = 20_000;
         AtomicInteger given = new AtomicInteger();
-        Set<DeliverySession> out = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+        Set<PooledSession> out = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
         Future<?> client = threads.submit(() -> {
             for (int i = 0; i < rounds; i++) {
-                DeliverySession session = (DeliverySession) pool.getServerSession();
+                PooledSession session = pool.take();
                 assertThat(out.add(session)).as("handed out twice").isTrue();
                 threads.execute(() -> {
                     out.remove(session);
@@ -71,9 +65,9 @@ class SessionPoolTest {
     @Test
     void aWaiterIsLetGoWithAnExceptionWhenThePoolCloses() throws Exception {
         fill(1);
-        pool.getServerSession();
+        pool.take();
         Future<?> client = threads.submit(() -> {
-            pool.getServerSession();
+            pool.take();
             return null;
         });
         pool.close();
@@ -98,12 +92,12 @@ class SessionPoolTest {
             SessionPool each = new SessionPool(() -> true);
             each.add(session());
             each.add(session());
-            DeliverySession one = (DeliverySession) each.getServerSession();
-            DeliverySession two = (DeliverySession) each.getServerSession();
+            PooledSession one = each.take();
+            PooledSession two = each.take();
             each.close();
             Future<Boolean> first = threads.submit(() -> each.giveBack(one));
             Future<Boolean> second = threads.submit(() -> each.giveBack(two));
-            Future<Boolean> consumer = threads.submit(each::consumerClosed);
+            Future<Boolean> consumer = threads.submit(each::drop);
             int last = (first.get() ? 1 : 0) + (second.get() ? 1 : 0) + (consumer.get() ? 1 : 0);
             assertThat(last).isEqualTo(1);
         }
@@ -112,9 +106,9 @@ class SessionPoolTest {
     @Test
     void aSessionThatIsDroppedCountsAsReturned() throws Exception {
         fill(1);
-        pool.getServerSession();
+        pool.take();
         pool.close();
         assertThat(pool.drop()).as("the connection consumer is still open").isFalse();
-        assertThat(pool.consumerClosed()).isTrue();
+        assertThat(pool.drop()).isTrue();
     }
 }

@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.asf;
+package io.github.backstop.ra.inbound;
 
 import jakarta.jms.JMSException;
-import jakarta.jms.ServerSession;
-import jakarta.jms.ServerSessionPool;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * The sessions of a consumer, as many as messages may be processed at a time. The client's thread waits here for a free
- * one; when the pool closes it is let go with an exception.
+ * The sessions of a delivery loop. Finders wait here for a free one, and get an exception when the pool closes.
  *
- * <p>The trap: the connection may be closed only when the connection consumer is closed and no session is out, and
- * either may come last. So the connection consumer counts as one that is out.
+ * <p>The connection may be closed only after its last user has left, whoever that is. So the pool counts the sessions
+ * that are out, the finder threads, and one more for whoever closes the loop.
  */
-final class SessionPool implements ServerSessionPool {
+final class SessionPool {
     // guarded by this, as is everything here
-    private final Deque<DeliverySession> idle = new ArrayDeque<>();
+    private final Deque<PooledSession> idle = new ArrayDeque<>();
     private final BooleanSupplier gate;
     private int out = 1;
     private boolean closed;
@@ -27,13 +24,12 @@ final class SessionPool implements ServerSessionPool {
         this.gate = gate;
     }
 
-    synchronized void add(DeliverySession session) {
+    synchronized void add(PooledSession session) {
         idle.addLast(session);
         notifyAll();
     }
 
-    @Override
-    public synchronized ServerSession getServerSession() throws JMSException {
+    synchronized PooledSession take() throws JMSException {
         awaitIdle();
         out++;
         // the one used last, so that the others stay cold
@@ -68,12 +64,12 @@ final class SessionPool implements ServerSessionPool {
      *
      * @return whether the pool is closed and this was the last one out
      */
-    synchronized boolean giveBack(DeliverySession session) {
+    synchronized boolean giveBack(PooledSession session) {
         idle.addLast(session);
         return left();
     }
 
-    /** As {@link #giveBack}, for a session that is of no use any more. */
+    /** As {@link #giveBack}, for a discarded session or another user. */
     synchronized boolean drop() {
         return left();
     }
@@ -90,12 +86,8 @@ final class SessionPool implements ServerSessionPool {
         notifyAll();
     }
 
-    /**
-     * The connection consumer is closed.
-     *
-     * @return whether no session is out either
-     */
-    synchronized boolean consumerClosed() {
-        return left();
+    /** Counts one more user, who leaves with {@link #drop}. */
+    synchronized void retain() {
+        out++;
     }
 }

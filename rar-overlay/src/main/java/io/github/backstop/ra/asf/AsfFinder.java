@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.asf;
+
+import io.github.backstop.ra.inbound.DeliveryLoop;
+import io.github.backstop.ra.inbound.Finder;
+import io.github.backstop.ra.inbound.PooledSession;
+import jakarta.jms.ConnectionConsumer;
+import jakarta.jms.JMSException;
+import jakarta.jms.ServerSession;
+import jakarta.jms.ServerSessionPool;
+import jakarta.jms.Session;
+
+/** Offers the loop's sessions to IBM's connection consumer, which loads each with a reference to one message. */
+final class AsfFinder implements Finder, ServerSessionPool {
+
+    private final DeliveryLoop loop;
+    private ConnectionConsumer consumer;
+
+    AsfFinder(DeliveryLoop loop) {
+        this.loop = loop;
+    }
+
+    @Override
+    public void start() throws JMSException {
+        consumer = loop.source().connectionConsumer(loop.connection(), this);
+    }
+
+    @Override
+    public ServerSession getServerSession() throws JMSException {
+        PooledSession session = loop.takeSession();
+        return new ServerSession() {
+            @Override
+            public Session getSession() {
+                return session.jms();
+            }
+
+            /**
+             * The client marks the next message when this returns. If no session were free, that message would
+             * overtake one that is rolled back, or be moved while the port is stopping.
+             */
+            @Override
+            public void start() throws JMSException {
+                loop.dispatch(session, LoadedMessage::fetch);
+                loop.awaitSession();
+            }
+        };
+    }
+
+    @Override
+    public void close() throws JMSException {
+        consumer.close();
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.consumer;
+
+import io.github.backstop.port.policy.RedeliveryDelay;
+import io.github.backstop.ra.inbound.ConsumerType;
+import io.github.backstop.ra.inbound.DeliveryLoop;
+import io.github.backstop.ra.inbound.Finder;
+import io.github.backstop.ra.inbound.QueueAccess;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Consumes by marking messages with IBM's base classes and getting them through JMS, which lets a message wait.
+ *
+ * @param selectors of all active consumers of the queue; empty if one of them takes every message
+ */
+public record MarkingConsumer(Supplier<Optional<List<String>>> selectors) implements ConsumerType {
+
+    public static final String NAME = "the port's own connection consumer";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public boolean usesLocalTransactions() {
+        return true;
+    }
+
+    @Override
+    public List<Finder> finders(DeliveryLoop loop, QueueAccess access) {
+        access.requireConsumers(loop.settings().maximumSessions());
+        if (!access.byId()) {
+            throw access.refusal("engine=BACKSTOP, redeliveryDelay and messageRetention=false get messages by MsgId",
+                    "INDXTYPE(MSGID)");
+        }
+        RedeliveryTimes times = new RedeliveryTimes(RedeliveryDelay.of(loop.settings()),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), () -> ThreadLocalRandom.current().nextDouble());
+        return List.of(new MarkingFinder(loop, access, times, selectors));
+    }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.consumer;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.ra.inbound.DeliveryLoop;
+import io.github.backstop.ra.inbound.DescriptorBrowser;
+import io.github.backstop.ra.inbound.JmsLookup;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.QueueBrowser;
+import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Marks the messages that a selector matches. The base classes cannot select, so a JMS browser shows them. That cannot
+ * wait, so this polls. It also ends silently at a message that it cannot read, so each message that is left on the
+ * queue after a pass is examined once. An unreadable one is offered to a session, whose get applies the selector.
+ */
+final class SelectingBrowser {
+
+    /** Between two passes, so that a queue full of other consumers' messages does not hold up this port's. */
+    private static final int MOST_EXAMINED = 50;
+    private static final int NOT_YET_EXAMINED = CMQC.MQGMO_UNMARKED_BROWSE_MSG | CMQC.MQGMO_MARK_BROWSE_HANDLE;
+
+    private final DeliveryLoop loop;
+    private final DescriptorBrowser marks;
+    private final DescriptorBrowser leftovers;
+    private final JmsLookup lookup;
+    private final UnwantedMessages unwanted; // null if what is not selected stays
+    private final Deque<MessageReference> suspects = new ArrayDeque<>();
+    private QueueBrowser browser; // null = the next pass begins at the first message
+    private Enumeration<?> shown;
+    private volatile boolean restart;
+
+    SelectingBrowser(DeliveryLoop loop, DescriptorBrowser marks, Supplier<Optional<List<String>>> selectors)
+            throws JMSException, MQException {
+        this.loop = loop;
+        this.marks = marks;
+        leftovers = marks.another(0);
+        lookup = new JmsLookup(loop.connection().createSession(true, Session.SESSION_TRANSACTED),
+                loop.source().queue().queue());
+        unwanted = loop.settings().messageRetention() ? null : new UnwantedMessages(loop, marks, lookup, selectors);
+        beginPass(); // refuses an invalid selector
+    }
+
+    /** Returns the next selected message, marked, or null after at most about that long. */
+    MessageReference mark(Duration wait) throws JMSException, MQException {
+        if (restart) {
+            restart = false;
+            endPass();
+        }
+        if (browser == null) {
+            beginPass();
+        }
+        for (Message message = JmsLookup.next(shown); message != null; message = JmsLookup.next(shown)) {
+            MessageReference marked = markSelected(loop.requeue().reference(message));
+            if (marked != null) {
+                return marked;
+            }
+        }
+        endPass();
+        if (suspects.isEmpty()) {
+            suspects.addAll(leftovers.list(null, NOT_YET_EXAMINED, MOST_EXAMINED));
+        }
+        boolean more = suspects.size() == MOST_EXAMINED;
+        while (!suspects.isEmpty()) {
+            MessageReference suspect = suspects.remove();
+            if (isUnreadable(suspect)) {
+                // A get would take a selected message with the same id first; then this one is examined again later.
+                if (!lookup.shows(1, suspect.messageId(), loop.source().selector())) {
+                    return suspect;
+                }
+                leftovers.find(suspect, CMQC.MQGMO_UNMARK_BROWSE_HANDLE);
+            }
+        }
+        if (unwanted != null) {
+            unwanted.takeAway();
+        }
+        loop.pause(more ? Duration.ZERO : wait);
+        return null;
+    }
+
+    private MessageReference markSelected(MessageReference selected) throws MQException {
+        MessageReference found = marks.search(selected.messageId(), CMQC.MQGMO_UNMARKED_BROWSE_MSG,
+                candidate -> candidate.backoutCount() == selected.backoutCount() && candidate.isSameMessage(selected));
+        return found == null ? null : marks.find(found, MarkingFinder.MARK);
+    }
+
+    /** Also true behind an unreadable message with the same id, which costs no more than a get. */
+    private boolean isUnreadable(MessageReference message) throws JMSException, MQException {
+        List<MessageReference> sameId = leftovers.withId(message.messageId());
+        return sameId.contains(message) && !lookup.shows(sameId.indexOf(message) + 1, message.messageId(), null)
+                && message.equals(leftovers.find(message, CMQC.MQGMO_NONE));
+    }
+
+    private void beginPass() throws JMSException {
+        browser = lookup.session().createBrowser(lookup.queue(), loop.source().selector());
+        shown = browser.getEnumeration();
+    }
+
+    private void endPass() throws JMSException {
+        if (browser != null) {
+            browser.close();
+            browser = null;
+        }
+    }
+
+    /** A message went back to the queue, perhaps in front of the last one shown. May be called from any thread. */
+    void restart() {
+        restart = true;
+    }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.logging.Filter;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.regex.Pattern;
+
+/**
+ * Repeats in the server's log what IBM's client writes to mqjms.log when it moves a message that it cannot parse: it
+ * tells its caller nothing. The client logs on the thread of the get, which identifies the port. No message is moved on
+ * the strength of this, so a client that logs differently only costs the warning.
+ *
+ * <p>This is a filter because the client removes all handlers when it first logs.
+ */
+final class ClientLog implements Filter {
+
+    static final ClientLog SHARED = new ClientLog();
+
+    private static final Logger CLIENT = Logger.getLogger("com.ibm.msg.client.commonservices.j2se.DefaultLogger");
+    private static final String NOT_PARSED = "JMSWMQ2023";
+    private static final Pattern ID = Pattern.compile(" msgId:(\\p{XDigit}{48})");
+    private static final Pattern CAUSE = Pattern.compile(" Message : (.{1,300})");
+    private static final ThreadLocal<String> PORT = new ThreadLocal<>();
+
+    private volatile Filter previous;
+    // guarded by this
+    private int users;
+    private boolean installed;
+
+    private ClientLog() { }
+
+    synchronized void retain() {
+        users++;
+        if (!installed) {
+            previous = CLIENT.getFilter();
+            CLIENT.setFilter(this);
+            installed = true;
+        }
+    }
+
+    /** The logger outlives the adapter, and must not keep its class loader. */
+    synchronized void release() {
+        if (--users == 0 && equals(CLIENT.getFilter())) {
+            CLIENT.setFilter(previous);
+            installed = false;
+        }
+    }
+
+    /** This thread is about to get a message for the port. */
+    static void listen(String port) {
+        PORT.set(port);
+    }
+
+    static void stopListening() {
+        PORT.set(null);
+    }
+
+    @Override
+    public boolean isLoggable(LogRecord entry) {
+        Object[] parameters = entry.getParameters();
+        if (NOT_PARSED.equals(entry.getMessage()) && PORT.get() != null && parameters != null && parameters.length > 0
+                && parameters[0] instanceof Map<?, ?> facts) {
+            InboundMessage.UNREADABLE.log(PORT.get(), "ID:" + last(ID, facts.get("XMSC_DATA")).toLowerCase(Locale.ROOT),
+                    last(CAUSE, facts.get("XMSC_INSERT_EXCEPTION")));
+        }
+        return previous == null || previous.isLoggable(entry);
+    }
+
+    private static String last(Pattern pattern, Object text) {
+        return pattern.matcher(String.valueOf(text)).results().map(match -> match.group(1))
+                .reduce("(see mqjms.log)", (earlier, later) -> later);
+    }
+}

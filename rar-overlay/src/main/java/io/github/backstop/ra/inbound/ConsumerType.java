@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.util.List;
+
+/** One way to consume: the finders that it runs, and the sessions that they need. */
+public interface ConsumerType {
+
+    /** Returns the name that operators see. */
+    String name();
+
+    /** Returns whether a bean without a global transaction gets a locally transacted session. */
+    boolean usesLocalTransactions();
+
+    /** Returns whether even a non-persistent message stays on its queue when no other queue takes it. */
+    default boolean keepsUnmovableMessages() {
+        return false;
+    }
+
+    /** Prepares a new session, or the replacement of one. */
+    default void prepare(PooledSession session) throws JMSException { }
+
+    /** Returns whether a session still holds its message after a fetch that was never run, and must be replaced. */
+    default boolean loadsSessions() {
+        return false;
+    }
+
+    /** Returns whether a message that a session has got is off its queue whatever the bean does. */
+    default boolean isAcknowledgedOnReceipt(PooledSession session, Message message) {
+        return false;
+    }
+
+    /**
+     * Creates the finders for one start of the port.
+     *
+     * @throws InvalidPropertyException if they cannot work with the queue
+     */
+    List<Finder> finders(DeliveryLoop loop, QueueAccess access) throws JMSException, MQException;
+}

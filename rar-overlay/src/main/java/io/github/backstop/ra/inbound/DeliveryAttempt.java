@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.overlay.GateClosedException;
+import io.github.backstop.ra.overlay.GatedEndpoint;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.resource.ResourceException;
+
+/**
+ * One unit of work on one session: begin the transaction, get the message, call the bean, end the transaction.
+ *
+ * <p>The client may move a message during the get and return none. That unit of work must be committed too.
+ */
+final class DeliveryAttempt {
+
+    private final DeliveryLoop loop;
+    private final PooledSession session;
+    private final Fetch fetch;
+    private final PoisonGuard guard;
+
+    private GatedEndpoint endpoint;
+    private boolean fetched;
+    private boolean refused; // by the bean, or on its behalf
+    private boolean spoiled; // the session may still be in a transaction
+    private Throwable getFailure;
+
+    DeliveryAttempt(DeliveryLoop loop, PooledSession session, Fetch fetch) {
+        this.loop = loop;
+        this.session = session;
+        this.fetch = fetch;
+        guard = new PoisonGuard(loop.requeue());
+    }
+
+    /** Returns false if no delivery began. The queue was not touched then, and this may be called again. */
+    boolean run() {
+        try {
+            if (loop.isOpen()) {
+                deliver();
+            }
+        } catch (ResourceException | NoSuchMethodException e) {
+            AdapterMessage.DELIVERY_NOT_BEGUN.debug(loop.source().port(), e);
+            if (!(e instanceof GateClosedException) && loop.isAdmitting()) {
+                loop.activation.beanUnavailable(loop.source().bean(), e);
+            }
+        }
+        return fetched;
+    }
+
+    private void deliver() throws ResourceException, NoSuchMethodException {
+        endpoint = loop.factory.createEndpoint(session.resource());
+        try {
+            if (session.isXa()) {
+                inGlobalTransaction();
+            } else {
+                withoutGlobalTransaction();
+            }
+        } finally {
+            spoiled |= endpoint.hasResourceFailed() || (session.isXa() && !session.resource().isIdle());
+            if (endpoint.isConnectionBroken()) {
+                loop.reports.brokeDuringDelivery();
+            }
+            endpoint.release();
+            guard.ended(endpoint);
+        }
+    }
+
+    private void inGlobalTransaction() throws ResourceException, NoSuchMethodException {
+        endpoint.begin();
+        try {
+            endpoint.requireTransaction();
+            endpoint.requireOpenPort();
+            get();
+            if (getFailure != null) {
+                endpoint.forbidCommit();
+            }
+        } finally {
+            try {
+                endpoint.afterDelivery();
+            } catch (ResourceException | RuntimeException e) {
+                // The endpoint has logged it, and the resource knows whether the branch is over.
+            }
+        }
+    }
+
+    private void withoutGlobalTransaction() throws ResourceException {
+        endpoint.enter();
+        try {
+            get();
+            if (getFailure != null) {
+                endpoint.unitOfWorkFailed();
+            }
+            if (session.isLocallyTransacted() && (refused || getFailure != null)) {
+                session.jms().rollback();
+            } else if (getFailure != null) {
+                // Only this backs the message out. The session's next acknowledgement would remove it.
+                spoiled = true;
+                session.jms().close();
+            } else if (session.isLocallyTransacted()) {
+                session.jms().commit();
+            }
+        } catch (JMSException e) {
+            endpoint.unitOfWorkFailed();
+            spoiled = true;
+            loop.reports.sessionFailed(getFailure == null ? e : getFailure);
+        } finally {
+            endpoint.leave();
+        }
+    }
+
+    private void get() {
+        loop.activation.beanAvailable(loop.source().bean());
+        fetched = true;
+        ClientLog.listen(loop.source().port());
+        try {
+            fetch.run(session, this::callBean);
+        } catch (JMSException | RuntimeException | Error e) {
+            getFailure = e; // an Error too: a damaged length makes the client allocate gigabytes
+        } finally {
+            ClientLog.stopListening();
+        }
+    }
+
+    private boolean callBean(Message message) {
+        ClientLog.stopListening();
+        loop.unreadable().readOne();
+        if (loop.type.isAcknowledgedOnReceipt(session, message)) {
+            endpoint.alreadyAcknowledged();
+        } else if (guard.holdsBack(message, endpoint)) {
+            refused = true;
+            return false;
+        }
+        try {
+            endpoint.onMessage(message);
+        } catch (RuntimeException | Error e) {
+            // The endpoint has seen it. In a global transaction the server decides by the exception's class.
+            refused = true;
+        }
+        ClientLog.listen(loop.source().port());
+        return !refused;
+    }
+
+    /** Runs after the transaction and before the session is free, or the session would get the same message again. */
+    void movePoison() throws JMSException, MQException {
+        if (getFailure != null && !UnreadableMessages.mayHaveCaused(getFailure)) {
+            loop.reports.sessionFailed(getFailure);
+            return;
+        }
+        if (wentBack() && loop.access().exclusive()) {
+            session.closeConsumer(); // it would lock the mover out
+        }
+        guard.requeue();
+        if (getFailure != null) {
+            loop.unreadable().afterFailedGet(getFailure, fetch.messageId());
+        }
+    }
+
+    boolean wentBack() {
+        return !fetched || getFailure != null || guard.hasFailed();
+    }
+
+    boolean hasSpoiledSession() {
+        return spoiled;
+    }
+
+    boolean isSessionReusable() {
+        return !spoiled && !(loop.type.loadsSessions() && (!fetched || getFailure != null));
+    }
+}

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.port.Activation;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import io.github.backstop.ra.requeue.Requeue;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Delivers what its finders find, from one start of a port to the next stop: it owns the connection and the session
+ * pool, runs each {@link DeliveryAttempt}, and replaces sessions. Thread safe.
+ *
+ * <p>Closing does not wait for deliveries in flight. The last of them closes the connection.
+ */
+public final class DeliveryLoop {
+
+    private static final long FIRST_RETRY_MILLIS = 250;
+    private static final long LONGEST_RETRY_MILLIS = 10_000;
+
+    /** What a finder does on a thread of its own, again and again. */
+    @FunctionalInterface
+    public interface Search {
+        void once() throws JMSException, MQException;
+    }
+
+    final ConsumerType type;
+    final GatedEndpointFactory factory;
+    final Activation activation;
+    final ProviderReports reports;
+    private final MessageSource source;
+    private final Requeue requeue;
+    private final PortConnection connection;
+    private final SessionPool pool;
+    private final UnreadableMessages unreadable;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile QueueAccess access = QueueAccess.UNRESTRICTED;
+
+    // guarded by this, so that a close waits for an open that has timed out
+    private final List<Finder> started = new ArrayList<>();
+
+    DeliveryLoop(MessageSource source, ConsumerType type, GatedEndpointFactory factory, Activation activation) {
+        this.source = source;
+        this.type = type;
+        this.factory = factory;
+        this.activation = activation;
+        requeue = source.requeue(activation, type.keepsUnmovableMessages());
+        reports = new ProviderReports(source, activation);
+        connection = new PortConnection(source, type, reports);
+        pool = new SessionPool(factory::isOpen);
+        ClientLog.SHARED.retain();
+        unreadable = new UnreadableMessages(this);
+    }
+
+    /** {@link #close} must follow, even if this throws. */
+    synchronized void open(boolean xa) throws JMSException, MQException {
+        requireOpen();
+        connection.open(xa);
+        requireOpen();
+        requeue.connectedTo(connection.jms());
+        access = source.probe(connection.jms());
+        List<Finder> finders = type.finders(this, access);
+        for (int i = 0; i < settings().maximumSessions(); i++) {
+            pool.add(connection.newSession());
+        }
+        for (Finder finder : finders) {
+            requireOpen();
+            finder.start();
+            started.add(finder);
+        }
+    }
+
+    private void requireOpen() throws JMSException {
+        if (!isOpen()) {
+            throw new JMSException("the start was given up");
+        }
+    }
+
+    /** The part of closing that needs no network. */
+    void stopDelivering() {
+        reports.close();
+        closed.countDown();
+        pool.close();
+        activation.beanLeft(source.bean());
+    }
+
+    /** Call it once, after {@link #stopDelivering}. */
+    synchronized void close() {
+        for (Finder finder : started) {
+            reports.closeQuietly("the consumer", () -> {
+                finder.close();
+                return null;
+            });
+        }
+        closeIf(pool.drop());
+    }
+
+    private void closeIf(boolean last) {
+        if (last) {
+            ClientLog.SHARED.release();
+            connection.close(requeue);
+        }
+    }
+
+    public MessageSource source() {
+        return source;
+    }
+
+    public PortSettings settings() {
+        return activation.settings();
+    }
+
+    public Requeue requeue() {
+        return requeue;
+    }
+
+    UnreadableMessages unreadable() {
+        return unreadable;
+    }
+
+    public Connection connection() {
+        return connection.jms();
+    }
+
+    QueueAccess access() {
+        return access;
+    }
+
+    public boolean isOpen() {
+        return !reports.isClosing();
+    }
+
+    /** Returns false from the moment the port decides to stop, which is before the loop closes. */
+    public boolean isAdmitting() {
+        return isOpen() && factory.isOpen();
+    }
+
+    /** Waits for that long, or until the loop closes. */
+    public void pause(Duration time) {
+        try {
+            closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            reports.connectionLost(e); // the server wants its thread back, so start afresh
+        }
+    }
+
+    /** Repeats a search on a thread of the server until the loop closes or the search fails, then cleans up. */
+    public void repeat(Search search, Runnable cleanUp) {
+        pool.retain();
+        source.schedule(() -> ContextLoader.callAsAdapter(() -> {
+            try {
+                while (isAdmitting()) {
+                    search.once();
+                }
+            } catch (JMSException | MQException | RuntimeException | Error e) {
+                reports.sessionFailed(e);
+            } finally {
+                endSearch(cleanUp);
+            }
+            return null;
+        }), cause -> {
+            if (isOpen()) { // without its finder the port would look started and deliver nothing
+                AdapterMessage.NO_LISTENER_THREAD.log(source.port(), settings().maximumSessions(), cause);
+                reports.connectionLost(cause);
+            }
+            endSearch(cleanUp);
+        });
+    }
+
+    private void endSearch(Runnable cleanUp) {
+        try {
+            cleanUp.run();
+        } finally {
+            closeIf(pool.drop());
+        }
+    }
+
+    /**
+     * Waits until a session is free and the port admits messages.
+     *
+     * @throws JMSException if the loop closes instead
+     */
+    public void awaitSession() throws JMSException {
+        pool.awaitIdle();
+    }
+
+    /** As {@link #awaitSession}. Pass the session to {@link #deliver}, {@link #dispatch} or {@link #giveBack}. */
+    public PooledSession takeSession() throws JMSException {
+        return pool.take();
+    }
+
+    public void giveBack(PooledSession session) {
+        closeIf(pool.giveBack(session));
+    }
+
+    /** Delivers on another thread of the server. */
+    public void dispatch(PooledSession session, Fetch fetch) {
+        source.schedule(() -> ContextLoader.callAsAdapter(() -> {
+            deliver(session, fetch);
+            return null;
+        }), cause -> {
+            if (isOpen()) {
+                AdapterMessage.NO_THREAD.log(source.port(), cause);
+                activation.noThread(cause);
+            }
+            finish(session, fetch, new DeliveryAttempt(this, session, fetch));
+        });
+    }
+
+    /** Delivers on this thread. While the server cannot begin, it keeps trying, so the message keeps its turn. */
+    public void deliver(PooledSession session, Fetch fetch) {
+        DeliveryAttempt attempt = new DeliveryAttempt(this, session, fetch);
+        try {
+            for (long wait = FIRST_RETRY_MILLIS; !attempt.run() && isAdmitting();
+                    wait = Math.min(2 * wait, LONGEST_RETRY_MILLIS)) {
+                pause(Duration.ofMillis(wait));
+                if (attempt.hasSpoiledSession()) {
+                    break;
+                }
+            }
+            attempt.movePoison();
+        } catch (JMSException | MQException | RuntimeException | Error e) {
+            reports.sessionFailed(e);
+        } finally {
+            finish(session, fetch, attempt);
+        }
+    }
+
+    private void finish(PooledSession session, Fetch fetch, DeliveryAttempt attempt) {
+        fetch.finished(attempt.wentBack());
+        if (attempt.isSessionReusable()) {
+            giveBack(session);
+            return;
+        }
+        try {
+            connection.discard(session);
+            if (isAdmitting()) {
+                pool.add(ContextLoader.callAsAdapter(connection::newSession));
+            }
+        } catch (JMSException | RuntimeException e) {
+            reports.sessionNotReplaced(e);
+        } finally {
+            closeIf(pool.drop());
+        }
+    }
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQGetMessageOptions;
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.MQQueue;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Browses descriptors without data through IBM's base classes, so a damaged message shows like any other. */
+public final class DescriptorBrowser implements AutoCloseable {
+
+    private static final int BROWSE = CMQC.MQGMO_ACCEPT_TRUNCATED_MSG | CMQC.MQGMO_PROPERTIES_FORCE_MQRFH2
+            | CMQC.MQGMO_FAIL_IF_QUIESCING;
+
+    private final DeliveryLoop loop;
+    private final MQQueueManager connection;
+    private final MQQueue queue;
+
+    private DescriptorBrowser(DeliveryLoop loop, MQQueueManager connection, int options) throws MQException {
+        this.loop = loop;
+        this.connection = connection;
+        queue = connection.accessQueue(loop.source().queue().name(),
+                options | CMQC.MQOO_BROWSE | CMQC.MQOO_FAIL_IF_QUIESCING);
+    }
+
+    /** Opens the loop's queue on a new connection to the loop's queue manager. */
+    public static DescriptorBrowser open(DeliveryLoop loop, int options) throws MQException {
+        MQQueueManager connection = loop.source().queue().origin().connect(loop.source().connections());
+        try {
+            return new DescriptorBrowser(loop, connection, options);
+        } catch (MQException e) {
+            connection.disconnect();
+            throw e;
+        }
+    }
+
+    /** Opens a second handle, which ends with this one's connection. */
+    public DescriptorBrowser another(int options) throws MQException {
+        return new DescriptorBrowser(loop, connection, options);
+    }
+
+    public MQQueueManager connection() {
+        return connection;
+    }
+
+    /** Returns the first message that the options allow, or null. */
+    public MessageReference first(int options, Duration wait) throws MQException {
+        MQGetMessageOptions get = options(CMQC.MQGMO_BROWSE_FIRST | options | (wait.isZero() ? 0 : CMQC.MQGMO_WAIT));
+        get.waitInterval = (int) wait.toMillis();
+        return browse(get, null);
+    }
+
+    /** Returns that very message as it is now, or null if it is gone or being delivered. */
+    public MessageReference find(MessageReference message, int options) throws MQException {
+        MQGetMessageOptions get = options(CMQC.MQGMO_BROWSE_FIRST | options);
+        get.matchOptions = CMQC.MQMO_MATCH_MSG_TOKEN;
+        get.msgToken = HexFormat.of().parseHex(message.token());
+        return browse(get, null);
+    }
+
+    /** Returns the first message with the id (null for any) that passes the test, or null. */
+    public MessageReference search(String messageId, int options, Predicate<MessageReference> test) throws MQException {
+        MessageReference message = browse(options(CMQC.MQGMO_BROWSE_FIRST | options), messageId);
+        while (message != null && !test.test(message)) {
+            message = browse(options(CMQC.MQGMO_BROWSE_NEXT | options), messageId);
+        }
+        return message;
+    }
+
+    /** Returns the first messages with the id (null for any), in the order of the queue. */
+    public List<MessageReference> list(String messageId, int options, int most) throws MQException {
+        List<MessageReference> found = new ArrayList<>();
+        search(messageId, options, message -> found.add(message) && found.size() >= most);
+        return found;
+    }
+
+    public List<MessageReference> withId(String messageId) throws MQException {
+        return list(messageId, CMQC.MQGMO_NONE, Integer.MAX_VALUE);
+    }
+
+    private static MQGetMessageOptions options(int options) {
+        MQGetMessageOptions get = new MQGetMessageOptions();
+        get.options = BROWSE | options;
+        get.matchOptions = CMQC.MQMO_NONE;
+        return get;
+    }
+
+    private MessageReference browse(MQGetMessageOptions get, String messageId) throws MQException {
+        MQMessage message = new MQMessage();
+        if (messageId != null) {
+            get.matchOptions = CMQC.MQMO_MATCH_MSG_ID;
+            message.messageId = HexFormat.of().parseHex(messageId.substring("ID:".length()));
+        }
+        try {
+            queue.get(message, get, 0);
+        } catch (MQException e) {
+            if (e.getReason() == CMQC.MQRC_NO_MSG_AVAILABLE) {
+                return null;
+            } else if (e.getCompCode() != CMQC.MQCC_WARNING) {
+                throw e;
+            }
+        }
+        return loop.requeue().reference(message, get.msgToken);
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.disconnect();
+        } catch (MQException e) {
+            AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
+        }
+    }
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import io.github.backstop.port.Activation;
+import io.github.backstop.port.Delegate;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.overlay.GatedEndpoint;
+import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Opens a {@link DeliveryLoop} at each start of a port and closes it at each stop, both within a time limit. IBM's
+ * client cannot be interrupted, so a call that takes too long is left behind and cleans up when it returns.
+ */
+public final class InboundEngine implements Delegate {
+
+    /** Also the least that a close may take, so that drainTimeout=0 still closes the handle first. */
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final MessageSource source;
+    private final GatedEndpointFactory factory;
+    private final Function<PortSettings, ConsumerType> types;
+
+    // the port calls from one thread at a time, but not always from the same one
+    private volatile DeliveryLoop loop;
+    private volatile String consumer = "";
+
+    /** The consumer type is chosen at each start, as an administrator may have changed the settings. */
+    public InboundEngine(MessageSource source, GatedEndpointFactory factory,
+                         Function<PortSettings, ConsumerType> types) {
+        this.source = source;
+        this.factory = factory;
+        this.types = types;
+    }
+
+    @Override
+    public void activate(Activation activation) throws Exception {
+        ConsumerType type = types.apply(activation.settings());
+        source.forget();
+        boolean xa = factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE);
+        DeliveryLoop fresh = new DeliveryLoop(source, type, factory, activation);
+        FutureTask<Void> opening = new FutureTask<>(() -> {
+            fresh.open(xa);
+            source.checkPlaces(activation);
+            return null;
+        });
+        consumer = type.name();
+        BackgroundThreads.start("connect", source.port(), opening);
+        try {
+            awaitOpen(opening, activation);
+            loop = fresh;
+        } catch (ExecutionException e) {
+            close(fresh);
+            throw source.notStarted(e.getCause());
+        } catch (TimeoutException | InterruptedException e) {
+            fresh.stopDelivering();
+            BackgroundThreads.start("close", source.port(), fresh::close);
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            throw source.notStarted(e);
+        }
+    }
+
+    /** A stop waits behind the start, so it shortens the start's time to drainTimeout. */
+    private static void awaitOpen(Future<Void> opening, Activation activation)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        long limit = activation.settings().connectTimeout().toSeconds();
+        for (long left = limit; left > 0; left--) {
+            if (completes(opening, SECOND)) {
+                return;
+            }
+            if (!activation.isCurrent()) {
+                left = Math.min(left, activation.settings().drainTimeout().toSeconds());
+            }
+        }
+        throw new TimeoutException("no answer within " + limit + " s (connectTimeout)");
+    }
+
+    @Override
+    public void deactivate() throws ExecutionException, InterruptedException {
+        DeliveryLoop old = loop;
+        loop = null;
+        if (old != null) {
+            close(old);
+        }
+    }
+
+    private static void close(DeliveryLoop old) throws ExecutionException, InterruptedException {
+        old.stopDelivering();
+        FutureTask<Void> closing = new FutureTask<>(old::close, null);
+        BackgroundThreads.start("close", old.source().port(), closing);
+        Duration limit = old.settings().drainTimeout().isZero() ? SECOND : old.settings().drainTimeout();
+        if (!completes(closing, limit)) {
+            InboundMessage.CLOSE_TIMED_OUT.log(old.source().port(), limit.toSeconds());
+        }
+    }
+
+    private static boolean completes(Future<Void> call, Duration limit)
+            throws ExecutionException, InterruptedException {
+        try {
+            call.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public String consumer() {
+        return consumer;
+    }
+}

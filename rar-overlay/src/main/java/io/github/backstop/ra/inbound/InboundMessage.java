@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import java.util.Locale;
+
+/** The warnings of the delivery loop. The ids are stable. */
+enum InboundMessage {
+
+    CLOSE_TIMED_OUT("BSTP0370W", "the connection did not close within %s s (drainTimeout); it delivers nothing more "
+            + "and closes in the background; check the network, and lower HBINT of the channel to notice outages "
+            + "sooner"),
+    UNREADABLE("BSTP0371W", "IBM's client cannot parse message %s: %s; it is handled as a poison message; look for it "
+            + "on the backout or dead-letter queue, and fix the sender");
+
+    private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
+
+    private final String id;
+    private final String pattern;
+
+    InboundMessage(String id, String pattern) {
+        this.id = id;
+        this.pattern = pattern;
+    }
+
+    /** A cause may quote a damaged message, which must not write log lines of its own. */
+    void log(String port, Object... facts) {
+        LOG.log(System.Logger.Level.WARNING, id + " port " + port + ": "
+                + String.format(Locale.ROOT, pattern, facts).replaceAll("\\p{Cc}", "?"));
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Queue;
+import jakarta.jms.QueueBrowser;
+import jakarta.jms.Session;
+import java.util.Enumeration;
+
+/** Asks a JMS browser about the messages that have one MsgId. */
+public record JmsLookup(Session session, Queue queue) {
+
+    /** Returns a selector for the messages with the id that meet the condition, which may be null. */
+    public static String selector(String messageId, String condition) {
+        return both("JMSMessageID = '" + messageId + "'", condition);
+    }
+
+    /** Joins a comparison and a condition, which may be null. */
+    public static String both(String comparison, String condition) {
+        return condition == null ? comparison : comparison + " AND (" + condition + ")";
+    }
+
+    /**
+     * Returns whether the browser shows at least that many. It ends without an exception at a message that it cannot
+     * read, so false alone proves nothing.
+     */
+    public boolean shows(int count, String messageId, String condition) throws JMSException {
+        try (QueueBrowser browser = session.createBrowser(queue, selector(messageId, condition))) {
+            Enumeration<?> messages = browser.getEnumeration();
+            int shown = 0;
+            while (shown < count && next(messages) != null) {
+                shown++;
+            }
+            return shown == count;
+        }
+    }
+
+    /** Returns null at the end, and at a message that the client cannot read. */
+    public static Message next(Enumeration<?> messages) {
+        try {
+            return messages.hasMoreElements() ? (Message) messages.nextElement() : null;
+        } catch (OutOfMemoryError | StackOverflowError damagedHeader) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import io.github.backstop.ra.xa.CompletingXaResource;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
+
+/** A JMS session of a delivery loop. Used by one thread at a time. */
+public final class PooledSession {
+
+    private final Session session;
+    private final CompletingXaResource resource; // null without a global transaction
+    private final boolean local;
+    private final MessageSource source;
+    private MessageConsumer consumer;
+
+    PooledSession(Session session, CompletingXaResource resource, boolean local, MessageSource source) {
+        this.session = session;
+        this.resource = resource;
+        this.local = local;
+        this.source = source;
+    }
+
+    public Session jms() {
+        return session;
+    }
+
+    CompletingXaResource resource() {
+        return resource;
+    }
+
+    public boolean isXa() {
+        return resource != null;
+    }
+
+    public boolean isLocallyTransacted() {
+        return local;
+    }
+
+    /** Returns the session's own consumer of the port's destination, and opens it if necessary. */
+    public MessageConsumer consumer() throws JMSException {
+        if (consumer == null) {
+            consumer = source.consumer(session);
+        }
+        return consumer;
+    }
+
+    void closeConsumer() throws JMSException {
+        if (consumer != null) {
+            consumer.close();
+            consumer = null;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import io.github.backstop.ra.requeue.Requeue;
+import io.github.backstop.ra.xa.BranchGuard;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The JMS connection of a delivery loop. Neither it nor a session is closed under a running or prepared branch. */
+final class PortConnection {
+
+    /** A branch that the server never ends would otherwise lock its message for ever. */
+    private static final Duration ABANDONED_BRANCH = Duration.ofMinutes(5);
+
+    private final MessageSource source;
+    private final ConsumerType type;
+    private final ProviderReports reports;
+    private Connection connection;
+    private BranchGuard branches; // null without global transactions
+
+    PortConnection(MessageSource source, ConsumerType type, ProviderReports reports) {
+        this.source = source;
+        this.type = type;
+        this.reports = reports;
+    }
+
+    void open(boolean xa) throws JMSException {
+        connection = source.connect(xa, reports);
+        connection.setExceptionListener(reports);
+        if (xa) {
+            branches = new BranchGuard(source.connections().settings(), (XAConnection) connection,
+                    "port " + source.port());
+            branches.onBroken(failure -> reports.brokeDuringDelivery());
+        }
+        connection.start();
+    }
+
+    Connection jms() {
+        return connection;
+    }
+
+    PooledSession newSession() throws JMSException {
+        PooledSession session;
+        if (branches != null) {
+            XASession xa = ((XAConnection) connection).createXASession();
+            session = new PooledSession(xa, branches.wrap(xa.getXAResource()), false, source);
+        } else {
+            boolean local = type.usesLocalTransactions();
+            session = new PooledSession(connection.createSession(local, source.acknowledgement()), null, local, source);
+        }
+        type.prepare(session);
+        return session;
+    }
+
+    void discard(PooledSession session) {
+        Runnable close = () -> reports.closeQuietly("a session", () -> {
+            session.jms().close();
+            return null;
+        });
+        whenIdle(session.isXa() ? session.resource()::closeWhenIdle : Runnable::run, close);
+    }
+
+    void close(Requeue requeue) {
+        whenIdle(branches == null ? Runnable::run : branches::closeWhenIdle,
+                () -> reports.closeConnection(connection, requeue));
+    }
+
+    private void whenIdle(Consumer<Runnable> onIdle, Runnable close) {
+        CompletableFuture<Void> idle = new CompletableFuture<>();
+        onIdle.accept(() -> idle.complete(null));
+        if (idle.isDone()) {
+            close.run();
+            return;
+        }
+        BackgroundThreads.start("close", source.port(), () -> {
+            idle.completeOnTimeout(null, ABANDONED_BRANCH.toSeconds(), TimeUnit.SECONDS).join();
+            close.run();
+        });
+    }
+}
