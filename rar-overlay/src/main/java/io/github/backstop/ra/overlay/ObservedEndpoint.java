@@ -36,6 +36,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     private String messageId;
     private boolean late;      // the port had stopped before the bean could see the message
     private boolean undone;    // the unit of work of a session without a transaction
+    private boolean commitsEmpty; // IBM's client may have moved a message in a get that returned none
     private Throwable thrown;
     private RollbackDiagnosis diagnosis; // null unless the bean has returned in a transaction
     private BackoutRequeue.Move move; // null unless the message was kept from the bean
@@ -73,6 +74,12 @@ final class ObservedEndpoint implements GatedEndpoint {
     }
 
     @Override
+    public void begin() throws NoSuchMethodException, ResourceException {
+        GatedEndpoint.super.begin();
+        commitsEmpty = true;
+    }
+
+    @Override
     public void beforeDelivery(Method method) throws NoSuchMethodException, ResourceException {
         enter();
         try {
@@ -100,6 +107,7 @@ final class ObservedEndpoint implements GatedEndpoint {
 
     @Override
     public void forbidCommit() {
+        commitsEmpty = false;
         if (resource != null) {
             resource.veto();
         }
@@ -238,7 +246,7 @@ final class ObservedEndpoint implements GatedEndpoint {
             throw new jakarta.resource.spi.IllegalStateException("afterDelivery without beforeDelivery");
         }
         try {
-            if (move != null && move.isDone()) {
+            if (move == null ? commitsEmpty && !reached : move.isDone()) {
                 LibertyTransactions.commitWithoutBean(endpoint);
             } else {
                 endpoint.afterDelivery();

@@ -26,7 +26,7 @@ final class RejectedMessages {
 
     Optional<Rejection> of(MessageReference message) {
         // a browsed message comes without its content, so it could be any with that id
-        if (message.backoutCount() == 0 || !message.token().isEmpty() || message.traits().isEmpty()) {
+        if (message.backoutCount() == 0 || !message.token().isEmpty()) {
             return Optional.empty();
         }
         synchronized (this) {
