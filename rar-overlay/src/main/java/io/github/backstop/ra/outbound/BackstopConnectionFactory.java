@@ -110,6 +110,10 @@ public class BackstopConnectionFactory
         }
     }
 
+    boolean supportsTransactions() {
+        return factory.supportsTransactions();
+    }
+
     ThreadTransaction transaction() {
         return factory.transaction();
     }

@@ -34,6 +34,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     private transient volatile Configuration configuration;
     private transient volatile TransactionSynchronizationRegistry registry;
     private transient volatile boolean registryFailureLogged;
+    private transient volatile boolean transactional;
 
     /** Parsed settings with the properties they came from: the pool asks for them at every allocation. */
     private record Configuration(Map<String, String> own, Map<String, String> inherited,
@@ -109,6 +110,15 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
             configuration = known;
         }
         return known.settings();
+    }
+
+    /** Whether the server has shown that this pool supports transactions. No contract tells the adapter directly. */
+    boolean supportsTransactions() {
+        return transactional;
+    }
+
+    void transactionRequested() {
+        transactional = true;
     }
 
     /** The registry is fetched on first use: Payara looks it up in JNDI, which can fail while the server starts. */

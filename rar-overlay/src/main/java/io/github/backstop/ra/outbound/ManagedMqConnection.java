@@ -163,6 +163,7 @@ final class ManagedMqConnection implements ManagedConnection {
 
     @Override
     public XAResource getXAResource() throws ResourceException {
+        factory.transactionRequested();
         try {
             return physical.xaResource();
         } catch (JMSException e) {
@@ -173,6 +174,7 @@ final class ManagedMqConnection implements ManagedConnection {
 
     @Override
     public LocalTransaction getLocalTransaction() {
+        factory.transactionRequested();
         return new LocalUnitOfWork(physical);
     }
 

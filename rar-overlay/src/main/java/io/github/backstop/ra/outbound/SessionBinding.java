@@ -68,8 +68,9 @@ final class SessionBinding {
         }
         PhysicalConnection physical = lease.physical();
         if (physical.mode() == Mode.NONE) {
-            // a pool without transaction support never enlists: ask it once per transaction
-            return !transaction.exists() || (transaction.isSameAs(leasedIn) && !everEnlisted);
+            // A pool without transaction support never enlists, so it is asked once per transaction. Any other is asked
+            // again: a server may decline in a bean's @PostConstruct although the caller's transaction is running.
+            return !transaction.exists() || (transaction.isSameAs(leasedIn) && !factory.supportsTransactions());
         }
         everEnlisted = true;
         return transaction.isSameAs(leasedIn) || transaction.isSameAs(physical.enlistedIn());
@@ -92,6 +93,9 @@ final class SessionBinding {
         try {
             allocate(transaction);
         } catch (JMSException e) {
+            if (factory.transaction().state() == ThreadTransaction.State.ROLLED_BACK) {
+                throw rolledBack(); // the timeout came after this call had begun
+            }
             JMSException failure = new IllegalStateException("the session cannot continue: " + e.getMessage(),
                     e.getErrorCode());
             failure.setLinkedException(e);

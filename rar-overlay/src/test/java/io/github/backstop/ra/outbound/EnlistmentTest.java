@@ -56,6 +56,18 @@ class EnlistmentTest extends OutboundFixture {
         assertThat(drain()).containsExactly("call 1", "call 3", "outside");
     }
 
+    @Test
+    void aSessionThatTheServerDidNotEnlistAtCreationJoinsAtItsNextUse() throws Exception {
+        container.begin();
+        container.enlists = false;
+        Session session = factory.createConnection().createSession();
+        container.last().getXAResource(); // as Payara does for each connection of an XA pool
+        container.enlists = true;
+        send(session, "undone");
+        container.rollback();
+        assertThat(drain()).isEmpty();
+    }
+
     private void commitIfOdd(int call) throws Exception {
         if (call % 2 == 1) {
             container.commit();
