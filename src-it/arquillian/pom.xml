@@ -231,6 +231,11 @@
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.github.backstop</groupId>
+                  <artifactId>backstop-mq-connector</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.backstop</groupId>
                   <artifactId>backstop-listener-port</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
@@ -378,6 +383,7 @@
           <systemPropertyVariables>
             <backstop.http.port>${backstop.http.port}</backstop.http.port>
             <backstop.iiop.port>${backstop.iiop.port}</backstop.iiop.port>
+            <it.stand-in>${project.basedir}/../../rar-overlay/target/test-classes</it.stand-in>
             <it.target>${project.build.directory}</it.target>
             <java.security.auth.login.config>${project.build.directory}/server/login.conf</java.security.auth.login.config>
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
@@ -386,4 +392,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- the provider contract on IBM's own adapter, which tools/rar-builder has fetched and extended -->
+      <id>ibm-adapter</id>
+      <properties>
+        <builder.target>${project.basedir}/../../tools/rar-builder/target</builder.target>
+        <ibm.rar>${builder.target}/rars/wmq.jakarta.jmsra.rar</ibm.rar>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*IbmAdapterIT.java</include>
+              </includes>
+              <systemPropertyVariables>
+                <ibm.rar>${ibm.rar}</ibm.rar>
+                <ibm.rar.built>${builder.target}/wmq.jakarta.jmsra-with-listener-ports.rar</ibm.rar.built>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -16,6 +16,12 @@
   <description>Makes a resource adapter with listener ports of another provider's: its adapter and its activation
     specification are extended at build time, and its ra.xml is rewritten.</description>
 
+  <properties>
+    <ibm.rar.version>9.4.5.0</ibm.rar.version>
+    <ibm.rar>${project.build.directory}/rars/wmq.jakarta.jmsra.rar</ibm.rar>
+    <ibm.rar.local>false</ibm.rar.local>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>
@@ -28,6 +34,12 @@
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
+      <!-- there is no server to provide it: the builder loads the provider's classes and compiles against them -->
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -50,9 +62,27 @@
           <archive>
             <manifest>
               <mainClass>io.github.backstop.ra.builder.OverlayBuild</mainClass>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
             </manifest>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -126,6 +156,101 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pibm-adapter -pl tools/rar-builder -am package -DskipTests; src-it/arquillian tests the result -->
+      <id>ibm-adapter</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.github.backstop</groupId>
+          <artifactId>backstop-rar-overlay</artifactId>
+          <type>rar</type>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>ibm-rar</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <skip>${ibm.rar.local}</skip>
+                  <outputDirectory>${project.build.directory}/rars</outputDirectory>
+                  <overWriteReleases>true</overWriteReleases>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.ibm.mq</groupId>
+                      <artifactId>wmq.jakarta.jmsra</artifactId>
+                      <version>${ibm.rar.version}</version>
+                      <type>rar</type>
+                      <destFileName>wmq.jakarta.jmsra.rar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+              <execution>
+                <id>backstop-rar</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/rars</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>io.github.backstop</groupId>
+                      <artifactId>backstop-rar-overlay</artifactId>
+                      <version>${project.version}</version>
+                      <type>rar</type>
+                      <destFileName>backstop.rar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-ibm-rar</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <mainClass>io.github.backstop.ra.builder.OverlayBuild</mainClass>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>${ibm.rar}</argument>
+                    <argument>${project.build.directory}/rars/backstop.rar</argument>
+                    <argument>${project.build.directory}/wmq.jakarta.jmsra-with-listener-ports.rar</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dibm.rar=/absolute/path/wmq.jakarta.jmsra.rar replaces the download -->
+      <id>ibm-adapter-file</id>
+      <activation>
+        <property>
+          <name>ibm.rar</name>
+        </property>
+      </activation>
+      <properties>
+        <ibm.rar.local>true</ibm.rar.local>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -75,6 +75,7 @@ public final class BuiltOverlay {
         ours.giveAll(built.spec().portProperties());
         ours.setDelegateClass(running.provider().getName());
         ours.setDestination(DelegateSource.destination(built.spec()));
+        DelegateSource.maxPoolDepth(built.spec()).ifPresent(ours::setMaxPoolDepth);
         ours.built(built);
         return ours;
     }

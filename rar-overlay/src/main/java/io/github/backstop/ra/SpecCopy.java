@@ -6,6 +6,7 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ResourceAdapter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.Optional;
 
 /** An activation specification like another one, for another adapter, as far as getters and setters tell. */
@@ -20,6 +21,12 @@ final class SpecCopy {
                     && setter.getParameterTypes()[0] != ResourceAdapter.class) {
                 carry(setter, from, to);
             }
+        }
+        // the getter of a property that the port took over from the provider gives the provider's default
+        for (Map.Entry<String, String> property : from.portProperties().entrySet()) {
+            String name = property.getKey();
+            to.getClass().getMethod("set" + Character.toUpperCase(name.charAt(0)) + name.substring(1), String.class)
+                    .invoke(to, property.getValue());
         }
         to.setResourceAdapter(adapter);
         return to;

@@ -74,6 +74,20 @@ final class BeanProperties {
         return "null";
     }
 
+    /** Empty if it has no value, a blank one, or cannot be asked. */
+    Optional<String> find(String name) {
+        return Optional.of(get(name)).filter(value -> !value.equals("null") && !value.isBlank());
+    }
+
+    /** The properties of a new bean of the same class. */
+    BeanProperties defaults() {
+        try {
+            return new BeanProperties(bean.getClass().getDeclaredConstructor().newInstance(), source);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(bean.getClass().getName() + " is not a JavaBean", e);
+        }
+    }
+
     /** Where there are several, the one that takes a text. */
     private Optional<Method> setter(String name) {
         String setter = "set" + Character.toUpperCase(name.charAt(0)) + name.substring(1);

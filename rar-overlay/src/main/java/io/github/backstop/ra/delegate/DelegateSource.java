@@ -34,6 +34,8 @@ public final class DelegateSource {
             AdapterProperties.CLIENT_ID);
     /** Failing messages whose count the port keeps. */
     private static final int REMEMBERED = 10_000;
+    private static final String LOOKUP = "destinationLookup";
+    private static final String USE_JNDI = "useJNDI";
     private static final String SOURCE = AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES.name();
 
     private final ActivationConfig config;
@@ -63,6 +65,35 @@ public final class DelegateSource {
         return provider.countsExactly() ? new DeliveryLedger(REMEMBERED) : DeliveryLedger.ofOwnCountOnly(REMEMBERED);
     }
 
+    /** Warns of, or refuses, provider settings that defeat the port's. */
+    void check(String port, ActivationSpec spec, PortSettings portSettings) {
+        String sessions = String.valueOf(portSettings.maximumSessions());
+        if (provider.sessions().isEmpty()) {
+            DelegateMessage.SESSIONS_NOT_PASSED.log(port, sessions, settings.adapter().adapterClass());
+        }
+        for (String name : provider.sessions()) {
+            String own = settings.activationProperties().getOrDefault(name, sessions);
+            if (!own.equals(sessions)) {
+                DelegateMessage.SESSIONS_OVERRIDDEN.log(port, sessions, name, own);
+            }
+        }
+        Optional<ProviderLimit> limit = provider == Provider.IBM ? ibmLimit(port, spec, portSettings) : limit(spec);
+        limit.ifPresent(known -> known.check(port, portSettings));
+    }
+
+    /** Without a threshold on the port, BOTHRESH is the intended mover and there is nothing to compare. */
+    private Optional<ProviderLimit> ibmLimit(String port, ActivationSpec spec, PortSettings portSettings) {
+        if (!JmsRequeue.isWanted(portSettings) || isOnTopic()) {
+            return Optional.empty();
+        }
+        try {
+            return ContextLoader.callAsAdapter(() -> IbmLimit.of(spec, queue()));
+        } catch (Exception | LinkageError e) { // names no class of IBM's: other providers' RARs have none
+            DelegateMessage.THRESHOLD_UNKNOWN.log(port, destination(), e);
+            return Optional.empty();
+        }
+    }
+
     /** How often the provider delivers a message; its broker may be asked. Empty if without end. */
     Optional<ProviderLimit> limit(ActivationSpec spec) {
         if (provider != Provider.ARTEMIS) {
@@ -85,23 +116,40 @@ public final class DelegateSource {
 
     /** What a specification of the provider's names as its destination; blank if it does so in a way of its own. */
     public static String destination(ActivationSpec spec) {
-        String own = new BeanProperties(spec, SOURCE).get(AdapterProperties.DESTINATION.name());
-        return own.equals("null") ? "" : own;
+        BeanProperties properties = new BeanProperties(spec, SOURCE);
+        return properties.find(LOOKUP).or(() -> properties.find(AdapterProperties.DESTINATION.name())).orElse("");
+    }
+
+    /** The maxPoolDepth that a bean of IBM's adapter has set; it stands in for a missing maximumSessions. */
+    public static Optional<String> maxPoolDepth(ActivationSpec spec) {
+        BeanProperties properties = new BeanProperties(spec, SOURCE);
+        String name = AdapterProperties.MAX_POOL_DEPTH.name();
+        return properties.find(name).filter(value -> !value.equals(properties.defaults().get(name)));
     }
 
     /** For the log and the console; blank if the adapter finds its destination by means of its own. */
     public String destination() {
         Map<String, String> own = settings.activationProperties();
-        return own.getOrDefault("destination", own.getOrDefault("destinationLookup", config.destination()));
+        return own.getOrDefault("destination", own.getOrDefault(LOOKUP, config.destination()));
     }
 
     /** @throws JMSException if what the provider's administered object is named by cannot be told */
     String queue() throws JMSException {
-        Map<String, String> own = settings.activationProperties();
-        boolean named = own.containsKey("destination") || !own.containsKey("destinationLookup");
-        return named && !Boolean.parseBoolean(own.get("useJNDI")) ? destination()
+        return !isLookedUp() ? destination()
                 : JndiLookup.find(AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES, destination(),
                         "a queue of the wrapped adapter's provider", Queue.class).getQueueName();
+    }
+
+    private boolean isLookedUp() {
+        if (built == null) {
+            Map<String, String> own = settings.activationProperties();
+            return (own.containsKey(LOOKUP) && !own.containsKey("destination"))
+                    || Boolean.parseBoolean(own.get(USE_JNDI));
+        }
+        BeanProperties own = new BeanProperties(built.spec(), SOURCE);
+        // some providers answer getDestinationLookup with their destination, looked up or not
+        return own.find(LOOKUP).filter(name -> !name.equals(own.get("destination"))).isPresent()
+                || Boolean.parseBoolean(provider.defaults().getOrDefault(USE_JNDI, own.get(USE_JNDI)));
     }
 
     boolean isOnTopic() {
@@ -143,8 +191,7 @@ public final class DelegateSource {
     /** What its provider needs, unless somebody has said otherwise, which a value other than the class's own shows. */
     private ActivationSpec builtSpec(PortSettings port) throws Exception {
         BeanProperties properties = new BeanProperties(built.spec(), SOURCE);
-        BeanProperties untouched = new BeanProperties(built.spec().getClass().getDeclaredConstructor().newInstance(),
-                SOURCE);
+        BeanProperties untouched = properties.defaults();
         provider.defaults().forEach((name, value) -> {
             if (properties.get(name).equals(untouched.get(name))) {
                 properties.set(name, value);
@@ -157,6 +204,9 @@ public final class DelegateSource {
 
     private Map<String, String> values(PortSettings port, BeanProperties properties) {
         Map<String, String> values = new LinkedHashMap<>(provider.defaults());
+        if (provider == Provider.IBM) {
+            values.putAll(ConnectionPassThrough.values(config, properties));
+        }
         for (PropertyDefinition<?> property : SHARED) {
             config.given(property).filter(value -> properties.has(property.name()))
                     .ifPresent(value -> values.put(property.name(), value));

@@ -24,6 +24,9 @@ enum Provider {
      */
     OPENMQ("com.sun.messaging.jms.ra.ResourceAdapter", "com.sun.messaging.jms.ra.ActivationSpec",
             List.of("endpointPoolMaxSize", "endpointPoolSteadySize"), Map.of("sendUndeliverableMsgsToDMQ", "false")),
+    /** Known from its public class and property names only. */
+    IBM("com.ibm.mq.jakarta.connector.ResourceAdapterImpl", "com.ibm.mq.jakarta.connector.inbound.ActivationSpecImpl",
+            List.of("maxPoolDepth"), Map.of()),
     OTHER("", "", List.of(), Map.of());
 
     private final String adapterClass;
@@ -53,14 +56,14 @@ enum Provider {
 
     /** ActiveMQ's adapter acknowledges before a bean without transaction sees the message. */
     boolean comesAgainWithoutTransaction() {
-        return this == ARTEMIS || this == OPENMQ;
+        return this == ARTEMIS || this == OPENMQ || this == IBM;
     }
 
     AnsweredSend sending() {
         return switch (this) {
             case ACTIVEMQ -> AnsweredSend.RESPONSE_REQUIRED;
             case ARTEMIS -> AnsweredSend.COMPLETION;
-            case OPENMQ, OTHER -> AnsweredSend.WAITS;
+            case OPENMQ, IBM, OTHER -> AnsweredSend.WAITS;
         };
     }
 

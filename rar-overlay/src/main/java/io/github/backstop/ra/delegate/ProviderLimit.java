@@ -43,7 +43,7 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
             case ACTIVEMQ -> redeliveries(properties, REDELIVERIES, REDELIVERIES + "=-1");
             case OPENMQ -> Boolean.parseBoolean(properties.get(TO_DEAD_MESSAGES))
                     ? redeliveries(properties, ATTEMPTS, TO_DEAD_MESSAGES + "=false") : Optional.empty();
-            case ARTEMIS, OTHER -> Optional.empty();
+            case ARTEMIS, IBM, OTHER -> Optional.empty();
         };
     }
 

@@ -49,7 +49,7 @@ public final class WrappedAdapter implements Delegate {
     public void activate(Activation activation) throws Exception {
         ResourceAdapter adapter = source.adapter(adapters);
         ActivationSpec spec = source.activationSpec(adapter, activation.settings());
-        source.limit(spec).ifPresent(limit -> limit.check(origin.port(), activation.settings()));
+        source.check(origin.port(), spec, activation.settings());
         factory.requeueWith(requeue(activation));
         ContextLoader.callAs(adapter.getClass(), () -> {
             adapter.endpointActivation(factory, spec);

@@ -58,7 +58,7 @@ final class BuiltSite implements Site {
     }
 
     /** As a build does it: by the command, in a JVM that has the builder's jars and no server. */
-    private static void build(Path rar, Path target) {
+    static void build(Path rar, Path target) {
         try {
             Process builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-cp", TARGET.resolve("builder") + "/*", "io.github.backstop.ra.builder.OverlayBuild",

@@ -15,10 +15,11 @@ final class MqSite implements Site {
     private static final int FULL = 2053;
 
     private final Queues queues;
-    private final Broker broker = new QueueManager();
+    private final Broker broker;
 
     private MqSite(Queues queues) {
         this.queues = queues;
+        broker = new QueueManager(queues);
     }
 
     /** What ports have of thresholds and backout queues the queues have instead. */
@@ -31,7 +32,8 @@ final class MqSite implements Site {
         return install(ports, List.of());
     }
 
-    private static MqSite install(List<PortSpec> ports, List<PortSpec> rules) {
+    /** A queue manager with the ports' queues. */
+    static Queues startQueues(List<PortSpec> ports, List<PortSpec> rules) {
         StringBuilder mqsc = new StringBuilder("DEFINE QLOCAL(" + ProviderContract.DEAD_LETTERS + ")\nALTER QMGR DEADQ("
                 + ProviderContract.DEAD_LETTERS + ")\n");
         for (PortSpec port : ports) {
@@ -43,7 +45,11 @@ final class MqSite implements Site {
                     .append(rule.activation().getOrDefault("backoutThreshold", "0")).append(") BOQNAME('")
                     .append(rule.activation().getOrDefault("backoutRequeueQueue", " ")).append("')\n");
         }
-        MqSite site = new MqSite(TestQueues.start(mqsc.toString()));
+        return TestQueues.start(mqsc.toString());
+    }
+
+    private static MqSite install(List<PortSpec> ports, List<PortSpec> rules) {
+        MqSite site = new MqSite(startQueues(ports, rules));
         Site.deploy(ADAPTER, Archives.rar());
         Site.deploy(APPLICATION, TestApplication.besideTheAdapter(APPLICATION, ports.stream()
                 .map(port -> TestQueues.connected(port.without("deadLetterQueue"), site.queues)).toList()));
@@ -63,7 +69,12 @@ final class MqSite implements Site {
     }
 
     /** The queue manager as a broker like others. */
-    private final class QueueManager implements Broker {
+    static class QueueManager implements Broker {
+        private final Queues queues;
+
+        QueueManager(Queues queues) {
+            this.queues = queues;
+        }
 
         @Override
         public int port() {

@@ -2,13 +2,14 @@
 package io.github.backstop.ra.builder;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
@@ -22,14 +23,38 @@ final class Archive {
 
     static Map<String, byte[]> read(Path file) throws IOException {
         Map<String, byte[]> entries = new TreeMap<>();
-        try (InputStream in = Files.newInputStream(file); ZipInputStream zip = new ZipInputStream(in)) {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("there is no file " + file);
+        }
+        // the directory at the end shows that the archive is complete; reading it as a stream checks the checksums
+        try (ZipFile directory = new ZipFile(file.toFile());
+                ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+            int count = 0;
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                count++;
                 if (!entry.isDirectory()) {
                     entries.put(entry.getName(), zip.readAllBytes());
                 }
             }
+            if (count != directory.size()) {
+                throw new IOException(count + " of its " + directory.size() + " entries were found");
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException(file + " cannot be read as an archive: " + e.getMessage(), e);
         }
         return entries;
+    }
+
+    /** Leaves an existing file as it is if writing fails. */
+    static void replace(Map<String, byte[]> entries, Path target) throws IOException {
+        Path partial = target.resolveSibling(target.getFileName() + "." + ProcessHandle.current().pid() + ".part");
+        try {
+            write(entries, Files.newOutputStream(partial));
+            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            Files.deleteIfExists(partial);
+            throw new IOException(target + " cannot be written: " + e, e);
+        }
     }
 
     static void write(Map<String, byte[]> entries, OutputStream out) throws IOException {

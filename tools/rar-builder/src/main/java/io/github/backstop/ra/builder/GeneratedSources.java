@@ -85,7 +85,7 @@ final class GeneratedSources {
     }
 
     /** By identity: two beans that differ in the port's properties only are not the same to the provider either. */
-    static String spec(String providersClass, List<String> properties, boolean hasDestination) {
+    static String spec(String providersClass, List<String> properties, boolean hasDestination, String sharedSetters) {
         return """
                 package %1$s;
 
@@ -117,7 +117,8 @@ final class GeneratedSources {
                     }
                 %4$s}
                 """.formatted(PACKAGE, SPEC, source(providersClass), properties.stream()
-                .map(GeneratedSources::property).collect(Collectors.joining()) + (hasDestination ? QUEUE_NAME : ""));
+                .map(GeneratedSources::property).collect(Collectors.joining()) + (hasDestination ? QUEUE_NAME : "")
+                + sharedSetters);
     }
 
     private static String property(String name) {

@@ -22,28 +22,42 @@ public final class OverlayBuild {
     /** Of IBM's client, which only Backstop's own adapter needs. */
     private static final List<String> NOT_NEEDED = List.of("com.ibm.mq", "bcp", "bcu", "json-");
 
-    /** What is refused behind another provider's adapter, or is always the same there. */
-    private static final List<String> ONLY_ON_MQ = Stream.of(PortProperties.REQUEUE_AT, PortProperties.REDELIVERY_DELAY,
-            PortProperties.REDELIVERY_DELAY_MULTIPLIER, PortProperties.MAXIMUM_REDELIVERY_DELAY,
-            PortProperties.REDELIVERY_COLLISION_AVOIDANCE_FACTOR, PortProperties.MESSAGE_RETENTION,
-            PortProperties.STOP_SCOPE, PortProperties.STOP_TOPIC,
-            PortProperties.DEAD_LETTER_RULES, PortProperties.DEAD_LETTER_INTERVAL)
-            .<String>map(PropertyDefinition::name).toList();
-
     private OverlayBuild() { }
 
     public static void main(String[] arguments) {
-        if (arguments.length != 3) {
-            System.err.println("BSTP0530E usage: OverlayBuild <provider's RAR> <backstop.rar> <RAR to write>");
-            System.exit(1);
-        }
+        int code;
         try {
-            build(Path.of(arguments[0]), Path.of(arguments[1]), Path.of(arguments[2]));
-            System.out.println("BSTP0531I RAR " + arguments[2] + ": written, with listener ports");
-        } catch (RefusedRarException | IOException e) {
-            System.err.println("BSTP0532E RAR " + arguments[0] + ": " + e.getMessage());
-            System.exit(2);
+            // three files need no parser, so scripts whose class path has no picocli keep working
+            boolean filesOnly = arguments.length == 3 && Stream.of(arguments).noneMatch(text -> text.startsWith("-"));
+            code = filesOnly ? run(arguments) : StandaloneCommand.run(arguments);
+        } catch (NoClassDefFoundError e) {
+            System.err.println("BSTP0530E usage: OverlayBuild <provider's RAR> <backstop.rar> <RAR to write>; "
+                    + e.getMessage() + " is missing: keep the lib directory beside this jar");
+            code = 1;
         }
+        if (code != 0) {
+            System.exit(code);
+        }
+    }
+
+    private static int run(String[] files) {
+        try {
+            build(Path.of(files[0]), Path.of(files[1]), Path.of(files[2]));
+            System.out.println(written(Path.of(files[2])));
+            return 0;
+        } catch (RefusedRarException | IOException e) {
+            System.err.println(refused(Path.of(files[0]), e));
+            return 2;
+        }
+    }
+
+    static String written(Path target) {
+        return "BSTP0531I RAR " + target + ": written, with listener ports";
+    }
+
+    /** The reason can quote the archive, which must not control the terminal. */
+    static String refused(Path provider, Exception reason) {
+        return ("BSTP0532E RAR " + provider + ": " + reason.getMessage()).replaceAll("[\\p{Cc}&&[^\\n\\t]]", "?");
     }
 
     /** @throws RefusedRarException if the provider's adapter cannot be extended; nothing is written then */
@@ -51,17 +65,27 @@ public final class OverlayBuild {
         Path work = Files.createTempDirectory("backstop-rar");
         try {
             Map<String, byte[]> entries = Archive.read(provider);
+            Map<String, byte[]> ours = Archive.read(backstop);
+            if (ours.keySet().stream().noneMatch(name -> fileName(name).startsWith("backstop-rar-overlay"))) {
+                throw new RefusedRarException(backstop + " is not backstop.rar: it has no backstop-rar-overlay jar");
+            }
+            // a signature of the whole archive no longer fits the rewritten ra.xml; the jars keep theirs
+            entries.keySet().removeIf(name -> name.matches("META-INF/[^/]+\\.(SF|RSA|DSA|EC)"));
             Descriptor descriptor = Descriptor.of(entries.get(Archive.DESCRIPTOR));
             List<Path> jars = jars(entries, work);
             List<String> properties = properties();
             SelfCheck check = new SelfCheck(jars);
+            String sharedSetters = check.sharedSetters(descriptor.specClass());
+            if (!sharedSetters.isEmpty()) {
+                properties.remove(SharedProperty.NAME);
+            }
             check.names(descriptor.specClass(), properties);
             boolean hasDestination = check.hasDestination(descriptor.specClass());
             GeneratedClasses compiler = new GeneratedClasses(work, jars);
             Map<String, byte[]> classes = compiler.compile(Map.of(
                     GeneratedSources.ADAPTER, GeneratedSources.adapter(descriptor.adapterClass()),
                     GeneratedSources.SPEC, GeneratedSources.spec(descriptor.specClass(), properties,
-                            hasDestination)));
+                            hasDestination, sharedSetters)));
             check.classes(work.resolve("classes"));
             if (hasDestination) {
                 properties.add("queueName");
@@ -71,14 +95,12 @@ public final class OverlayBuild {
                     GeneratedSources.PACKAGE + "." + GeneratedSources.SPEC, properties,
                     names(AdapterProperties.LISTENER_PORT_SETTINGS)));
             entries.put("backstop-generated.jar", jar(classes));
-            Archive.read(backstop).forEach((name, bytes) -> {
+            ours.forEach((name, bytes) -> {
                 if (Archive.isJar(name) && NOT_NEEDED.stream().noneMatch(fileName(name)::startsWith)) {
                     entries.putIfAbsent(fileName(name), bytes);
                 }
             });
-            try (var out = Files.newOutputStream(target)) {
-                Archive.write(entries, out);
-            }
+            Archive.replace(entries, target);
         } finally {
             delete(work);
         }
@@ -86,7 +108,12 @@ public final class OverlayBuild {
 
     private static List<String> properties() {
         List<String> names = new ArrayList<>(names(PortProperties.TABLE));
-        names.removeAll(ONLY_ON_MQ);
+        // refused behind another provider's adapter, or always the same there
+        Stream.of(PortProperties.REQUEUE_AT, PortProperties.REDELIVERY_DELAY,
+                PortProperties.REDELIVERY_DELAY_MULTIPLIER, PortProperties.MAXIMUM_REDELIVERY_DELAY,
+                PortProperties.REDELIVERY_COLLISION_AVOIDANCE_FACTOR, PortProperties.MESSAGE_RETENTION,
+                PortProperties.STOP_SCOPE, PortProperties.STOP_TOPIC, PortProperties.DEAD_LETTER_RULES,
+                PortProperties.DEAD_LETTER_INTERVAL).map(PropertyDefinition::name).forEach(names::remove);
         names.add(AdapterProperties.LISTENER_PORT_JNDI.name());
         names.add(AdapterProperties.REQUEUE_CONNECTION_FACTORY.name());
         return names;

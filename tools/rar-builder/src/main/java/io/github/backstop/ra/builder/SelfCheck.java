@@ -44,6 +44,15 @@ final class SelfCheck {
         }
     }
 
+    /** See {@link SharedProperty#setters}. */
+    String sharedSetters(String specClass) throws RefusedRarException {
+        try (URLClassLoader loader = loader(List.of())) {
+            return SharedProperty.setters(Class.forName(specClass, false, loader));
+        } catch (ClassNotFoundException | LinkageError | IOException e) {
+            throw new RefusedRarException(specClass + ", which ra.xml names, cannot be loaded from the RAR: " + e, e);
+        }
+    }
+
     /** Whether it has a text property destination, and none that is called queueName. */
     boolean hasDestination(String specClass) throws RefusedRarException {
         try (URLClassLoader loader = loader(List.of())) {

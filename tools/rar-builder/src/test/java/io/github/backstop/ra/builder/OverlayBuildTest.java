@@ -9,16 +9,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.ra.built.BuiltAdapter;
 import io.github.backstop.ra.built.BuiltSpec;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.json.JSONObject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class OverlayBuildTest {
     @TempDir
@@ -111,6 +118,56 @@ class OverlayBuildTest {
             String xml = new String(built(ADAPTER, spec, DESCRIPTOR).get(Archive.DESCRIPTOR), StandardCharsets.UTF_8);
             assertThat(xml).doesNotContain("queueName");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "public void setMaxSequentialDeliveryFailures(String text) throws Exception { }"})
+    void thePortTakesOverMaxSequentialDeliveryFailures(String overload) throws Exception {
+        Map<String, byte[]> files = built(ADAPTER, SPEC.replace("public void validate() { }", overload + """
+                private int failures;
+                public Spec() { setMaxSequentialDeliveryFailures(-1); }
+                public int getMaxSequentialDeliveryFailures() { return failures; }
+                public void setMaxSequentialDeliveryFailures(int value) { failures = value; }
+                public void validate() { }
+                """), DESCRIPTOR);
+        Path foreign = Files.write(directory.resolve("f.jar"), files.get("lib/foreign.jar"));
+        Path generated = Files.write(directory.resolve("g.jar"), files.get("backstop-generated.jar"));
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {foreign.toUri().toURL(),
+            generated.toUri().toURL()}, getClass().getClassLoader())) {
+            Class<?> type = loader.loadClass(GeneratedSources.PACKAGE + "." + GeneratedSources.SPEC);
+            BuiltSpec spec = (BuiltSpec) type.getDeclaredConstructor().newInstance();
+            type.getMethod("setMaxSequentialDeliveryFailures", int.class).invoke(spec, 4);
+            assertThat(spec.portProperties()).isEqualTo(Map.of("maxSequentialDeliveryFailures", "4"));
+            type.getMethod("setMaxSequentialDeliveryFailures", String.class).invoke(spec, "5");
+            assertThat(spec.portProperties()).isEqualTo(Map.of("maxSequentialDeliveryFailures", "5"));
+            assertThat(type.getMethod("getMaxSequentialDeliveryFailures").invoke(spec)).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void swappedMissingAndTruncatedArchivesAreRefused() throws Exception {
+        Path provider = ForeignRar.write(directory, ADAPTER, SPEC, DESCRIPTOR);
+        assertThatThrownBy(() -> OverlayBuild.build(backstop, provider, target))
+                .hasMessageContaining("foreign.rar is not backstop.rar");
+        assertThatThrownBy(() -> OverlayBuild.build(target, backstop, target)).hasMessageContaining("there is no file");
+        byte[] whole = Files.readAllBytes(provider);
+        Files.write(provider, Arrays.copyOf(whole, whole.length - 30));
+        assertThatThrownBy(() -> OverlayBuild.build(provider, backstop, target))
+                .hasMessageContaining("cannot be read as an archive");
+        assertThat(target).doesNotExist();
+    }
+
+    @Test
+    void theCommandPrintsJsonAndTheStandaloneJarKeepsItsExitCodes() throws Exception {
+        String provider = ForeignRar.write(directory, ADAPTER, SPEC, DESCRIPTOR).toString();
+        StringWriter out = new StringWriter();
+        CommandLine command = new CommandLine(new OverlayCommand()).setOut(new PrintWriter(out));
+        assertThat(command.execute("--json", provider, backstop.toString(), target.toString())).isZero();
+        assertThat(Path.of(new JSONObject(out.toString()).getString("written"))).isEqualTo(target).exists();
+        assertThat(command.execute(provider, provider, target.toString())).isEqualTo(1);
+        assertThat(command.execute(provider)).isEqualTo(2);
+        assertThat(StandaloneCommand.run(provider, provider, target.toString())).isEqualTo(2);
+        assertThat(StandaloneCommand.run(provider)).isEqualTo(1);
     }
 
     @Test

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.delegate;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+
+/** Warnings about a wrapped adapter's settings. */
+enum DelegateMessage {
+    SESSIONS_NOT_PASSED("BSTP0340W", "port %s: maximumSessions=%s cannot be passed to %s; message order and exact "
+            + "retry counts need a single session: set that adapter's own concurrency property"),
+    SESSIONS_OVERRIDDEN("BSTP0341W", "port %s: maximumSessions=%s has no effect, because "
+            + "delegateActivationProperties sets %s=%s; remove that and set maximumSessions"),
+    THRESHOLD_UNKNOWN("BSTP0342W", "port %s: cannot read BOTHRESH of %s: %s; check that it is 0 or above "
+            + "backoutThreshold, or IBM's client will move messages before the port does");
+
+    private static final Logger LOG = System.getLogger("io.github.backstop.ra");
+
+    private final String id;
+    private final String pattern;
+
+    DelegateMessage(String id, String pattern) {
+        this.id = id;
+        this.pattern = pattern;
+    }
+
+    void log(Object... arguments) {
+        LOG.log(Level.WARNING, id + " " + String.format(Locale.ROOT, pattern, arguments));
+    }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package com.ibm.mq.jakarta.connector.inbound;
+
+import jakarta.resource.spi.ActivationSpec;
+import jakarta.resource.spi.ResourceAdapter;
+
+/** A stand-in, written for Backstop's tests, with the public class and property names of IBM's specification. */
+public class ActivationSpecImpl implements ActivationSpec {
+    private ResourceAdapter adapter;
+    private String hostName = "localhost";
+    private String port = "1414";
+    private String channel = "SYSTEM.DEF.SVRCONN";
+    private String queueManager = "";
+    private String sslCipherSuite;
+    private String destination;
+    private String destinationType;
+    private String destinationLookup;
+    private boolean useJNDI;
+    private int maxPoolDepth = 10;
+    private int maxSequentialDeliveryFailures = -1;
+    private String messageRetention = "true";
+
+    public String getHostName() {
+        return hostName;
+    }
+
+    public void setHostName(String value) {
+        hostName = value;
+    }
+
+    public String getPort() {
+        return port;
+    }
+
+    public void setPort(String value) {
+        port = value;
+    }
+
+    public String getChannel() {
+        return channel;
+    }
+
+    public void setChannel(String value) {
+        channel = value;
+    }
+
+    public String getQueueManager() {
+        return queueManager;
+    }
+
+    public void setQueueManager(String value) {
+        queueManager = value;
+    }
+
+    public String getSslCipherSuite() {
+        return sslCipherSuite;
+    }
+
+    public void setSslCipherSuite(String value) {
+        sslCipherSuite = value;
+    }
+
+    public String getDestination() {
+        return destination;
+    }
+
+    public void setDestination(String value) {
+        destination = value;
+    }
+
+    public String getDestinationType() {
+        return destinationType;
+    }
+
+    public void setDestinationType(String value) {
+        destinationType = value;
+    }
+
+    public String getDestinationLookup() {
+        return destinationLookup;
+    }
+
+    public void setDestinationLookup(String value) {
+        destinationLookup = value;
+    }
+
+    public boolean getUseJNDI() {
+        return useJNDI;
+    }
+
+    public void setUseJNDI(boolean value) {
+        useJNDI = value;
+    }
+
+    public int getMaxPoolDepth() {
+        return maxPoolDepth;
+    }
+
+    public void setMaxPoolDepth(int value) {
+        maxPoolDepth = value;
+    }
+
+    public int getMaxSequentialDeliveryFailures() {
+        return maxSequentialDeliveryFailures;
+    }
+
+    public void setMaxSequentialDeliveryFailures(int value) {
+        maxSequentialDeliveryFailures = value;
+    }
+
+    public String getMessageRetention() {
+        return messageRetention;
+    }
+
+    public void setMessageRetention(String value) {
+        messageRetention = value;
+    }
+
+    @Override
+    public void validate() throws jakarta.resource.spi.InvalidPropertyException {
+        if (destination == null && destinationLookup == null) {
+            throw new jakarta.resource.spi.InvalidPropertyException("no destination");
+        }
+    }
+
+    @Override
+    public ResourceAdapter getResourceAdapter() {
+        return adapter;
+    }
+
+    @Override
+    public void setResourceAdapter(ResourceAdapter value) {
+        adapter = value;
+    }
+}
