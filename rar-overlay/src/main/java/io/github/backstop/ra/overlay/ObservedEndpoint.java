@@ -141,6 +141,10 @@ final class ObservedEndpoint implements GatedEndpoint {
     @Override
     public void onMessage(Message message) {
         boolean alone = delivery == null;
+        if (alone && resource != null) {
+            ImplicitDelivery.run(this, message);
+            return;
+        }
         if (alone) {
             try {
                 enter();

@@ -97,6 +97,19 @@ class ObservedEndpointTest {
     }
 
     @Test
+    void anAdapterThatOnlyCallsTheListenerHasItsRollbacksCounted() throws Exception {
+        GatedEndpoint endpoint = factory.createEndpoint(resource);
+        endpoint.onMessage(FakeMessages.text("ID:1", 1));
+        handler = (message, transaction) -> transaction.setRollbackOnly();
+        for (int count = 1; count <= 3; count++) {
+            endpoint.onMessage(FakeMessages.text("ID:2", count));
+        }
+        assertThat(port.snapshot()).extracting(PortSnapshot::committed, PortSnapshot::rolledBack)
+                .containsExactly(1L, 3L);
+        assertThat(factory.isOpen()).isFalse();
+    }
+
+    @Test
     void anExceptionCountsAndIsTheCause() throws Exception {
         handler = (message, transaction) -> {
             throw new IllegalStateException("no stock");
