@@ -7,6 +7,8 @@ import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageFormatException;
 import jakarta.jms.ResourceAllocationException;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Why a put was refused, as the reason code that IBM MQ would give: operators and programs that read dead-letter queues
@@ -24,14 +26,23 @@ public final class PutReason {
 
     /** MQRC_UNEXPECTED_ERROR if no cause is known. */
     public static ReasonCode of(Throwable refusal) {
-        Throwable cause = refusal;
-        for (int depth = 0; cause != null && depth < DEEPEST; depth++, cause = cause.getCause()) {
-            ReasonCode reason = ofOne(cause);
-            if (reason != ReasonCode.NONE) {
-                return reason;
-            }
+        List<Throwable> causes = Stream.iterate(refusal, Objects::nonNull, Throwable::getCause).limit(DEEPEST).toList();
+        // IBM's own reason comes first: its client reports a full queue as an InvalidDestinationException
+        return Stream.concat(causes.stream().map(PutReason::ofIbm), causes.stream().map(PutReason::ofOne))
+                .filter(reason -> !reason.equals(ReasonCode.NONE)).findFirst().orElse(ReasonCode.UNEXPECTED_ERROR);
+    }
+
+    /** By reflection, as the client belongs to another archive. */
+    private static ReasonCode ofIbm(Throwable cause) {
+        if (!cause.getClass().getName().equals("com.ibm.mq.MQException")) {
+            return ReasonCode.NONE;
         }
-        return ReasonCode.UNEXPECTED_ERROR;
+        try {
+            return ReasonCode.of((Integer) cause.getClass().getMethod("getReason").invoke(cause))
+                    .orElse(ReasonCode.UNEXPECTED_ERROR);
+        } catch (ReflectiveOperationException e) {
+            return ReasonCode.NONE;
+        }
     }
 
     private static ReasonCode ofOne(Throwable refusal) {

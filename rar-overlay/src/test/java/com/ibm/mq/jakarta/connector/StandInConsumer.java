@@ -103,6 +103,8 @@ final class StandInConsumer {
                 idle.add(this);
                 throw new JMSException("no thread", null, e);
             }
+            // the client reads ahead when this returns, and the next message would overtake one that rolls back
+            idle.add(take());
         }
 
         @Override
