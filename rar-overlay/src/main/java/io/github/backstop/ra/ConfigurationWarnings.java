@@ -7,6 +7,7 @@ import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.SubscriptionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
+import io.github.backstop.ra.log.AdapterMessage;
 import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import java.util.List;
@@ -38,6 +39,9 @@ final class ConfigurationWarnings {
         }
         if (config.delegate().isPresent()) {
             return;
+        }
+        if (config.connection().userName().isEmpty() && !config.connection().password().isEmpty()) {
+            AdapterMessage.NO_EFFECT.log(subject, AdapterProperties.PASSWORD.name(), "***", "Why: userName is blank.");
         }
         if (config.connection().isGroup()) {
             ConfigurationMessage.GROUP.log(port, config.connection().queueManager());

@@ -11,7 +11,6 @@ import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.retention.LeftState;
-import io.github.backstop.port.retention.StateFile;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
@@ -85,7 +84,7 @@ final class EndpointActivation implements AutoCloseable {
         this.threads = threads;
         config.portSettings(Map.of()); // refuses what is wrong in the specification now, not at the first start
         String application = BeanName.of(factory);
-        String name = config.listenerPort().isBlank() ? defaultName(application, all) : config.listenerPort();
+        String name = PortNames.of(factory, config, all.stream().map(EndpointActivation::portName).toList());
         Optional<EndpointActivation> neighbour = all.stream().filter(other -> other.portName().equals(name))
                 .findFirst();
         neighbour.ifPresent(other -> config.requireSamePort(other.config, other.bean.name()));
@@ -110,17 +109,6 @@ final class EndpointActivation implements AutoCloseable {
                 build(new PortIdentity(name, application, destination()), threads)));
     }
 
-    /** A deployment descriptor can declare one class as several beans, which WildFly's name does not tell apart. */
-    private String defaultName(String application, Collection<EndpointActivation> all) {
-        List<String> taken = BeanName.isGeneric(factory) ? all.stream().map(EndpointActivation::portName).toList()
-                : List.of();
-        String name = application;
-        for (int n = 1; taken.contains(name); n++) {
-            name = application + "/" + config.destination() + (n == 1 ? "" : "/" + n);
-        }
-        return name;
-    }
-
     private ListenerPort build(PortIdentity identity, ServerThreads threads) {
         ListenerPortBuilder builder = ListenerPort.builder(identity, bean.delegate());
         if (config.delegate().isPresent()) {
@@ -142,7 +130,7 @@ final class EndpointActivation implements AutoCloseable {
             queueMessages.watchedBy(watch);
             builder.messages(queueMessages);
         }
-        config.stateDirectory().ifPresent(directory -> builder.memory(new StateFile(directory, identity.name())));
+        PortNames.stateFile(factory, config, identity.name()).ifPresent(builder::memory);
         return builder.settings(this::settings).configuration(config.inForce())
                 .surroundings(new PortSurroundings(factory, config, identity.name())::of)
                 .work(threads.work()).scheduler(threads.scheduler()).listener(sameQueue).build();

@@ -96,13 +96,14 @@ public final class MqConnectionOptions {
         put(properties, ConnectionProperties.USER_NAME, user);
         put(properties, SecurityProperties.CIPHER_SUITE, cipher);
         if (passwordFile != null) {
-            if (!isSet(properties, ConnectionProperties.USER_NAME)) {
-                throw new IllegalArgumentException("--password-file needs --user");
-            }
             put(properties, ConnectionProperties.PASSWORD, TextReader.readString(passwordFile, PASSWORD_FILE).lines()
                     .findFirst().orElseThrow(() -> new IOException("--password-file " + passwordFile + " is empty")));
         } else if (user != null && !user.isEmpty() && !isSet(properties, ConnectionProperties.PASSWORD)) {
             throw new IllegalArgumentException("--user needs --password-file: its first line is the password");
+        }
+        if ((passwordFile != null || isSet(properties, ConnectionProperties.PASSWORD))
+                && !isSet(properties, ConnectionProperties.USER_NAME)) {
+            throw new IllegalArgumentException("a password needs --user or userName");
         }
     }
 

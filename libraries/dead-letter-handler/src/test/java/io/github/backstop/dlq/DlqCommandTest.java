@@ -100,6 +100,7 @@ class DlqCommandTest {
             --property password=sesame        | 2 | password is confidential
             --property sslPeerNam=CN=QM1      | 2 | did you mean sslPeerName?
             --property sslPeerName=CN=OTHER   | 1 | AMQ9636
+            --user=                           | 2 | a password needs --user
             --user nobody                     | 3 | 2035
             """)
     void movesNothingWhenAnOptionIsWrong(String options, int code, String message) {

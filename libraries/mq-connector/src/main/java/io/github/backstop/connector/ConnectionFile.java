@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Connection properties in a file, which keeps passwords off the command line. Each line is {@code name=value}, blank,
- * or a comment that starts with {@code #}. Values are literal, so backslashes in paths and passwords need no escapes.
+ * or a comment that starts with {@code #}. Double quotes around a value are removed. Backslashes are literal.
  */
 public final class ConnectionFile {
     private static final TextFormat FORMAT = new TextFormat("connection file", TextFormat.MIB, 16_384, "#", false);
@@ -47,7 +47,7 @@ public final class ConnectionFile {
         if (ConnectionProperties.TABLE.find(name).isEmpty()) {
             throw reader.error("unknown property " + name + Spelling.hint(name, ConnectionProperties.TABLE.names()));
         }
-        if (properties.put(name, pair[1]) != null) {
+        if (properties.put(name, pair[1].replaceFirst("^\"(.*)\"$", "$1")) != null) {
             throw reader.error(name + " is set twice");
         }
     }

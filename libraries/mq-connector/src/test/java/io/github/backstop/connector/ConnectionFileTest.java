@@ -22,7 +22,7 @@ class ConnectionFileTest {
     @Test
     void readsLiteralValuesFromAFileSavedOnWindows() throws IOException {
         Path file = Files.writeString(directory.resolve("qm1"),
-                "# QM1\r\n\r\nusername = app\r\npassword=a#b=c\r\nsslKeyStore=C:\\tls\\new.p12",
+                "# QM1\r\n\r\nusername = \"app\"\r\npassword=a#b=c\r\nsslKeyStore=C:\\tls\\new.p12",
                 StandardCharsets.UTF_16);
 
         assertThat(ConnectionFile.read(file))

@@ -11,18 +11,14 @@ import static io.github.backstop.ra.config.AdapterProperties.RECONNECTION_RETRY_
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.connector.SecurityProperties;
-import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.port.settings.PropertyValues;
-import io.github.backstop.port.settings.RequeueEngine;
 import io.github.backstop.port.settings.SettingInForce;
 import io.github.backstop.port.settings.SettingSource;
-import io.github.backstop.port.settings.StateRetention;
-import io.github.backstop.port.settings.StopScope;
-import io.github.backstop.ra.config.ConnectionBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,6 +30,10 @@ import java.util.stream.Stream;
 
 /** An activation specification, checked and with everything it inherits. Immutable. */
 public final class ActivationConfig {
+    /** What may differ between the beans of one port. */
+    private static final PropertyTable PER_BEAN = IbmProperties.ACTIVATION.and(DestinationProperties.CONVERSION)
+            .and(PropertyTable.of(AdapterProperties.MESSAGE_SELECTOR, AdapterProperties.USE_JNDI));
+
     private final PropertyValues values;
     private final Map<String, String> given;
     private final PropertyValues adapterOnly;
@@ -217,18 +217,7 @@ public final class ActivationConfig {
         });
         settings.set(PortProperties.LISTENER_PORT.name(), listenerPort(), values.source(PortProperties.LISTENER_PORT));
         PortSettings built = settings.build();
-        checkRetention(built);
-        checkOwnConsumer(built);
-        if (subscription != null) {
-            TopicRules.check(built, subscription, nonAsfTimeout().isPresent());
-        }
-        if (delegate().isEmpty()) {
-            DestinationRules.checkName(PortProperties.BACKOUT_REQUEUE_QUEUE, built.backoutRequeueQueue());
-            checkWrappedOnly(built);
-        } else {
-            checkThreshold(built);
-            checkWrapped(built);
-        }
+        new PortRules(this).check(built);
         return built;
     }
 
@@ -245,14 +234,6 @@ public final class ActivationConfig {
                 throw new InvalidPropertyException(property.name(), now, "it was '" + values.get(property)
                         + "' when the bean was activated; restart the application to apply the change");
             }
-        }
-    }
-
-    private void checkRetention(PortSettings settings) {
-        if (settings.stateRetention() != StateRetention.NONE && stateDirectory().isEmpty()) {
-            throw new InvalidPropertyException(PortProperties.STATE_RETENTION.name(),
-                    settings.stateRetention().name(), "NONE, as long as the resource adapter has no "
-                            + AdapterProperties.STATE_DIRECTORY.name());
         }
     }
 
@@ -283,69 +264,12 @@ public final class ActivationConfig {
         Map<String, String> mine = values.asMap();
         Map<String, String> theirs = other.values.asMap();
         values.table().forEach(property -> {
-            if (property != AdapterProperties.MESSAGE_SELECTOR && !IbmProperties.ACTIVATION.contains(property)
-                    && !Objects.equals(values.get(property), other.values.get(property))) {
+            if (!PER_BEAN.contains(property) && !Objects.equals(values.get(property), other.values.get(property))) {
                 throw new InvalidPropertyException(property.name(), mine.get(property.name()),
                         theirs.get(property.name()) + ", as " + bean + " has it, which is bound to the same port: "
                                 + listenerPort());
             }
         });
-    }
-
-    /** What IBM MQ has in places of its own would do nothing here, in silence. */
-    private static void checkWrappedOnly(PortSettings settings) {
-        if (!settings.deadLetterQueue().isBlank()) {
-            throw new InvalidPropertyException(PortProperties.DEAD_LETTER_QUEUE.name(), settings.deadLetterQueue(),
-                    "it must be blank on IBM MQ, where the queue manager names it (ALTER QMGR DEADQ)");
-        }
-        if (settings.discardMessage()) {
-            throw new InvalidPropertyException(PortProperties.DISCARD_MESSAGE.name(), "true",
-                    "it must be false on IBM MQ, where the message says so (MQRO_DISCARD_MSG)");
-        }
-    }
-
-    private static void checkWrapped(PortSettings settings) {
-        if (!settings.connectTimeout().equals(PortSettings.defaults().connectTimeout())) {
-            throw new InvalidPropertyException(PortProperties.CONNECT_TIMEOUT.name(),
-                    String.valueOf(settings.connectTimeout().toSeconds()), "set the wrapped adapter's own timeout");
-        }
-        if (settings.stopScope() != StopScope.SERVER) {
-            throw new InvalidPropertyException(PortProperties.STOP_SCOPE.name(), settings.stopScope().name(),
-                    StopScope.SERVER + " with " + AdapterProperties.DELEGATE_CLASS.name() + ": servers that come later "
-                            + "hear of a stop by the last publication of a topic, which Jakarta Messaging does not "
-                            + "keep");
-        }
-    }
-
-    private static void checkThreshold(PortSettings settings) {
-        EngineChoice choice = EngineChoice.of(settings);
-        if (choice.isBackstop() && settings.backoutThreshold() < 0) {
-            throw new InvalidPropertyException(PortProperties.BACKOUT_THRESHOLD.name(),
-                    String.valueOf(settings.backoutThreshold()), "0 to 999999999 behind a wrapped adapter, where no "
-                            + "queue has a BOTHRESH (" + choice.reason() + ")");
-        }
-    }
-
-    /** What nobody would do must not be asked for in silence. */
-    private void checkOwnConsumer(PortSettings settings) {
-        PropertyDefinition<?> need = EngineChoice.needsOwnConsumer(settings).orElse(null);
-        String not = need == null ? null : otherConsumer(settings);
-        if (not != null) {
-            throw new InvalidPropertyException(need.name(), settings.asMap().get(need.name()), need.defaultValue()
-                    + " with " + not + ": only the port's own connection consumer can do it");
-        }
-    }
-
-    /** Null if messages can be found by the port itself. */
-    private String otherConsumer(PortSettings settings) {
-        if (delegate().isPresent()) {
-            return AdapterProperties.DELEGATE_CLASS.name() + ", whose provider has settings of its own";
-        } else if (nonAsfTimeout().isPresent()) {
-            return AdapterProperties.NON_ASF_TIMEOUT.name();
-        } else if (subscription != null) {
-            return TopicRules.WITH;
-        }
-        return settings.engine() == RequeueEngine.IBM ? settings.describe(PortProperties.ENGINE) : null;
     }
 
     private void alias(PortSettings.Builder settings, PropertyDefinition<Integer> own,

@@ -20,6 +20,8 @@ import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +96,7 @@ class ExistingBindingsTest {
             destination=queue:///Q1                                          |
             destinationLookup=jms/orders destination=old-id queueName=OLD    |
             useJNDI=true destination=Q1                                      | BSTP0301W
+            destination=Q1 password=sesame                                   | BSTP0106I
             destination=Q1 queueManager=*                                    | BSTP0302W
             destination=Q1 subscriptionDurability=Durable subscriptionName=s | BSTP0106I BSTP0106I
             """)
@@ -163,6 +167,26 @@ class ExistingBindingsTest {
         }
         assertThat(Ports.port(TestBean.class.getName()).getDestination()).isEqualTo("A");
         assertThat(Ports.port(TestBean.class.getName() + "/B").getDestination()).isEqualTo("B");
+    }
+
+    @Test
+    void aStopSavedUnderWildFlysNameStillHolds(@TempDir Path directory) throws Exception {
+        String former = "backstopjakarta.jms.MessageListener";
+        Files.writeString(directory.resolve(former + ".properties"),
+                "state=STOPPED\nstoppedBy=OPERATOR\nsince=2026-12-01T00:00:00Z\nreason=maintenance\n");
+        site.adapter().setStateDirectory(directory.toString());
+        activate(TestBean.transacted(former, (message, transaction) -> { }), "destination=Q1 stateRetention=ALL");
+
+        await().atMost(PATIENCE).until(Ports.port(TestBean.class.getName())::getReason,
+                reason -> reason.contains("maintenance"));
+    }
+
+    @Test
+    void beansOfOnePortMayNameTheirQueueInDifferentWays() throws Exception {
+        activate(bean, "listenerPort=shared destination=jms/orders useJNDI=true");
+        activate(TestBean.transacted("other", (message, transaction) -> { }), "listenerPort=shared destination=Q1");
+
+        assertThat(Ports.all()).hasSize(1);
     }
 
     @Test

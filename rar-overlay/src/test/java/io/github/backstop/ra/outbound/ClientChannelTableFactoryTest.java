@@ -61,7 +61,7 @@ class ClientChannelTableFactoryTest {
                 "ccdtURL=AMQCLCHL.TAB is not allowed: blank, or a URL with file:, http:, https: or ftp:");
         managed.setCcdtURL("file:/etc/mq/ccdt.json");
         assertThatThrownBy(this::send).hasMessageContaining("queueManager= is not allowed: with ccdtURL");
-        managed.setQueueManager("*SHOP");
-        assertThatThrownBy(this::send).hasMessageContaining("queueManager=*SHOP is not allowed");
+        managed.setQueueManager("SHOP*");
+        assertThatThrownBy(this::send).hasMessageContaining("queueManager=SHOP* is not allowed");
     }
 }

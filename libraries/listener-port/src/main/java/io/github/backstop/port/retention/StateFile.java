@@ -50,6 +50,18 @@ public final class StateFile implements StateMemory {
         return name.toString();
     }
 
+    /** Renames the file saved under the port's former name, unless the port already has its own. */
+    public synchronized void takeOver(String formerName) {
+        Path former = file.resolveSibling(fileName(formerName) + ".properties");
+        try {
+            if (Files.exists(former) && !Files.exists(file)) {
+                Files.move(former, file, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (IOException e) {
+            log.write(PortMessage.STATE_NOT_READ, port, former, e);
+        }
+    }
+
     @Override
     public synchronized Optional<LeftState> recall() {
         if (!Files.exists(file)) {

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import io.github.backstop.port.retention.StateFile;
+import io.github.backstop.ra.config.ActivationConfig;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.util.List;
+import java.util.Optional;
+
+/** Names a bean's port, and finds the state saved under that name. */
+final class PortNames {
+    private PortNames() { }
+
+    static String of(MessageEndpointFactory factory, ActivationConfig config, List<String> taken) {
+        if (!config.listenerPort().isBlank()) {
+            return config.listenerPort();
+        }
+        String bean = BeanName.of(factory);
+        String name = bean;
+        // a deployment descriptor can declare one class as several beans, which WildFly's name does not tell apart
+        for (int n = 1; BeanName.isGeneric(factory) && taken.contains(name); n++) {
+            name = bean + "/" + config.destination() + (n == 1 ? "" : "/" + n);
+        }
+        return name;
+    }
+
+    /** The first release named an unnamed port on WildFly after the activation, and saved its state under that. */
+    static Optional<StateFile> stateFile(MessageEndpointFactory factory, ActivationConfig config, String port) {
+        Optional<StateFile> file = config.stateDirectory().map(directory -> new StateFile(directory, port));
+        if (config.listenerPort().isBlank() && BeanName.isGeneric(factory)) {
+            file.ifPresent(state -> state.takeOver(factory.getActivationName()));
+        }
+        return file;
+    }
+}
