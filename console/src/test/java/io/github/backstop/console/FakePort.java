@@ -27,7 +27,8 @@ final class FakePort {
     /** With something in each attribute, and with a message. */
     static FakePort full(String name) {
         PortMXBean.Message message = of(PortMXBean.Message.class, Map.of("MessageId", "ID:4711", "BackoutCount", 3,
-                "PutTime", "2026-01-02T03:04:05Z", "Priority", 4, "Persistent", true, "Length", 12, "Format", "MQSTR"));
+                "PutTime", "2026-01-02T03:04:05Z", "Priority", 4, "Persistent", true, "Length", 12, "Format", "MQSTR",
+                "Origin", "REFUNDS"));
         return new FakePort(name, "STOPPED").with("StoppedBy", "POISON").with("Reason", "after 3 failed deliveries")
                 .with("LastFailedMessageId", "ID:4711").with("LastFailedDeliveryCount", 3)
                 .with("LastFailure", "shop.NoStock: sold out").with("LastFailureTime", "2026-01-02T03:04:05Z")

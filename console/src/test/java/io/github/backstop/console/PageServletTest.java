@@ -146,6 +146,7 @@ class PageServletTest {
     void listsAndOpensMessagesAndOffersWhatFitsThePlace() throws Exception {
         FakePort.full("orders").in(server);
 
+        assertThat(part("/port/messages", "BACKOUT")).contains("from REFUNDS");
         assertThat(part("/port/messages", "INPUT")).contains("ID:4711", "backed out 3 times", "12 bytes",
                 "data-action=\"move\"", "data-action=\"skip\"", "data-action=\"delete\"");
         assertThat(part("/port/messages", "BACKOUT")).contains("data-action=\"resend\"").doesNotContain("skip");

@@ -131,6 +131,8 @@ public interface PortMXBean {
 
         int getBackoutCount();
 
+        String getOrigin();
+
         String getPutTime();
 
         int getPriority();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What operators ask of a port is done by its provider, and recorded by the port. Decision 0093. */
+/** What operators ask of a port is done by its provider, and recorded by the port. */
 class MessageOperationsTest {
     private final List<String> asked = new ArrayList<>();
     private String refusal;

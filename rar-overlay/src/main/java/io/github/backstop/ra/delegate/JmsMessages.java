@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 
 /**
  * What operators do with messages behind a wrapped adapter, by the connection factory that moves the port's messages: a
- * message is found by a selector on JMSMessageID. Decision 0093.
+ * message is found by a selector on JMSMessageID.
  */
 public final class JmsMessages implements QueuedMessages {
     private static final Duration LONGEST = Duration.ofSeconds(60);

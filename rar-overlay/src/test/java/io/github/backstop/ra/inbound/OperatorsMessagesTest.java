@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators do with messages behind a stopped port, each in one unit of work. Decision 0093. */
+/** What operators do with messages behind a stopped port, each in one unit of work. */
 @Tag("client")
 class OperatorsMessagesTest {
     private static final String QUEUES = "DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOQNAME(BOQ)\n"

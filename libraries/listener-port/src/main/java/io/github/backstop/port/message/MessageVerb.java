@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 
-/** What an operator can do with one message, each in one unit of work. Decision 0093. */
+/** What an operator can do with one message, each in one unit of work. */
 public enum MessageVerb {
     /** To the backout queue; where there is none, or it refuses, to the dead-letter queue with its header. */
     MOVE(INPUT),
