@@ -39,10 +39,10 @@ record ClientProperty(PropertyDefinition<?> definition, String key, Function<Str
                 .withAllowed(AllowedValues.range(0, most)));
     }
 
-    /** A boolean, true by default, that the client takes as 1 or 0. */
+    /** A boolean, true by default, that the client takes as 1 or 0. IBM's configurations also say YES or NO. */
     static ClientProperty enabled(String name, String key, String meaning) {
-        PropertyDefinition<Boolean> definition = PropertyDefinition.of(name, Boolean.class, true, meaning);
-        return new ClientProperty(definition, key, text -> definition.parse(text) ? 1 : 0);
+        return parsed(name, key, "true", meaning, "true, false, YES or NO",
+                Map.of("TRUE", 1, "YES", 1, "FALSE", 0, "NO", 0)::get);
     }
 
     static ClientProperty choice(String name, String key, String usual, String meaning, Map<String, Integer> values) {

@@ -51,6 +51,7 @@ class SecureConnectionTest {
     @ValueSource(strings = {"sslPeerName=CN=QM*", "sslKeyStore=both.p12 sslKeyAlias=app",
         "transportType=BINDINGS_THEN_CLIENT", "sslResetCount=40000 sslFipsRequired=false",
         "CCSID=1208 shareConvAllowed=false failIfQuiesce=false providerVersion=8 cloneSupport=enabled",
+        "shareConvAllowed=YES failIfQuiesce=no",
         "wildcardFormat=CHAR sendCheckCount=5 targetClientMatching=false tempQPrefix=T.* tempTopicPrefix=t",
         "arbitraryProperties=USER_AUTHENTICATION_MQCSP=\"true\",MDREAD=YES,XMSC_WMQ_MAP_NAME_STYLE=false"})
     void connectsWithMutualTlsAndAPassword(String changes) throws Exception {

@@ -8,6 +8,8 @@ import javax.naming.NamingException;
 
 /** Finds what a property names in JNDI. */
 public final class JndiLookup {
+    private static final String WILDFLY_ROOT = "java:/";
+
     private JndiLookup() { }
 
     /**
@@ -17,7 +19,7 @@ public final class JndiLookup {
     public static <T> T find(PropertyDefinition<String> property, String name, String what, Class<T> type) {
         Object found;
         try {
-            found = new InitialContext().lookup(name);
+            found = lookUp(name);
         } catch (NamingException e) {
             throw refused(property, name, what, "the lookup failed: "
                     + (e.getExplanation() == null ? e : e.getExplanation()));
@@ -26,6 +28,19 @@ public final class JndiLookup {
             throw refused(property, name, what, found == null ? "nothing was found" : kind(found, type));
         }
         return type.cast(found);
+    }
+
+    /** What WildFly calls java:/jms/orders is jms/orders on other servers. */
+    private static Object lookUp(String name) throws NamingException {
+        try {
+            return new InitialContext().lookup(name);
+        } catch (NamingException unbound) {
+            // with another colon, JNDI would take the rest for the URL of a remote directory
+            if (!name.startsWith(WILDFLY_ROOT) || name.indexOf(':', WILDFLY_ROOT.length()) >= 0) {
+                throw unbound;
+            }
+            return new InitialContext().lookup(name.substring(WILDFLY_ROOT.length()));
+        }
     }
 
     /** The same class of another loader is not the same class. */
