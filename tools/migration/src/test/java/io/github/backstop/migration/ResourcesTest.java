@@ -110,7 +110,7 @@ class ResourcesTest {
 
         assertThat(cell.migrate()).contains("BSTP0706W");
         assertThat(cell.written("wildfly.cli") + cell.descriptor("jboss-ejb3.xml"))
-                .contains("$${user.name}", "$${user.home}").doesNotContainPattern("[^$]\\$\\{");
+                .contains("$_{user.name}", "$_{user.home}").doesNotContain("${");
         assertThat(cell.written("payara.sh") + cell.descriptor("glassfish-ejb-jar.xml")
                 + cell.written("liberty-server.xml")).contains("$_{user.name}").doesNotContain("${user");
     }

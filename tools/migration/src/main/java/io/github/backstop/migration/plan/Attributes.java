@@ -84,6 +84,8 @@ final class Attributes {
     private static String remedy(String name) {
         if (name.matches("(connection|session|thread)Pool\\..*")) {
             return "tune the new server's pool if you need it";
+        } else if (name.matches("sslCRL|sslCertStores")) {
+            return "revoked certificates are accepted until you turn on the JVM's checks, see docs/tls.md";
         } else if (name.startsWith("clientReconnect")) {
             return "ports and pools reconnect by themselves, see recoveryRetries";
         } else if (name.matches("(?i)(SERVER.SESSION.POOL|MQJMS.?POOLING|poolTimeout).*")) {

@@ -119,7 +119,7 @@ final class Credentials {
         String cipher = enabled.isEmpty() ? ANY_CIPHER : enabled.get(0).replaceFirst("^SSL_(?=.*_AES_)", "TLS_");
         if (enabled.size() != 1) {
             from.report(Kind.TLS, "has " + (enabled.isEmpty() ? "no cipher suite" : "the cipher suites " + enabled)
-                    + " and gets sslCipherSuite=" + cipher + "; check that against the channel's SSLCIPH");
+                    + " and gets sslCipherSuite=" + cipher + "; if the channel's SSLCIPH names one cipher, set that");
         }
         return cipher;
     }

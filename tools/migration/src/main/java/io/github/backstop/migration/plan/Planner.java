@@ -172,8 +172,8 @@ public final class Planner {
                     .forEach(bound -> texts.addAll(List.of(bound.reference().name(), bound.jndiName())));
         }
         texts.stream().filter(text -> text.contains("${")).forEach(text -> findings.add(Kind.EXPRESSION,
-                server.source(), text + " is not resolved by a WebSphere variable and stays plain text. Payara and "
-                        + "Liberty cannot escape ${ and get $_{ instead; define the variable or change the text"));
+                server.source(), text + " is not resolved by a WebSphere variable. It is written with $_{ so that the "
+                        + "new server does not expand it; define the variable or change the text"));
     }
 
     private void members() {

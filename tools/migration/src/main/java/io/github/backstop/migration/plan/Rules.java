@@ -25,7 +25,6 @@ final class Rules {
             carry("receiveExitInit", "rcvExitInitData"),
             carry("sslCipherSuite", "SSLCIPHERSUITE"),
             carry("sslPeerName"),
-            carry("sslCertStores", "sslCRL"),
             carry("sslResetCount").unless("0"),
             carry("sslFipsRequired").unless("false"),
             carry("sslSocketFactory"),

@@ -22,7 +22,7 @@ public final class AsadminCommands {
             commands.add(command(List.of("create-connector-resource", "--poolname", pool.name()), pool.jndiName()));
         });
         plan.destinations().forEach(destination -> commands.add(adminObject("jakarta.jms." + destination.type(),
-                Dialect.PAYARA.text(destination.properties()), destination.jndiName())));
+                Dialect.text(destination.properties()), destination.jndiName())));
         plan.ports().forEach(port -> commands.add(adminObject("io.github.backstop.ra.ListenerPortSettings",
                 Dialect.PAYARA.properties(port), port.jndiName())));
         return commands;
@@ -38,7 +38,7 @@ public final class AsadminCommands {
         if (operand.startsWith("-")) {
             words.add("--");
         }
-        words.add(Dialect.PAYARA.text(operand));
+        words.add(Dialect.text(operand));
         return words;
     }
 

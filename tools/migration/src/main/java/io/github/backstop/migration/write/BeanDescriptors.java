@@ -73,7 +73,7 @@ final class BeanDescriptors {
     private String payara() {
         XmlWriter xml = new XmlWriter().open("glassfish-ejb-jar").open("enterprise-beans");
         beans.forEach((name, bean) -> {
-            references(xml.open("ejb").text("ejb-name", Dialect.PAYARA.text(name)), bean.references, Dialect.PAYARA);
+            references(xml.open("ejb").text("ejb-name", Dialect.text(name)), bean.references, Dialect.PAYARA);
             if (bean.port != null) {
                 xml.open("mdb-resource-adapter").text("resource-adapter-mid", "backstop");
                 activation(xml, Dialect.PAYARA.activation(bean.port, bean.binding));
@@ -93,7 +93,7 @@ final class BeanDescriptors {
             if (bean.type.equals("entity")) {
                 return; // WildFly has none, and the report says so
             }
-            xml.open(bean.type).text("ejb-name", Dialect.WILDFLY.text(name));
+            xml.open(bean.type).text("ejb-name", Dialect.text(name));
             if (bean.port != null) {
                 activation(xml, Dialect.WILDFLY.activation(bean.port, bean.binding));
             }
@@ -101,7 +101,7 @@ final class BeanDescriptors {
         });
         xml.close().open("assembly-descriptor");
         listeners().forEach(bean -> xml.open("r:resource-adapter-binding")
-                .text("ejb-name", Dialect.WILDFLY.text(bean.bean())).text("r:resource-adapter-name", "backstop.rar")
+                .text("ejb-name", Dialect.text(bean.bean())).text("r:resource-adapter-name", "backstop.rar")
                 .close());
         return xml.finish();
     }
@@ -109,9 +109,9 @@ final class BeanDescriptors {
     private static XmlWriter references(XmlWriter xml, List<BoundReference> references, Dialect dialect) {
         for (Reference.Type type : Reference.Type.values()) {
             references.stream().filter(bound -> isWrittenAs(type, bound, dialect)).forEach(bound -> xml
-                    .open(type.element()).text(type.nameElement(), dialect.text(bound.reference().name()))
+                    .open(type.element()).text(type.nameElement(), Dialect.text(bound.reference().name()))
                     .text(dialect == Dialect.PAYARA ? "jndi-name" : "lookup-name",
-                            dialect.text(dialect.jndi(bound.jndiName()))).close());
+                            Dialect.text(dialect.jndi(bound.jndiName()))).close());
         }
         return xml;
     }

@@ -17,15 +17,15 @@ enum Dialect {
         this.environment = environment;
     }
 
-    /** Keeps the server from expanding an expression. Only WildFly has an escape for that. */
-    String text(String value) {
-        if (!value.contains("${")) {
-            return value;
-        }
-        return this == WILDFLY ? value.replace("$", "$$") : value.replace("${", "$_{");
+    /**
+     * Keeps the server from expanding an expression. Payara and Liberty have no escape for that, and WildFly expands an
+     * adapter's properties a second time after it has removed its own.
+     */
+    static String text(String value) {
+        return value.replace("${", "$_{");
     }
 
-    Map<String, String> text(Map<String, String> properties) {
+    static Map<String, String> text(Map<String, String> properties) {
         Map<String, String> escaped = new LinkedHashMap<>(properties);
         escaped.replaceAll((name, value) -> text(value));
         return escaped;

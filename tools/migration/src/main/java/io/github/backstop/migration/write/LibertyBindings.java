@@ -107,7 +107,7 @@ final class LibertyBindings {
     /** Liberty waits for the destination that a bean names, unless the binding names another. */
     private void bind(String bean, Element binding, String specification, String destination) {
         binding.setAttribute(specification, specifications.get(bean));
-        beans.overridingDestination(bean).map(Dialect.LIBERTY::text)
+        beans.overridingDestination(bean).map(Dialect::text)
                 .ifPresent(jndiName -> binding.setAttribute(destination, jndiName));
     }
 
@@ -116,7 +116,7 @@ final class LibertyBindings {
         for (Element alias : children(reference, aliasElement)) {
             String factory = factories.get(List.of(resource, alias.getAttribute(aliasAttribute).strip()));
             if (factory != null) {
-                reference.setAttribute(target, Dialect.LIBERTY.text(factory));
+                reference.setAttribute(target, Dialect.text(factory));
                 reference.removeAttribute("loginConfigurationName");
                 reference.removeChild(alias);
             }

@@ -27,7 +27,7 @@ final class LibertyServer {
     }
 
     static String specificationId(BeanBinding bean) {
-        return LIBERTY.text(withoutSuffix(bean.application()) + "/" + withoutSuffix(bean.module()) + "/" + bean.bean());
+        return Dialect.text(withoutSuffix(bean.application()) + "/" + withoutSuffix(bean.module()) + "/" + bean.bean());
     }
 
     private String write(ServerPlan plan) {
@@ -41,7 +41,7 @@ final class LibertyServer {
         }
         for (DestinationPlan destination : plan.destinations()) {
             element("jms" + destination.type(), destination.jndiName(), Map.of("jndiName", destination.jndiName()),
-                    LIBERTY.text(destination.properties()));
+                    Dialect.text(destination.properties()));
         }
         for (PortPlan port : plan.ports()) {
             element("adminObject", port.jndiName(), Map.of("jndiName", port.jndiName()), LIBERTY.properties(port));
@@ -51,7 +51,7 @@ final class LibertyServer {
         }
         plan.applications().stream().filter(application -> application.archive().isPresent())
                 .map(ArchiveCopy::fileName).forEach(file -> xml.empty(file.endsWith(".jar") ? "ejbApplication"
-                        : "application", Map.of("location", LIBERTY.text(file))));
+                        : "application", Map.of("location", Dialect.text(file))));
         return xml.finish();
     }
 
@@ -69,7 +69,7 @@ final class LibertyServer {
     private void element(String name, String id, Map<String, String> attributes, Map<String, String> properties) {
         Map<String, String> all = new LinkedHashMap<>(Map.of("id", id));
         all.putAll(sorted(attributes));
-        xml.open(name, LIBERTY.text(all)).empty("properties.backstop", properties).close();
+        xml.open(name, Dialect.text(all)).empty("properties.backstop", properties).close();
     }
 
     private static Map<String, String> sorted(Map<String, String> attributes) {

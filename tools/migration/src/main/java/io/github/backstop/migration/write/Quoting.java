@@ -13,11 +13,10 @@ final class Quoting {
         return word.matches("[A-Za-z0-9_./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** The value of {@code --property}: asadmin splits it at colons and equals signs that have no backslash. */
+    /** The value of {@code --property}: asadmin acts on colons, equals signs and quotes that have no backslash. */
     static String properties(Map<String, String> properties) {
         return properties.entrySet().stream().map(property -> property.getKey() + "="
-                + property.getValue().replace("\\", "\\\\").replace(":", "\\:").replace("=", "\\=")
-                        .replace("\"", "\\\"")).collect(Collectors.joining(":"));
+                + property.getValue().replaceAll("[\\\\:=\"']", "\\\\$0")).collect(Collectors.joining(":"));
     }
 
     /** A string of WildFly's command line. */

@@ -32,7 +32,7 @@ final class WildFlyCommands {
         }
         for (DestinationPlan destination : plan.destinations()) {
             adminObject(destination.jndiName(), "Backstop" + destination.type(), destination.jndiName(),
-                    Dialect.WILDFLY.text(destination.properties()));
+                    Dialect.text(destination.properties()));
         }
         script.append("run-batch\n");
         line(":activate");
@@ -46,6 +46,9 @@ final class WildFlyCommands {
         String recovery = properties.containsKey("userName") && properties.containsKey("password")
                 ? ", recovery-username=" + Quoting.cli(properties.get("userName")) + ", recovery-password="
                         + Quoting.cli(properties.get("password")) : "";
+        if (recovery.isEmpty() && pool.xa()) {
+            script.append("# For XA recovery, add recovery-username and recovery-password to the next line.\n");
+        }
         line(at + ":add(class-name=io.github.backstop.ra.outbound.BackstopManaged" + pool.type() + ", jndi-name="
                 + jndi(pool.jndiName()) + ", enabled=true"
                 + (pool.maximum().isEmpty() ? "" : ", max-pool-size=" + pool.maximum()) + recovery + ")");
@@ -64,7 +67,7 @@ final class WildFlyCommands {
     }
 
     private static String jndi(String name) {
-        return Quoting.cli(Dialect.WILDFLY.text(Dialect.WILDFLY.jndi(name)));
+        return Quoting.cli(Dialect.text(Dialect.WILDFLY.jndi(name)));
     }
 
     private void properties(String at, Map<String, String> properties) {

@@ -28,6 +28,7 @@ class QuotingTest {
         properties.put("hostName", "::1");
         properties.put("clientId", "a=b\\c");
         assertThat(Quoting.properties(properties)).isEqualTo("hostName=\\:\\:1:clientId=a\\=b\\\\c");
+        assertThat(Quoting.properties(Map.of("a", "it's \"b\""))).isEqualTo("a=it\\'s \\\"b\\\"");
     }
 
     @Test
