@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static io.github.backstop.servers.ServerContract.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.migration.MigrateCommand;
+import io.github.backstop.qmgr.QueuedMessage;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import picocli.CommandLine;
+
+/** One command migrates a cell. Its output runs unedited, given the secrets and the application's data source. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class MigrationContract {
+
+    static final String OUTPUT = "out/node1.server1/";
+
+    OrderBackend backend;
+    ServerProcess server;
+    private ServerPorts ports;
+
+    /** Starts {@link #server} and installs {@link #OUTPUT}. */
+    abstract void install(Site site) throws Exception;
+
+    @BeforeAll
+    void migrate() throws Exception {
+        backend = new OrderBackend(getClass().getSimpleName(), "returns");
+        backend.queueManager().mqsc("""
+                DEFINE QLOCAL(ORDERS.LEGACY)
+                DEFINE QLOCAL(ORDERS.RETURNS)
+                DEFINE CHANNEL(RETURNS.SVRCONN) CHLTYPE(SVRCONN) SSLCIPH(ANY_TLS12_OR_HIGHER) SSLCAUTH(REQUIRED)
+                SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('returns') AUTHADD(CONNECT,INQ)
+                SET AUTHREC PROFILE('ORDERS.**') OBJTYPE(QUEUE) PRINCIPAL('returns') AUTHADD(PUT,INQ)
+                """);
+        Site site = backend.site();
+        assertThat(new CommandLine(new MigrateCommand()).execute(WebSphereCell.create(site).toString(),
+                site.directory().resolve("out").toString())).isZero();
+        site.write(Files.readString(site.directory().resolve(OUTPUT + "secrets.env"))
+                .replaceAll("MQ_NODE1_\\w+_PASSWORD=", "$0" + OrderBackend.PASSWORD)
+                .replaceAll("MQ_(KEYS|TRUST)_PASSWORD=", "$0" + OrderBackend.STORE_PASSWORD)
+                .replace("MQ_KEYS_FILE=", "MQ_KEYS_FILE=" + site.directory().resolve("orders.p12"))
+                .replace("MQ_TRUST_FILE=", "MQ_TRUST_FILE=" + site.directory().resolve("trust.p12")), "server.env");
+        install(site);
+        ports = ServerPorts.of(server.java());
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        try (AutoCloseable last = backend; AutoCloseable second = server; AutoCloseable first = ports) {
+            // closes whatever was started, also after a failed installation
+        }
+    }
+
+    /** Returns the parts of the example's set-up file that create its data source. */
+    final String dataSource(String file, String parts) throws IOException {
+        return Pattern.compile(parts).matcher(backend.setup(file)).results().map(part -> part.group() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private ServerPort awaitState(String name, String state) {
+        ServerPort port = ports.port(name);
+        soon().untilAsserted(() -> assertThat(port.state()).as(() -> port + port.text("Reason")).isEqualTo(state));
+        return port;
+    }
+
+    private List<QueuedMessage> replies(String text) {
+        return backend.messages("ORDERS.REPLY").stream()
+                .filter(reply -> new String(reply.data(), Charset.forName("IBM500")).equals(text)).toList();
+    }
+
+    private QueuedMessage awaitReply(String text) {
+        return soon().alias(text).until(() -> replies(text), found -> found.size() == 1).get(0);
+    }
+
+    private void awaitStop(String port, String queue, int deliveries) {
+        awaitState(port, "STOPPED");
+        soon().untilAsserted(() -> assertThat(backend.messages(queue))
+                .extracting(message -> message.descriptor().backoutCount()).containsExactly(deliveries));
+    }
+
+    @Test
+    void theOrderExampleReceivesRepliesAndStopsOnPoison() throws Exception {
+        backend.send("ORDERS.IN", "A1,BOLT,5");
+        assertThat(awaitReply("ACCEPTED A1").descriptor().priority()).isEqualTo(7);
+
+        backend.send("ORDERS.IN", "P1,ANVIL,1");
+        awaitStop("OrderPort", "ORDERS.IN", 3);
+        assertThat(ports.port("OrderPort").text("StoppedBy")).isEqualTo("POISON");
+        assertThat(backend.database().orders()).contains("A1").doesNotContain("P1");
+        assertThat(replies("ACCEPTED P1")).isEmpty();
+    }
+
+    @Test
+    void aBeanOfAnActivationSpecificationRepliesAsItsAliasAndStopsPastItsFailureCount() throws Exception {
+        backend.send("ORDERS.RETURNS", "42");
+        assertThat(awaitReply("RETURNED 42 by orders").descriptor().userIdentifier().strip()).isEqualTo("returns");
+
+        backend.send("ORDERS.RETURNS", "no number");
+        awaitStop("Returns", "ORDERS.RETURNS", 2);
+    }
+
+    @Test
+    void anEjb20ModuleKeepsItsReferencesAndItsSelector() throws Exception {
+        backend.send("queue:///ORDERS.LEGACY?priority=9", "L0,NUT,1");
+        backend.send("ORDERS.LEGACY", "L1,NUT,1");
+
+        awaitReply("ACCEPTED L1");
+        assertThat(backend.texts("ORDERS.LEGACY")).containsExactly("L0,NUT,1");
+    }
+
+    @Test
+    void aWebModuleSendsThroughItsReferences() {
+        assertThat(awaitReply("OPEN").descriptor().userIdentifier().strip()).isEqualTo("orders");
+    }
+
+    @Test
+    void namesAndDescriptionsStayText() {
+        assertThat(awaitState("Legacy $_{user.name}", "STARTED").text("SettingsInForce"))
+                .contains("in $_{user.home}");
+        soon().untilAsserted(() -> assertThat(ports.port("OrderPort").text("SettingsInForce"))
+                .contains("$HOME `pwd` it's \"a=b\": c\\d, (e) <f> #g"));
+    }
+}

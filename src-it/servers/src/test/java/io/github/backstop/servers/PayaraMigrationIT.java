@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+class PayaraMigrationIT extends MigrationContract {
+
+    @Override
+    void install(Site site) throws Exception {
+        Payara payara = new Payara();
+        server = payara.launch(site);
+        payara.configure(site, site.write(dataSource("payara.asadmin", "create-jdbc-.*")
+                + "deploy backstop.rar\n", "before.asadmin"));
+        // the unpacked asadmin is not executable, so a function stands for it
+        new Command(site.directory(), "migration", "bash", "-c", "asadmin() { bash \"$0\" --host 127.0.0.1 --port "
+                + payara.adminPort() + " \"$@\"; }; . " + OUTPUT + "payara.sh; asadmin deploy " + OUTPUT
+                + "apps/shop.ear", Site.server("payara").resolve("bin/asadmin")).run();
+    }
+}

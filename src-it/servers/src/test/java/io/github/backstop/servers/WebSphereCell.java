@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.apache.tomcat.jakartaee.EESpecProfiles;
+import org.apache.tomcat.jakartaee.Migration;
+
+/**
+ * A cell with shop.ear installed, in the javax namespace and without any other server's descriptors. The EAR holds the
+ * order example, the same bean as an EJB 2.0 module, an annotated bean and a web module.
+ */
+final class WebSphereCell {
+
+    private static final String EJB_JAR = "META-INF/ejb-jar.xml";
+
+    private WebSphereCell() { }
+
+    static Path create(Site site) throws IOException {
+        Path cell = site.copy(Path.of("src/test/resources/migration/cell"), "cell");
+        site.write("<VariableMap><entries symbolicName='MQ_PORT' value='" + site.mqPort() + "'/></VariableMap>",
+                "cell/nodes/node1/variables.xml");
+        Path application = cell.resolve("applications/shop.ear");
+        Path ear = site.directory().resolve("jakarta.ear");
+        try (FileSystem modules = FileSystems.newFileSystem(ear, Map.of("create", "true"))) {
+            orders(site, modules.getPath("order-service.jar"), descriptor -> descriptor.replace(
+                    "https://jakarta.ee/xml/ns/jakartaee\" version=\"4.0",
+                    "http://java.sun.com/xml/ns/javaee\" version=\"3.0"));
+            String ejb20 = Files.readString(application.resolve("deployments/shop/legacy.jar/" + EJB_JAR));
+            orders(site, modules.getPath("legacy.jar"), descriptor -> ejb20);
+            oneClass(modules.getPath("returns.jar"), "", "ReturnBean");
+            oneClass(modules.getPath("shop.war"), "WEB-INF/classes/", "OpeningListener");
+        }
+        Migration toJavax = new Migration();
+        toJavax.setEESpecProfile(EESpecProfiles.JEE8);
+        toJavax.setSource(ear.toFile());
+        toJavax.setDestination(application.resolve("shop.ear").toFile());
+        toJavax.execute();
+        assertThat(toJavax.hasConverted()).isTrue();
+        return cell;
+    }
+
+    private static void orders(Site site, Path module, UnaryOperator<String> descriptor) throws IOException {
+        Files.copy(site.directory().resolve("order-service.jar"), module);
+        try (FileSystem jar = FileSystems.newFileSystem(module)) {
+            for (String binding : List.of("glassfish-ejb-jar.xml", "jboss-ejb3.xml", "ibm-ejb-jar-bnd.xml")) {
+                Files.delete(jar.getPath("META-INF", binding));
+            }
+            Files.writeString(jar.getPath(EJB_JAR), descriptor.apply(Files.readString(jar.getPath(EJB_JAR))));
+        }
+    }
+
+    private static void oneClass(Path module, String prefix, String name) throws IOException {
+        String file = "io/github/backstop/servers/migrated/" + name + ".class";
+        try (FileSystem jar = FileSystems.newFileSystem(module, Map.of("create", "true"));
+                InputStream bytes = WebSphereCell.class.getResourceAsStream("/" + file)) {
+            Files.createDirectories(jar.getPath(prefix + file).getParent());
+            Files.copy(bytes, jar.getPath(prefix + file));
+        }
+    }
+}
