@@ -64,6 +64,13 @@ class BindingsTest {
     }
 
     @Test
+    void aBindingForAnUndeclaredReferenceIsAFinding() throws Exception {
+        cell.ejbJar("2.1").write(TestCell.MODULE + "ibm-ejb-jar-bnd.xmi", XMI_BINDING.formatted("ClaimsPort"));
+
+        assertThat(cell.migrate()).contains("binding (jms/ClaimsQCF)", "a reference that its descriptor lacks");
+    }
+
+    @Test
     void aStaleXmiFileIsIgnored() throws Exception {
         cell.ejbJar("3.0").write(TestCell.MODULE + "ibm-ejb-jar-bnd.xmi", XMI_BINDING.formatted("OldPort"));
 

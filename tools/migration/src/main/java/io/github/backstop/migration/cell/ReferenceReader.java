@@ -2,7 +2,6 @@
 package io.github.backstop.migration.cell;
 
 import io.github.backstop.migration.cell.ModuleConfig.Note;
-import io.github.backstop.migration.cell.Reference.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,7 +18,7 @@ final class ReferenceReader {
     private static final Set<String> HANDLED = Set.of("listener-port", "jca-adapter", "enterpriseBean", "ejbJar",
             "webapp", "message-destination", "virtual-host");
 
-    private record Declaration(Type type, XmlElement element) {
+    private record Declaration(Reference.Type type, XmlElement element) {
         String name() {
             return element.textOf(type.nameElement());
         }
@@ -45,7 +44,7 @@ final class ReferenceReader {
     void read(String bean, String beanType, XmlElement bindings, Optional<XmlElement> component) {
         Map<String, Declaration> unbound = new LinkedHashMap<>();
         Map<String, String> namesById = new HashMap<>();
-        for (Type type : Type.values()) {
+        for (Reference.Type type : Reference.Type.values()) {
             component.stream().flatMap(owner -> owner.children(type.element())).forEach(element -> {
                 Declaration declaration = new Declaration(type, element);
                 unbound.put(relative(declaration.name()), declaration);
@@ -53,12 +52,16 @@ final class ReferenceReader {
             });
         }
         for (XmlElement binding : bindings.children) {
-            Optional<Type> type = type(binding);
+            Optional<Reference.Type> type = type(binding);
             String name = binding.children.stream().filter(child -> child.name().startsWith("binding")).findFirst()
                     .map(link -> namesById.get(binding.referencedId(link.name()))).orElse(binding.get("name"));
             String resource = binding.get("binding-name") + binding.get("jndiName");
-            if (type.isEmpty() || name.isEmpty() || resource.isEmpty()) {
+            if (type.isEmpty()) {
                 other(binding);
+                continue;
+            } else if (name.isEmpty() || resource.isEmpty()) {
+                notes.add(new Note(binding.source(), "has a binding (" + name + resource + ") without a JNDI name, or "
+                        + "for a reference that its descriptor lacks; fix it and migrate again"));
                 continue;
             }
             Optional<Declaration> declared = Optional.ofNullable(unbound.remove(relative(name)));
@@ -98,11 +101,13 @@ final class ReferenceReader {
         return name.replaceFirst("^java:comp/env/", "");
     }
 
-    private static Optional<Type> type(XmlElement binding) {
+    private static Optional<Reference.Type> type(XmlElement binding) {
         return switch (binding.name()) {
-            case "resource-ref", "resRefBindings" -> Optional.of(Type.RESOURCE);
-            case "resource-env-ref", "resourceEnvRefBindings", "resEnvRefBindings" -> Optional.of(Type.RESOURCE_ENV);
-            case "message-destination-ref", "messageDestinationRefBindings" -> Optional.of(Type.MESSAGE_DESTINATION);
+            case "resource-ref", "resRefBindings" -> Optional.of(Reference.Type.RESOURCE);
+            case "resource-env-ref", "resourceEnvRefBindings", "resEnvRefBindings" ->
+                Optional.of(Reference.Type.RESOURCE_ENV);
+            case "message-destination-ref", "messageDestinationRefBindings" ->
+                Optional.of(Reference.Type.MESSAGE_DESTINATION);
             default -> Optional.empty();
         };
     }
