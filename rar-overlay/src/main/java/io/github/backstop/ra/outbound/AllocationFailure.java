@@ -20,7 +20,9 @@ final class AllocationFailure {
         boolean clientId = false;
         Throwable cause = refusal;
         for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++, cause = cause.getCause()) {
-            security |= cause instanceof jakarta.resource.spi.SecurityException;
+            // Liberty drops the adapter's exception and keeps only its cause
+            security |= cause instanceof jakarta.resource.spi.SecurityException
+                    || cause instanceof JMSSecurityException;
             clientId |= cause instanceof InvalidClientIDException;
             if (code == null && cause instanceof JMSException client) {
                 code = client.getErrorCode();
