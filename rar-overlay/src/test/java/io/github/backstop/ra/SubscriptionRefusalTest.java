@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Subscriptions that cannot be, or would not be what somebody asked for: B.5, C.4, decision 0075. */
+/** Subscriptions that cannot be, or would not be what somebody asked for: B.5, C.4. */
 class SubscriptionRefusalTest {
 
     private static BackstopActivationSpec topic(String... namesAndValues) throws Exception {

@@ -46,7 +46,8 @@ record Judgement(GuardedState guarded, Consumer consumer) {
         PortSettings settings = guarded.settings();
         if (providerCount <= 1 || !settings.stopBeforeDelivery() || consumer.wasStartedOnRequest()
                 || providerCount <= RetryPolicy.of(settings).deliveriesBeforeStop().orElse(Long.MAX_VALUE)
-                || guarded.deliveries.failed(messageId).isPresent()) {
+                || guarded.deliveries.failed(messageId).isPresent()
+                || messageId != null && guarded.deliveries.isInFlight(messageId)) {
             return false;
         }
         if (guarded.state().kind() != Kind.STOPPING) {

@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.asf;
 
+import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.PooledSession;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import java.util.function.Predicate;
 
 /** The listener of one session. The loaded reference becomes a message only inside {@code Session.run}. */
 final class LoadedMessage implements MessageListener {
 
-    private Predicate<Message> bean;
+    private Fetch.Bean bean;
     private boolean xa;
     private boolean backedOut;
 
-    static void fetch(PooledSession session, Predicate<Message> bean) throws JMSException {
+    static void fetch(PooledSession session, Fetch.Bean bean) throws JMSException {
         ((LoadedMessage) session.jms().getMessageListener()).run(session, bean);
     }
 
-    private void run(PooledSession session, Predicate<Message> receiver) {
+    private void run(PooledSession session, Fetch.Bean receiver) {
         bean = receiver;
         xa = session.isXa();
         backedOut = false;
@@ -35,7 +35,7 @@ final class LoadedMessage implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        if (!bean.test(message) && !xa) {
+        if (!bean.deliver(message) && !xa) {
             backedOut = true; // an exception is the only way to make the client do that
             throw new IllegalStateException("the message was not processed");
         }

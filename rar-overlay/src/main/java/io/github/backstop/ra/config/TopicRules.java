@@ -9,7 +9,7 @@ import io.github.backstop.port.settings.RequeueEngine;
 
 /**
  * What a port on a topic of IBM MQ cannot be asked for. The queue behind a subscription is known to IBM's client alone,
- * so nobody else can move what lies there (decision 0075).
+ * so nobody else can move what lies there.
  */
 final class TopicRules {
     static final String WITH = AdapterProperties.DESTINATION_TYPE.name() + "=" + SubscriptionSettings.TOPIC;

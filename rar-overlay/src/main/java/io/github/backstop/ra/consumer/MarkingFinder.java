@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -134,8 +133,8 @@ final class MarkingFinder implements Finder {
         }
 
         @Override
-        public void run(PooledSession session, Predicate<Message> bean) throws JMSException {
-            Optional.ofNullable(ContextLoader.callAsAdapter(() -> get(session))).ifPresent(bean::test);
+        public void run(PooledSession session, Bean bean) throws JMSException {
+            Optional.ofNullable(ContextLoader.callAsAdapter(() -> get(session))).ifPresent(bean::deliver);
         }
 
         private Message get(PooledSession session) throws JMSException {

@@ -13,6 +13,7 @@ import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Enumeration;
 import java.util.List;
@@ -89,8 +90,14 @@ final class SelectingBrowser {
     }
 
     private MessageReference markSelected(MessageReference selected) throws MQException {
+        List<MessageReference> sameCount = new ArrayList<>();
         MessageReference found = marks.search(selected.messageId(), CMQC.MQGMO_UNMARKED_BROWSE_MSG,
-                candidate -> candidate.backoutCount() == selected.backoutCount() && candidate.isSameMessage(selected));
+                candidate -> candidate.backoutCount() == selected.backoutCount() && sameCount.add(candidate)
+                        && candidate.isSameMessage(selected));
+        if (found == null && !sameCount.isEmpty()
+                && marks.search(selected.messageId(), CMQC.MQGMO_NONE, selected::isSameMessage) == null) {
+            found = sameCount.get(0); // the two APIs may read an invalid put time differently; the get still selects
+        }
         return found == null ? null : marks.find(found, MarkingFinder.MARK);
     }
 

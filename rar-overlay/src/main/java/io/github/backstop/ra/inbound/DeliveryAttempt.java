@@ -50,6 +50,9 @@ final class DeliveryAttempt {
     }
 
     private void deliver() throws ResourceException, NoSuchMethodException {
+        if (!session.isXa() && !session.lastDeliverySucceeded) {
+            loop.factory.requireBean(); // the server discards an instance that throws
+        }
         endpoint = loop.factory.createEndpoint(session.resource());
         try {
             if (session.isXa()) {
@@ -139,6 +142,7 @@ final class DeliveryAttempt {
             refused = true;
         }
         ClientLog.listen(loop.source().port());
+        session.lastDeliverySucceeded = !refused;
         return !refused;
     }
 

@@ -4,18 +4,20 @@ package io.github.backstop.ra.inbound;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Gets what a {@link Finder} has found, inside the transaction that the loop has begun. */
 @FunctionalInterface
 public interface Fetch {
 
-    /**
-     * Gets the message, if it is still there, and passes it to the bean.
-     *
-     * @param bean never throws; returns false if the message must go back to its queue
-     */
-    void run(PooledSession session, Predicate<Message> bean) throws JMSException;
+    /** Where a fetched message goes. */
+    @FunctionalInterface
+    interface Bean {
+        /** Never throws. Returns false if the message must go back to its queue. */
+        boolean deliver(Message message);
+    }
+
+    /** Gets the message, if it is still there, and passes it to the bean. */
+    void run(PooledSession session, Bean bean) throws JMSException;
 
     /** Returns the id of the message, if the finder knows it. */
     default Optional<String> messageId() {

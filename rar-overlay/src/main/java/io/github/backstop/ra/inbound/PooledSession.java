@@ -14,6 +14,7 @@ public final class PooledSession {
     private final boolean local;
     private final MessageSource source;
     private MessageConsumer consumer;
+    boolean lastDeliverySucceeded;
 
     PooledSession(Session session, CompletingXaResource resource, boolean local, MessageSource source) {
         this.session = session;

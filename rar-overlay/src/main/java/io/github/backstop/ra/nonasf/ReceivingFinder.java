@@ -2,6 +2,7 @@
 package io.github.backstop.ra.nonasf;
 
 import io.github.backstop.ra.inbound.DeliveryLoop;
+import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.loader.ContextLoader;
@@ -9,7 +10,6 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import java.time.Duration;
-import java.util.function.Predicate;
 
 /** Finds a message by receiving it: the transaction begins, then the wait. */
 record ReceivingFinder(DeliveryLoop loop, Duration timeout) implements Finder {
@@ -23,10 +23,10 @@ record ReceivingFinder(DeliveryLoop loop, Duration timeout) implements Finder {
     }
 
     /** A local transaction takes a batch; a failing message takes the others back with it. */
-    private void receive(PooledSession session, Predicate<Message> bean) throws JMSException {
+    private void receive(PooledSession session, Fetch.Bean bean) throws JMSException {
         int left = session.isLocallyTransacted() ? loop.settings().maximumMessages() : 1;
         Message message = ContextLoader.callAsAdapter(() -> await(session.consumer()));
-        while (message != null && bean.test(message) && --left > 0) {
+        while (message != null && bean.deliver(message) && --left > 0) {
             message = session.consumer().receiveNoWait();
         }
     }

@@ -3,6 +3,7 @@ package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.ra.log.AdapterMessage;
+import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -63,6 +64,11 @@ public final class GatedEndpointFactory implements MessageEndpointFactory {
     /** From now on these messages do not reach the bean; for one life of the consumer. */
     public void requeueWith(BackoutRequeue engine) {
         requeue = engine;
+    }
+
+    /** Throws if the server cannot create a bean without a container transaction, and would not say so. */
+    public void requireBean() throws ResourceException, NoSuchMethodException {
+        BeanProbe.run(factory);
     }
 
     /** Lets endpoints find out why a transaction rolled back. The registry may be null. */

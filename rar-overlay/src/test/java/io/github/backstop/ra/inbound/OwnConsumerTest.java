@@ -100,7 +100,7 @@ class OwnConsumerTest {
         assertThat(site.depth("Q1")).isZero();
     }
 
-    /** A session gets a message by its id, which others may have, too: the same bytes as sent, decision 0072. */
+    /** A session gets a message by its id, which others may have, too: the same bytes as sent. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void messagesWithOneIdAreEachDeliveredOnceAndEachMovedAfterThree(boolean transacted) throws Exception {
