@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What ports report about faults that each server handles in its own way. Transactions time out after 5 s. */
+class PortProblemsIT {
+
+    private final ClientQueues queues = new ClientQueues("QM1", ProblemBeans.PORTS.stream()
+            .map(queue -> "DEFINE QLOCAL(" + queue + ")").collect(Collectors.joining("\n")));
+    private final Site site = Site.prepare("problems", System.getProperty("servers.client"), queues.port(), List.of());
+
+    @AfterEach
+    void close() {
+        queues.close();
+    }
+
+    @Test
+    void onPayara() throws IOException {
+        ProblemBeans.write(site, "jdbc/bookings");
+        try (ServerProcess server = PayaraMicro.launch(site, site.guide("payara/first-port.asadmin", "micro.asadmin",
+                "deploy orders.jar", """
+                create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource \
+                --restype javax.sql.XADataSource bookings
+                set resources.jdbc-connection-pool.bookings.property.URL=jdbc:h2:mem:bookings
+                create-jdbc-resource --connectionpoolid bookings jdbc/bookings
+                deploy problems.jar"""))) {
+            PayaraMicro.awaitStart(server);
+            try (ServerPorts ports = ServerPorts.of(server.java())) {
+                // Payara looks for expired transactions every ten seconds.
+                namesEachCause(server, ports, "java:appserver/TransactionManager", 18);
+                for (String broken : List.of("BROKEN", "BROKEN_BMT")) {
+                    awaitText(ports.port(broken), "Stalled", "true");
+                    assertThat(queues.backoutCounts(broken)).containsExactly(0);
+                }
+            }
+            server.kill(); // a bean still hangs
+        }
+    }
+
+    @Test
+    void onWildFly() throws IOException {
+        ProblemBeans.write(site, "java:jboss/datasources/ExampleDS");
+        WildFly wildFly = new WildFly();
+        try (ServerProcess server = wildFly.launch(site, "-Dejb.resource-adapter-name=backstop.rar")) {
+            wildFly.configure(site, site.guide("wildfly/first-port.cli", "problems.cli", "deploy orders.jar",
+                    "/subsystem=transactions:write-attribute(name=default-timeout, value=5)\ndeploy problems.jar"));
+            try (ServerPorts ports = ServerPorts.of(server.java())) {
+                namesEachCause(server, ports, "java:/TransactionManager", 7);
+                awaitText(ports.port("BROKEN"), "Reason", "the price list is missing");
+                awaitText(ports.port("BROKEN_BMT"), "Reason", "the price list is missing");
+                awaitText(ports.port("HANG"), "Reason", "transaction timeout");
+                assertThat(ports.port("HANG").number("Delivered")).isEqualTo(2);
+            }
+            server.kill();
+        }
+    }
+
+    private void namesEachCause(ServerProcess server, ServerPorts ports, String transactionManager, int slowSeconds) {
+        Map.of("BROKEN", "any", "BROKEN_BMT", "any", "FLUSH", "flush", "PREPARE", "prepare " + transactionManager,
+                "SLOW", "wait " + slowSeconds, "HANG", "wait 600")
+                .forEach((queue, text) -> queues.send(queue, List.of(text)));
+        queues.send("GOOD_BMT", List.of("wait 0", "wait 0"));
+
+        awaitText(ports.port("GOOD_BMT"), "Committed", "2");
+        awaitText(ports.port("FLUSH"), "Reason", "commit failed before prepare");
+        awaitText(ports.port("PREPARE"), "Reason", "prepare refused");
+        awaitText(ports.port("SLOW"), "Reason", "cause: transaction timeout");
+        awaitText(ports.port("HANG"), "Problem", "has been running for");
+        server.awaitOutput("BSTP0364W port FLUSH: message ID:");
+    }
+
+    private static void awaitText(ServerPort port, String attribute, String text) {
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() ->
+                assertThat(port.text(attribute)).as("%s of %s", attribute, port).contains(text));
+    }
+}
