@@ -58,6 +58,7 @@ final class BrowserHandle implements QueueBrowser {
     }
 
     /** Fails once its browser is closed, so that an interrupted scan is not mistaken for the end of the queue. */
+    @SuppressWarnings("JdkObsolete") // QueueBrowser requires an Enumeration
     private record Cursor(Lease lease, QueueBrowser browser, Enumeration<?> messages) implements Enumeration<Message> {
         @Override
         public boolean hasMoreElements() {
