@@ -2,6 +2,7 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.XAConnection;
 import java.time.Instant;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ public final class BranchGuard {
         this.completer = completer;
         this.settings = settings;
         this.owner = owner;
-        qmid = Routes.qmid(connection);
+        qmid = MqConnections.queueManagerId(connection);
         completer.routes().reached(settings, qmid);
     }
 

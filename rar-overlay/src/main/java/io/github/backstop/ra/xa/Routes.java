@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import com.ibm.msg.client.jakarta.jms.JmsPropertyContext;
-import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.JMSException;
@@ -20,17 +18,6 @@ final class Routes {
 
     // guarded by this; the QMIDs that each has led to, least recently used first
     private final Map<ConnectionSettings, Set<String>> routes = new LinkedHashMap<>(16, 0.75f, true);
-
-    /** Blank if the client does not tell. */
-    static String qmid(XAConnection connection) {
-        try {
-            String id = connection instanceof JmsPropertyContext context
-                    ? context.getStringProperty(WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID) : null;
-            return id == null ? "" : id.trim();
-        } catch (JMSException e) {
-            return "";
-        }
-    }
 
     synchronized void reached(ConnectionSettings settings, String qmid) {
         Set<String> reached = routes.computeIfAbsent(settings.withoutClientId(), key -> new HashSet<>());
@@ -58,22 +45,12 @@ final class Routes {
         JMSException first = null;
         for (ConnectionSettings settings : to(decision)) {
             try {
-                return connect(settings, decision.qmid());
+                return new MqConnections(settings).xaConnection(decision.qmid());
             } catch (JMSException e) {
                 first = first == null ? e : first;
             }
         }
         throw first != null ? first
                 : new JMSException("no port or connection factory for this queue manager has been started");
-    }
-
-    private static XAConnection connect(ConnectionSettings settings, String wanted) throws JMSException {
-        XAConnection connection = new MqConnections(settings).xaConnection();
-        String reached = qmid(connection);
-        if (!reached.equals(wanted)) {
-            connection.close();
-            throw new JMSException("a different queue manager answered, QMID " + reached);
-        }
-        return connection;
     }
 }
