@@ -51,14 +51,16 @@ public class HealthServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         boolean ready = request.getServletPath().equals("/health") || request.getServletPath().equals("/health/ready");
-        List<PortView> down = ready ? readiness.down(ports.list()) : List.of();
+        List<PortView> all = ready ? ports.list() : List.of();
+        List<PortView> down = readiness.down(all);
         boolean known = ready && ConsoleSession.existing(request).map(ConsoleSession::caller)
                 .or(() -> Login.byHeader(request)).isPresent();
         String status = down.isEmpty() ? "UP" : "DOWN";
         JsonArrayBuilder checks = Json.createArrayBuilder();
         if (ready) {
             JsonObjectBuilder check = Json.createObjectBuilder().add("name", CHECK).add("status", status);
-            checks.add(known && !down.isEmpty() ? check.add("data", data(down)) : check);
+            JsonObject data = data(all, down).build();
+            checks.add(known && !data.isEmpty() ? check.add("data", data) : check);
         }
         if (known) {
             addTransactions(checks);
@@ -79,9 +81,12 @@ public class HealthServlet extends HttpServlet {
         }
     }
 
-    private static JsonObjectBuilder data(List<PortView> down) {
+    private static JsonObjectBuilder data(List<PortView> all, List<PortView> down) {
         JsonObjectBuilder data = Json.createObjectBuilder();
-        down.forEach(port -> data.add(port.name(), port.stoppedBy() + ": " + port.reason()
+        all.stream().filter(port -> !port.problem().isEmpty()).forEach(port -> data.add(port.name(),
+                (port.stalled() ? Readiness.STALLED : port.state()) + ": " + port.problem()));
+        down.stream().filter(port -> !port.stalled()).forEach(port -> data.add(port.name(),
+                port.stoppedBy() + ": " + port.reason()
                 + (port.advice().isEmpty() ? "" : "; " + port.advice())));
         return data;
     }

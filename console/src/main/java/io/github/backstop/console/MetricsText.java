@@ -68,6 +68,8 @@ final class MetricsText {
         metrics.stateSet(STATE, "The state that the port is in.");
         ports.forEach(port -> STATES.forEach(state -> metrics.sample(
                 labels(port, STATE, state.toLowerCase(Locale.ROOT)), state.equals(port.view().state()) ? 1 : 0)));
+        metrics.gauge("backstop_port_stalled", "", "1 if the port is started but cannot deliver.");
+        each(port -> port.stalled() ? 1 : 0);
     }
 
     private void failingMessages() {

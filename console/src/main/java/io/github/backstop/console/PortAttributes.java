@@ -19,7 +19,7 @@ final class PortAttributes {
         "Destination", "Delivered", "Committed", "RolledBack", "MaximumRetries", "MaximumSessions", "ActiveSessions",
         "LastFailedMessageId", "LastFailedDeliveryCount", "LastFailure", "LastFailureTime", "Engine",
         "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
-        "Stops", "Dispositions", "QueueDepths", "Cluster"};
+        "Stops", "Dispositions", "QueueDepths", "Cluster", "Problem", "Stalled", "Starting"};
 
     private final Map<String, Object> values = new HashMap<>();
 
@@ -35,7 +35,8 @@ final class PortAttributes {
                 number("RolledBack"), number("MaximumRetries"), number("MaximumSessions"), number("ActiveSessions"),
                 text("LastFailedMessageId"), number("LastFailedDeliveryCount"), text("LastFailure"),
                 text("LastFailureTime"), new MoverView(text("Engine"), text("EngineReason"), text("Consumer"),
-                number("Moved"), text("LastMovedMessageId"), text("LastMove")), text("Cluster"), settings());
+                number("Moved"), text("LastMovedMessageId"), text("LastMove")), text("Cluster"), settings(),
+                text("Problem"), flag("Stalled"), flag("Starting"));
     }
 
     private String text(String name) {
@@ -46,6 +47,10 @@ final class PortAttributes {
     private String whole(String name) {
         Object value = values.get(name);
         return value == null ? "" : value.toString();
+    }
+
+    private boolean flag(String name) {
+        return Boolean.TRUE.equals(values.get(name));
     }
 
     private long number(String name) {

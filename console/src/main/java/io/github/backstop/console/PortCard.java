@@ -64,7 +64,7 @@ final class PortCard {
     }
 
     private static String why(PortView port) {
-        if (port.isStarted() || port.reason().isEmpty() && port.stoppedBy().isEmpty()) {
+        if (port.problem().isEmpty() && (port.isStarted() || port.reason().isEmpty() && port.stoppedBy().isEmpty())) {
             return "";
         }
         String who = PortStory.stoppedBy(port);

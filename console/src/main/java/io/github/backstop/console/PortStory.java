@@ -9,7 +9,7 @@ final class PortStory {
 
     static String state(PortView port) {
         return switch (port.state()) {
-            case "STARTED" -> "Started";
+            case "STARTED" -> port.stalled() ? "Stalled" : "Started";
             case "STOPPING" -> "Stopping";
             case "STOPPED" -> port.isStarting() ? "Starting" : "Stopped";
             case "RECOVERING" -> "Recovering";
@@ -21,7 +21,7 @@ final class PortStory {
     /** Chooses colour and icon; the word beside them says the same. */
     static String look(PortView port) {
         return switch (port.state()) {
-            case "STARTED" -> "started";
+            case "STARTED" -> port.stalled() ? "stopped" : "started";
             case "STOPPED" -> stoppedLook(port);
             default -> "changing";
         };
@@ -64,7 +64,8 @@ final class PortStory {
 
     /** What {@link #stoppedBy} has not said already. */
     static String reason(PortView port) {
-        return port.stoppedBy().equals("OPERATOR") ? "" : port.reason();
+        String reason = port.stoppedBy().equals("OPERATOR") ? "" : port.reason();
+        return reason + (reason.isEmpty() || port.problem().isEmpty() ? "" : "; ") + port.problem();
     }
 
     static String next(PortView port) {

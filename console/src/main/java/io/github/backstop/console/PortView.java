@@ -26,7 +26,10 @@ record PortView(
         String lastFailureTime,
         MoverView mover,
         String cluster,
-        Map<String, String> settings) {
+        Map<String, String> settings,
+        String problem,
+        boolean stalled,
+        boolean connecting) {
 
     /** Whether other servers stop with it. */
     boolean hasCluster() {
@@ -37,9 +40,9 @@ record PortView(
         return "STARTED".equals(state);
     }
 
-    /** Nobody has stopped it: its first start is under way. */
+    /** Its first start, or a later one, is under way. */
     boolean isStarting() {
-        return "STOPPED".equals(state) && stoppedBy.isEmpty();
+        return "STOPPED".equals(state) && (stoppedBy.isEmpty() || connecting);
     }
 
     /** One message is to decide whether it is started. */

@@ -10,15 +10,16 @@ final class Readiness {
 
     /**
      * A system property of the server: which stops make it not ready, separated by commas, or NONE. Default
-     * {@value #DEFAULT}: a message, or messages, stopped the port, or it has lost its adapter.
+     * {@value #DEFAULT}: a message, or messages, stopped the port, it has lost its adapter, or it is stalled.
      */
     static final String PROPERTY = "backstop.health.down";
 
-    static final String DEFAULT = "POISON,SEQUENTIAL_FAILURES,NO_PLACE_FOR_MESSAGE,ADAPTER_STOPPED";
+    static final String DEFAULT = "POISON,SEQUENTIAL_FAILURES,NO_PLACE_FOR_MESSAGE,ADAPTER_STOPPED,STALLED";
+    static final String STALLED = "STALLED";
     private static final String NONE = "NONE";
     private static final Set<String> ALLOWED = Set.of("POISON", "SEQUENTIAL_FAILURES", "NO_PLACE_FOR_MESSAGE",
             "RECOVERY_EXHAUSTED", "CONSUMER_FAILED", "CONFIGURATION", "BEAN", "MEMBER", "OPERATOR", "INITIAL_STATE",
-            "ADAPTER_STOPPED");
+            "ADAPTER_STOPPED", STALLED);
 
     private final Set<String> down;
 
@@ -47,7 +48,11 @@ final class Readiness {
 
     /** Those that are in the way. */
     List<PortView> down(List<PortView> ports) {
-        return ports.stream().filter(port -> port.state().equals("STOPPED") || port.state().equals("STOPPING"))
-                .filter(port -> down.contains(port.stoppedBy())).toList();
+        return ports.stream().filter(this::isDown).toList();
+    }
+
+    private boolean isDown(PortView port) {
+        boolean stopped = port.state().equals("STOPPED") || port.state().equals("STOPPING");
+        return stopped ? down.contains(port.stoppedBy()) : port.stalled() && down.contains(STALLED);
     }
 }

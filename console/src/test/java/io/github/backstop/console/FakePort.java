@@ -66,6 +66,9 @@ final class FakePort {
     }
 
     private Object answer(String method, Class<?> type, Object[] arguments) {
+        if (method.startsWith("is")) {
+            return attributes.getOrDefault(method.substring("is".length()), false);
+        }
         if (!method.startsWith("get")) {
             asked.add(method + Arrays.toString(arguments));
             if (refusal != null) {

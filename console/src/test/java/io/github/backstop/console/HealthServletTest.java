@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 
 import javax.management.MBeanServer;
@@ -27,6 +28,31 @@ class HealthServletTest {
         }
         health.doGet(http.request(), http.response());
         return http;
+    }
+
+    @Test
+    void aStalledPortIsDownAndItsProblemIsShown() throws Exception {
+        new FakePort("orders", "STARTED").with("Stalled", true).with("Problem", "the bean <b> fails").in(server);
+
+        Http http = ask("/health", "Authorization", "Basic " + Base64.getEncoder().encodeToString(
+                "viewer:right".getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(http.status).isEqualTo(503);
+        assertThat(http.body.toString()).contains("STALLED: the bean <b> fails");
+        assertThat(Readiness.of("NONE").down(ports.list())).isEmpty();
+        assertThat(PortCard.of(ports.list().get(0), new Caller("alice", true), ""))
+                .contains("Stalled", "bean &lt;b&gt; fails");
+        assertThat(MetricsText.of(ports.signals(), ports.transactions(), Instant.EPOCH))
+                .contains("backstop_port_stalled{port=\"orders\"} 1");
+    }
+
+    @Test
+    void aPortThatStillDeliversOrIsConnectingIsUp() throws Exception {
+        new FakePort("orders", "STARTED").with("Problem", "one delivery hangs").in(server);
+        new FakePort("returns", "STOPPED").with("StoppedBy", "OPERATOR").with("Starting", true).in(server);
+
+        assertThat(ask("/health").status).isEqualTo(200);
+        assertThat(PortStory.state(ports.view("returns"))).isEqualTo("Starting");
     }
 
     @Test

@@ -17,6 +17,12 @@ public interface PortMXBean {
 
     String getAdvice();
 
+    String getProblem();
+
+    boolean isStalled();
+
+    boolean isStarting();
+
     String getApplication();
 
     String getDestination();
