@@ -124,6 +124,10 @@ public final class ChannelInstance {
         segments = segments + 1;
     }
 
+    public Traffic traffic() {
+        return socket.traffic();
+    }
+
     public long segments() {
         return segments;
     }

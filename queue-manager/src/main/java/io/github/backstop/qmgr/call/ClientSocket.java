@@ -9,4 +9,9 @@ public interface ClientSocket {
 
     /** Tells the client, when its conversations share sockets: others cannot be told. */
     void announce(Announcement announcement);
+
+    /** Returns what has been sent and received so far. */
+    default Traffic traffic() {
+        return new Traffic();
+    }
 }

@@ -4,6 +4,7 @@ package io.github.backstop.qmgr.channel;
 import io.github.backstop.qmgr.channel.AgentStatus.State;
 import io.github.backstop.qmgr.command.Field;
 import io.github.backstop.qmgr.command.Row;
+import io.github.backstop.qmgr.command.TrafficCells;
 import io.github.backstop.qmgr.queue.Attribute;
 import io.github.backstop.qmgr.queue.ValueRule;
 import java.time.Instant;
@@ -57,7 +58,8 @@ final class AgentRows {
     }
 
     private static Row row(String name, int type, AgentStatus status, int wrap) {
-        return head(name, type, status).cell(CURRENT, 1011).cell("RQMNAME", 2017, status.partner())
+        return TrafficCells.add(head(name, type, status), status.traffic())
+                .cell(CURRENT, 1011).cell("RQMNAME", 2017, status.partner())
                 .cell("RAPPLTAG", 3548, "")
                 .cell(STOP_REQUESTED, status.state() == State.STOPPING ? 1 : 0)
                 .cell("MSGS", 1534, status.messages()).cell("BATCHES", 1537, status.batches())

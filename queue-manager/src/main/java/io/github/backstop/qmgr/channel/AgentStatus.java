@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.channel;
 
+import io.github.backstop.qmgr.call.Traffic;
 import java.time.Instant;
 
 /** What DISPLAY CHSTATUS tells of one end of a channel. Written by its thread, read by any. */
@@ -32,6 +33,7 @@ final class AgentStatus {
     private volatile int batches;
     private volatile int inBatch;
     private volatile boolean inDoubt;
+    private volatile Traffic traffic = new Traffic();
 
     AgentStatus(State state) {
         this.state = state;
@@ -51,7 +53,8 @@ final class AgentStatus {
     }
 
     /** A link is there. */
-    void linked(String to, Instant when) {
+    void linked(String to, Instant when, Traffic ofLink) {
+        traffic = ofLink;
         address = to;
         started = when;
     }
@@ -84,6 +87,10 @@ final class AgentStatus {
 
     void inDoubt(boolean now) {
         inDoubt = now;
+    }
+
+    Traffic traffic() {
+        return traffic;
     }
 
     String address() {

@@ -2,6 +2,7 @@
 package io.github.backstop.qmgr.channel;
 
 import io.github.backstop.qmgr.call.Tls;
+import io.github.backstop.qmgr.call.Traffic;
 import io.github.backstop.qmgr.wire.LinkFrame;
 
 /** The connection between the two ends of a message channel, as far as an end has a say in it. On its thread only. */
@@ -30,4 +31,9 @@ public interface Link {
     String address();
 
     Tls tls();
+
+    /** Returns what has been sent and received so far. */
+    default Traffic traffic() {
+        return new Traffic();
+    }
 }

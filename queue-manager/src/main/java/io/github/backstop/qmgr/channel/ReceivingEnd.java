@@ -45,7 +45,7 @@ final class ReceivingEnd implements LinkUser, Seats.Guest {
         this.key = hello.channel() + '\n' + hello.identifier();
         this.link = link;
         this.thread = thread;
-        status.linked(link.address(), receivers.now());
+        status.linked(link.address(), receivers.now(), link.traffic());
     }
 
     String channel() {

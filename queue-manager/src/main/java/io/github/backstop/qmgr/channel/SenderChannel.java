@@ -128,7 +128,7 @@ final class SenderChannel {
                 link.close();
                 return opened;
             }
-            status.linked(address.toString(), now());
+            status.linked(address.toString(), now(), link.traffic());
             return opened.begin(link);
         }, why -> {
             if (!opened.ended() && index + 1 < addresses.size()) {

@@ -54,6 +54,13 @@ final class InquiredAttributes {
                 3558, 3559);
         // Of channels between queue managers: batches, sequence numbers, retries, what is in doubt, times on the way.
         add(View.CHSTATUS, 1502, 1528, 1529, 1531, 1532, 1537, 1540, 1541, 1562, 1604, 1605, 1607, 1608, 3531, 3532);
+        // Traffic and job name; sizes and use of the log.
+        add(View.CHSTATUS, 1535, 1536, 1538, 3530);
+        add(View.QMSTATUS, 1416, 1417, 1418, 1419, 1420, 1421);
+        // Not kept, but left out rather than refused, because monitors have their lists built in: LOCLADDR, RVERSION,
+        // RPRODUCT and SSLCIPH of a channel, and the expiry count of a queue.
+        add(View.CHSTATUS, 3520, 3560, 3561, 3544);
+        add(View.QSTATUS, 1172);
         KNOWN.put(View.CHSTATUS_SAVED, KNOWN.get(View.CHSTATUS));
         add(View.LSSTATUS, 3554, 1599, 1024, 3556, 3557, 3555, 1501, 1601, 3552, 1522, 1602);
         add(View.PUBSUB, 1311, 204, 253);

@@ -12,12 +12,12 @@ final class StatusWords {
     /** Those with numbers. */
     static final Set<String> NUMBERS = Set.of("CURSHCNV", "MAXSHCNV", "HBINT", "MSGS", "BUFSRCVD", "MAXMSGL",
             "SSLRKEYS", "PID", "TID", "NUMMSGS", "NUMPUBS", "PORT", "BACKLOG", "SUBCOUNT", "PUBCOUNT", "CURDEPTH", "IPPROCS",
-            "OPPROCS", "CONNS", "MSGAGE", "BATCHES", "CURMSGS", "CURSEQNO", "LSTSEQNO");
+            "OPPROCS", "CONNS", "MSGAGE", "BATCHES", "CURMSGS", "CURSEQNO", "LSTSEQNO",
+            "BUFSSENT", "BYTSSENT", "BYTSRCVD");
 
     /** Those that IBM MQ has and this queue manager does not keep (docs/queue-manager.md). */
     static final Set<String> NOT_KEPT = Set.of("QMURID", "URID", "EXTURID", "UOWSTATE", "UOWSTDA", "UOWSTTI",
-            "UOWLOGDA", "UOWLOGTI", "UOWLOG", "CONNOPTS", "CONNTAG", "ASTATE", "BUFSSENT", "BYTSSENT", "BYTSRCVD",
-            "JOBNAME", "LOCLADDR", "RPRODUCT", "RVERSION");
+            "UOWLOGDA", "UOWLOGTI", "UOWLOG", "CONNOPTS", "CONNTAG", "ASTATE", "LOCLADDR", "RPRODUCT", "RVERSION");
 
     private static final Set<String> APPLICATION = Set.of("APPLTAG", "APPLDESC", "APPLTYPE", "CHANNEL", "CONNAME",
             "USERID", "PID");
@@ -29,7 +29,8 @@ final class StatusWords {
             "RAPPLTAG", "RQMNAME", "XMITQ", "STOPREQ", "SECPROT", "SSLPEER", "SSLCERTI", "SSLCERTU", "SSLKEYDA",
             "SSLKEYTI", "SSLRKEYS", "MCASTAT", "MONCHL", "MAXMSGL", "COMPHDR", "COMPMSG", "COMPRATE", "COMPTIME",
             "EXITTIME", "CURSHCNV", "MAXSHCNV", "HBINT", "MCAUSER", "MSGS", "BUFSRCVD", "CHSTADA", "CHSTATI",
-            "LSTMSGDA", "LSTMSGTI", "BATCHES", "CURMSGS", "CURSEQNO", "LSTSEQNO", "INDOUBT");
+            "LSTMSGDA", "LSTMSGTI", "BATCHES", "CURMSGS", "CURSEQNO", "LSTSEQNO", "INDOUBT",
+            "BUFSSENT", "BYTSSENT", "BYTSRCVD", "JOBNAME");
 
     private static final Set<String> SAVED_CHANNEL = Set.of("CHANNEL", "CHLTYPE", "CONNAME", "STATUS", "SAVED",
             "RAPPLTAG", "RQMNAME", "XMITQ", "STOPREQ", "CURMSGS", "CURSEQNO", "LSTSEQNO", "INDOUBT");

@@ -8,20 +8,29 @@ import io.github.backstop.qmgr.command.Control;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** START CHANNEL, STOP CHANNEL and STOP CONN. */
 final class ChannelControl implements Control {
 
+    /** How long clients of a quiescing channel have to leave (IBM Documentation, "Stopping MQI channels"). */
+    private static final int GRACE_SECONDS = 5;
+
+    private final ScheduledExecutorService timer;
     private final Channels channels;
     private final Collection<Connection> connections;
 
-    ChannelControl(Channels channels, Collection<Connection> connections) {
+    ChannelControl(Channels channels, Collection<Connection> connections, ScheduledExecutorService timer) {
+        this.timer = timer;
         this.channels = channels;
         this.connections = connections;
     }
 
     @Override
     public void startChannel(String name) {
+        // Clients would share a quiescing socket for their new connections, and be refused on it.
+        channels.running(name, null).stream().filter(ChannelInstance::quiescing).forEach(ChannelInstance::cut);
         channels.admit(name);
     }
 
@@ -38,6 +47,7 @@ final class ChannelControl implements Control {
                 instance.quiesce();
                 connections.stream().filter(connection -> connection.request().instance() == instance)
                         .forEach(c -> c.quiesce(ReasonCode.CONNECTION_QUIESCING));
+                timer.schedule(instance::cut, GRACE_SECONDS, TimeUnit.SECONDS);
             } else {
                 instance.cut();
             }

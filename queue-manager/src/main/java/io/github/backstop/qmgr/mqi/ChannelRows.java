@@ -3,9 +3,11 @@ package io.github.backstop.qmgr.mqi;
 
 import io.github.backstop.qmgr.call.ChannelInstance;
 import io.github.backstop.qmgr.call.Tls;
+import io.github.backstop.qmgr.call.Traffic;
 import io.github.backstop.qmgr.command.Field;
 import io.github.backstop.qmgr.command.NamePattern;
 import io.github.backstop.qmgr.command.Row;
+import io.github.backstop.qmgr.command.TrafficCells;
 import io.github.backstop.qmgr.queue.Attribute;
 import io.github.backstop.qmgr.queue.ValueRule;
 import java.time.Instant;
@@ -46,10 +48,10 @@ final class ChannelRows {
         List<Row> rows = new ArrayList<>();
         channels.running().stream().filter(instance -> name.matches(instance.channel()))
                 .sorted(Comparator.comparing(ChannelInstance::channel).thenComparing(ChannelInstance::started))
-                .forEach(instance -> rows.add(row(instance)));
+                .forEach(instance -> rows.add(TrafficCells.add(row(instance), instance.traffic())));
         for (String stopped : channels.stopped()) {
             if (name.matches(stopped) && channels.running(stopped, null).isEmpty()) {
-                rows.add(always(head(stopped, "", STOPPED), ""));
+                rows.add(TrafficCells.add(always(head(stopped, "", STOPPED), ""), new Traffic()));
             }
         }
         return rows;
@@ -87,7 +89,6 @@ final class ChannelRows {
                 .cell("HBINT", 1563, instance.agreed().heartbeatInterval())
                 .cell("MCAUSER", 3527, instance.userId())
                 .cell("MSGS", 1534, (int) instance.calls())
-                .cell("BUFSRCVD", 1539, (int) instance.segments())
                 .cell("CHSTADA", 3529, StateRows.date(instance.started()))
                 .cell("CHSTATI", 3528, StateRows.time(instance.started()))
                 .cell("LSTMSGDA", 3525, last == null ? "" : StateRows.date(last))

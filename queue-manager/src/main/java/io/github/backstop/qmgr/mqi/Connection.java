@@ -70,7 +70,8 @@ final class Connection implements MqConnection {
         this.settling = new Settling(executor);
         this.limit = new ChannelLimit(request);
         this.xa = new XaAssociation(queueManager.branches(), local);
-        this.getting = new Getting(xa::unitOfWork, queueManager.store(), queueManager.reports(), settling);
+        this.getting = new Getting(xa::unitOfWork, queueManager.store(), queueManager.reports(), settling,
+                request.instance() != null);
         MessageContext context = new MessageContext(request, queueManager.clock());
         this.opening = queueManager.opening(queueManager.access(request.userId()));
         this.deferred = new DeferredMessages(queueManager);

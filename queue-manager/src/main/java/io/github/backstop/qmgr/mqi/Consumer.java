@@ -95,7 +95,7 @@ final class Consumer {
                     tellChanged();
                     return;
                 }
-                Outcome outcome = handle.queue().retrieve(wanted, handle.cursor(), this);
+                Outcome outcome = getting.retrieve(handle, wanted, this);
                 tellInhibited(outcome.reason() == ReasonCode.GET_INHIBITED);
                 if (outcome.message() == null) {
                     if (asksWhetherEmpty) {

@@ -14,6 +14,7 @@ import io.github.backstop.qmgr.queue.Outcome;
 import io.github.backstop.qmgr.queue.Rendition;
 import io.github.backstop.qmgr.queue.Retrieval;
 import io.github.backstop.qmgr.queue.StoredMessage;
+import io.github.backstop.qmgr.queue.Waiter;
 import io.github.backstop.qmgr.store.Change;
 import io.github.backstop.qmgr.store.Store;
 import java.util.Arrays;
@@ -31,9 +32,11 @@ final class Getting {
     private final Store store;
     private final Reports reports;
     private final Settling settling;
+    private final boolean client;
 
     /** @param current the unit of work of the moment: the local one or an XA branch */
-    Getting(Supplier<UnitOfWork> current, Store store, Reports reports, Settling settling) {
+    Getting(Supplier<UnitOfWork> current, Store store, Reports reports, Settling settling, boolean client) {
+        this.client = client;
         this.current = current;
         this.reports = reports;
         this.store = store;
@@ -43,6 +46,12 @@ final class Getting {
     /** What a message was got for may not be on the disk yet; then the answer has to wait. */
     Settling settling() {
         return settling;
+    }
+
+    /** Only clients get their own uncommitted puts: the broker and the channels must not consume their output. */
+    Outcome retrieve(QueueHandle handle, Retrieval wanted, Waiter waiter) {
+        return handle.queue().retrieve(wanted, handle.cursor(), waiter,
+                client ? current.get().putsOn(handle.queue()) : List.of());
     }
 
     static GetResult failed(int reason, MessageDescriptor selection) {

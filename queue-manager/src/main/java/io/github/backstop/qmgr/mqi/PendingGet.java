@@ -61,7 +61,7 @@ final class PendingGet extends Waiter {
             fail(ReasonCode.OBJECT_CHANGED.number());
             return;
         }
-        Outcome outcome = handle.queue().retrieve(wanted, handle.cursor(), orWait ? this : null);
+        Outcome outcome = getting.retrieve(handle, wanted, orWait ? this : null);
         if (!orWait || outcome.reason() != ReasonCode.NO_MSG_AVAILABLE) {
             answer(getting.answer(handle, wanted, options, selection, outcome));
         }

@@ -94,7 +94,7 @@ final class Putting {
     /** Flags that others imply, and a remote reply queue, are in the stored message only (rules B-11 and A-25). */
     private static MessageDescriptor answer(MessageDescriptor put, MessageDescriptor stored) {
         boolean same = put.version() == 2 && put.messageFlags() == stored.messageFlags()
-                && put.replyToQueue().equals(stored.replyToQueue());
+                && !put.replyToQueue().isBlank() && put.replyToQueue().equals(stored.replyToQueue());
         return same ? stored : ReplyQueue.answer(put, stored).messageFlags(put.messageFlags()).build();
     }
 

@@ -124,7 +124,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
         AtomicLong sequence = new AtomicLong();
         this.catalog = new ObjectCatalog(new QueueEnvironment(clock, timer, sequence::incrementAndGet,
                 this::markInterval, embeddedJmsServer ? new EmbeddedJmsServer(name, clock, store, this::find)
-                        : ReturnPolicy.COUNT, new TriggerMessages(this), reports, store, definitions));
+                        : ReturnPolicy.COUNT, new TriggerMessages(this), reports, store, definitions, new PerformanceEvents(this)::raise));
         this.topics = new TopicCatalog(clock, definitions);
         this.publishSubscribe = new PublishSubscribe(name, catalog, topics, clock, identifiers::message, definitions);
         this.authorities = new Authorities(name, users);
@@ -135,7 +135,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
         this.mqsc = new Mqsc(commands);
         this.channels = new Channels(catalog, clock);
         this.ending = new Ending(name, connections, channels);
-        commands.control(new ChannelControl(channels, connections));
+        commands.control(new ChannelControl(channels, connections, timer));
         StateRows states = new StateRows(this, clock.instant(), connections);
         commands.show(View.QMGR, states::queueManager);
         commands.show(View.QMSTATUS, states::status);

@@ -13,7 +13,7 @@ final class ReplyQueue {
 
     /** Names the queue manager where the putter left that open; a local definition stands for the queue it is of. */
     static void settle(MessageDescriptor d, QueueManager queueManager, MessageDescriptorBuilder stored) {
-        if (d.replyToQueue().isBlank() || !d.replyToQueueManager().isBlank()) {
+        if (!d.replyToQueueManager().isBlank()) {
             return;
         }
         if (queueManager.catalog().find(d.replyToQueue()) instanceof RemoteQueue remote
@@ -27,7 +27,7 @@ final class ReplyQueue {
     /** What stands for the reply queue is in the stored message only: the putter's descriptor keeps what it had. */
     static MessageDescriptorBuilder answer(MessageDescriptor put, MessageDescriptor stored) {
         MessageDescriptorBuilder answer = stored.toBuilder().version(put.version());
-        return put.replyToQueue().equals(stored.replyToQueue()) ? answer
+        return !put.replyToQueue().isBlank() && put.replyToQueue().equals(stored.replyToQueue()) ? answer
                 : answer.replyToQueue(put.replyToQueue()).replyToQueueManager(put.replyToQueueManager());
     }
 }

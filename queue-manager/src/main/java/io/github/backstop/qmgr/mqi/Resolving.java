@@ -51,6 +51,15 @@ final class Resolving {
         return at(object.queueManager(), object.name());
     }
 
+    /** Resolves the target of a put by the queue manager itself, which cannot be a model queue. */
+    Resolved destination(String queue, String itsQueueManager) {
+        Resolved found = resolve(new ObjectDescriptor(ObjectDescriptor.QUEUE, queue, itsQueueManager, "", "", "", ""));
+        if (found.queue() == null) {
+            throw MqiException.because(ReasonCode.OBJECT_TYPE_ERROR, queue + " is a model queue");
+        }
+        return found;
+    }
+
     private boolean here(String name) {
         return name.isBlank() || name.equals(queueManager);
     }

@@ -73,6 +73,9 @@ final class StateRows {
                 .cell("INSTDESC", 2115, "").cell("INSTNAME", 2116, "").cell("INSTPATH", 2117, "")
                 .cell("ARCHLOG", 3208, "").cell("CURRLOG", 3071, "").cell("LOGPATH", 3074, "")
                 .cell("MEDIALOG", 3073, "").cell("RECLOG", 3072, "")
+                // There are no log extents: the store is not a recovery log.
+                .cell("ARCHSZ", 1416, 0).cell("MEDIASZ", 1417, 0).cell("RECSZ", 1418, 0).cell("REUSESZ", 1419, 0)
+                .cell("LOGINUSE", 1420, 0).cell("LOGUTIL", 1421, 0)
                 .cell("STARTDA", 3175, DATE.format(started)).cell("STARTTI", 3176, TIME.format(started)));
     }
 

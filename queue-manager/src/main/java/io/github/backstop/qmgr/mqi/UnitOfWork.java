@@ -86,10 +86,18 @@ final class UnitOfWork {
     /** @param conditional got with SYNCPOINT_IF_PERSISTENT: the application did not ask for a unit of work */
     synchronized void got(LocalQueue queue, StoredMessage message, boolean conditional) {
         Part part = part(queue);
+        if (message.isWithdrawn()) {
+            return;
+        }
         part.gets.add(message);
         if (conditional) {
             part.conditionalGets.add(message);
         }
+    }
+
+    synchronized List<StoredMessage> putsOn(LocalQueue queue) {
+        Part part = parts.get(queue);
+        return part == null || part.puts.isEmpty() ? List.of() : new ArrayList<>(part.puts);
     }
 
     /** Comes into the store with the rest. */

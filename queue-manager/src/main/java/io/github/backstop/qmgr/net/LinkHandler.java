@@ -4,9 +4,11 @@ package io.github.backstop.qmgr.net;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.qmgr.call.MqiException;
 import io.github.backstop.qmgr.call.Tls;
+import io.github.backstop.qmgr.call.Traffic;
 import io.github.backstop.qmgr.channel.Link;
 import io.github.backstop.qmgr.channel.LinkUser;
 import io.github.backstop.qmgr.wire.LinkFrame;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -35,6 +37,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter implements Link {
     private final Channel socket;
     private final LinkFrameDecoder decoder;
     private final String peer;
+    private final Traffic traffic = new Traffic();
     private LinkUser user;
     private String why = "the other end has closed it";
     private boolean over;
@@ -56,12 +59,27 @@ final class LinkHandler extends ChannelInboundHandlerAdapter implements Link {
         LinkFrameDecoder decoder = new LinkFrameDecoder(unfinished);
         LinkHandler handler = new LinkHandler(socket, decoder, peer);
         socket.pipeline().addLast(IDLE, new IdleStateHandler(patience.toMillis(), 0, 0, TimeUnit.MILLISECONDS))
-                .addLast(decoder, handler);
+                .addLast(handler.new ByteCounter(), decoder, handler);
         handler.user = opened.apply(handler);
+    }
+
+    private final class ByteCounter extends ChannelInboundHandlerAdapter {
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) {
+            traffic.received(0, ((ByteBuf) bytes).readableBytes());
+            context.fireChannelRead(bytes);
+        }
+    }
+
+    @Override
+    public Traffic traffic() {
+        return traffic;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object frame) {
+        traffic.received(1, 0);
         if (!over) {
             user.received((LinkFrame) frame);
         }
@@ -117,7 +135,9 @@ final class LinkHandler extends ChannelInboundHandlerAdapter implements Link {
 
     @Override
     public void send(LinkFrame frame) {
-        socket.writeAndFlush(Unpooled.wrappedBuffer(frame.bytes()), socket.voidPromise());
+        ByteBuf bytes = Unpooled.wrappedBuffer(frame.bytes());
+        traffic.sent(1, bytes.readableBytes());
+        socket.writeAndFlush(bytes, socket.voidPromise());
     }
 
     @Override

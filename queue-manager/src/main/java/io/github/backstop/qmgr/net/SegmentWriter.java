@@ -2,6 +2,7 @@
 package io.github.backstop.qmgr.net;
 
 import io.github.backstop.formats.StructureOutput;
+import io.github.backstop.qmgr.call.Traffic;
 import io.github.backstop.qmgr.wire.SegmentHeader;
 import io.github.backstop.qmgr.wire.SegmentHeader.Kind;
 import io.netty.buffer.ByteBuf;
@@ -16,12 +17,17 @@ import java.nio.ByteBuffer;
 final class SegmentWriter {
 
     private final Channel channel;
+    private final Traffic traffic = new Traffic();
     private int maximumSegment = ChannelSettings.TRANSMISSION_SIZE;
     private boolean inRead;
     private boolean flushPlanned;
 
     SegmentWriter(Channel channel) {
         this.channel = channel;
+    }
+
+    Traffic traffic() {
+        return traffic;
     }
 
     /** What INITIAL_DATA settled. */
@@ -47,7 +53,7 @@ final class SegmentWriter {
             append(buffer, SegmentHeader.of(kind, kind.length() + length, conversation, request, type, flags), body,
                     length);
         }
-        send(buffer);
+        send(buffer, segments);
     }
 
     /** One segment with these flags. */
@@ -55,7 +61,7 @@ final class SegmentWriter {
         ByteBuf buffer = channel.alloc().buffer(kind.length() + body.length);
         append(buffer, SegmentHeader.of(kind, kind.length() + body.length, conversation, request, type, flags),
                 ByteBuffer.wrap(body), body.length);
-        send(buffer);
+        send(buffer, 1);
     }
 
     /** Takes {@code length} bytes of the body. */
@@ -66,7 +72,8 @@ final class SegmentWriter {
         body.position(body.position() + length);
     }
 
-    private void send(ByteBuf buffer) {
+    private void send(ByteBuf buffer, int segments) {
+        traffic.sent(segments, buffer.readableBytes());
         channel.write(buffer, channel.voidPromise());
         if (!inRead) {
             planFlush();

@@ -9,6 +9,7 @@ import io.github.backstop.qmgr.call.ChannelTerms;
 import io.github.backstop.qmgr.call.ClientSocket;
 import io.github.backstop.qmgr.call.MqiException;
 import io.github.backstop.qmgr.call.Tls;
+import io.github.backstop.qmgr.call.Traffic;
 import io.github.backstop.qmgr.wire.InitialData;
 import io.github.backstop.qmgr.wire.Segment;
 import io.github.backstop.qmgr.wire.SegmentHeader;
@@ -83,6 +84,7 @@ final class SocketHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         writer.readBegins();
+        writer.traffic().received(1, ((Segment) message).header().length());
         if (instance != null) {
             instance.heard();
         }
@@ -186,6 +188,11 @@ final class SocketHandler extends ChannelInboundHandlerAdapter {
 
     /** The queue manager's end of the line. */
     private final class Line implements ClientSocket {
+
+        @Override
+        public Traffic traffic() {
+            return writer.traffic();
+        }
 
         @Override
         public void cut() {

@@ -46,6 +46,7 @@ final class Arrivals {
         List<Waiter> awakened = new ArrayList<>(1);
         StoredMessage message;
         boolean event;
+        int depth;
         boolean recorded = queue.records(descriptor);
         ReasonCode refusal = recorded ? environment.store().refusal(data.length) : ReasonCode.NONE;
         if (refusal != ReasonCode.NONE) {
@@ -69,7 +70,8 @@ final class Arrivals {
             } else {
                 appear(message, awakened);
             }
-            statistics.put(message, messages.currentDepth());
+            depth = messages.currentDepth();
+            statistics.put(message, depth);
             event = trigger.arrived(message);
         }
         awakened.forEach(Waiter::wake);
@@ -79,6 +81,7 @@ final class Arrivals {
         if (recorded && !held) {
             commitAlone(message);
         }
+        DepthEvent.HIGH.check(queue, depth, environment);
         return message;
     }
 
@@ -156,7 +159,11 @@ final class Arrivals {
         List<Waiter> awakened = new ArrayList<>(puts.size());
         synchronized (lock) {
             gets.forEach(messages::removeHeld);
-            puts.forEach(message -> appear(message, awakened));
+            for (StoredMessage message : puts) {
+                if (!message.withdrawn) {
+                    appear(message, awakened);
+                }
+            }
         }
         awakened.forEach(Waiter::wake);
         puts.forEach(message -> message.end(true));

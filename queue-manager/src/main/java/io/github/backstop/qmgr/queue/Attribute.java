@@ -14,12 +14,13 @@ import static io.github.backstop.qmgr.queue.ObjectType.QREMOTE;
 import static io.github.backstop.qmgr.queue.ObjectType.SERVICE;
 import static io.github.backstop.qmgr.queue.ObjectType.TOPIC;
 
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Every attribute that MQSC sets and MQINQ reads: one table for both. Defaults as rules E-13 and E-15; BOTHRESH and
@@ -351,6 +352,14 @@ public enum Attribute {
     SUB_DURABLE("DURABLE", 1274, choice("YES", 1, "NO", 2), 1, ObjectType.SUB),
     SUBTYPE("SUBTYPE", 1289, choice("API", 1, "ADMIN", 2), 2, ObjectType.SUB);
 
+    private static final Map<ObjectType, List<Attribute>> BY_TYPE = new EnumMap<>(ObjectType.class);
+
+    static {
+        for (ObjectType type : ObjectType.values()) {
+            BY_TYPE.put(type, Stream.of(values()).filter(attribute -> attribute.belongsTo(type)).toList());
+        }
+    }
+
     private final String keyword;
     private final int selector;
     private final ValueRule rule;
@@ -405,6 +414,6 @@ public enum Attribute {
     }
 
     public static List<Attribute> of(ObjectType type) {
-        return Arrays.stream(values()).filter(attribute -> attribute.belongsTo(type)).toList();
+        return BY_TYPE.get(type);
     }
 }

@@ -110,7 +110,14 @@ public final class LocalQueue extends QueueObject implements QueueView {
      * @param maxLength   MAXMSGL of the queue manager
      */
     public StoredMessage put(MessageDescriptor descriptor, byte[] data, boolean held, int maxLength) {
-        return arrivals.put(descriptor, data, held, maxLength);
+        try {
+            return arrivals.put(descriptor, data, held, maxLength);
+        } catch (MqiException refused) {
+            if (refused.reason() == ReasonCode.Q_FULL.number()) {
+                DepthEvent.FULL.check(this, currentDepth(), environment);
+            }
+            throw refused;
+        }
     }
 
     /** Ends the hold of a message that was put; if the store gets it, once it is on the disk. */
@@ -134,12 +141,20 @@ public final class LocalQueue extends QueueObject implements QueueView {
      * @return what came of it; nothing found and nobody waiting: NO_MSG_AVAILABLE or NO_MSG_UNDER_CURSOR
      */
     public Outcome retrieve(Retrieval wanted, Cursor cursor, Waiter waiter) {
+        return retrieve(wanted, cursor, waiter, List.of());
+    }
+
+    /** The same for a unit of work that has put {@code ownPuts} on this queue and may get them back. */
+    public Outcome retrieve(Retrieval wanted, Cursor cursor, Waiter waiter, List<StoredMessage> ownPuts) {
+        int depth;
         List<Waiter> awakened = new ArrayList<>(1);
         List<StoredMessage> expired;
         Outcome outcome;
         synchronized (lock) {
             boolean woken = waiter != null && line.leave(waiter);
-            outcome = deleted ? Outcome.nothing(ReasonCode.Q_DELETED) : reading.retrieve(wanted, cursor, awakened);
+            outcome = deleted ? Outcome.nothing(ReasonCode.Q_DELETED)
+                    : reading.retrieve(wanted, cursor, ownPuts, awakened);
+            depth = messages.currentDepth();
             boolean nothing = outcome.reason() == ReasonCode.NO_MSG_AVAILABLE
                     || outcome.reason() == ReasonCode.GET_INHIBITED && waiter != null && waiter.patient;
             if (nothing && waiter != null) {
@@ -151,6 +166,9 @@ public final class LocalQueue extends QueueObject implements QueueView {
             expired = messages.takeExpired();
         }
         release(awakened, expired);
+        if (outcome.taken() && !wanted.browse()) {
+            DepthEvent.LOW.check(this, depth, environment);
+        }
         return outcome;
     }
 

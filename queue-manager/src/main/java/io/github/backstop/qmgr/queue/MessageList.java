@@ -103,6 +103,10 @@ final class MessageList {
         }
     }
 
+    boolean isUncommittedPut(StoredMessage message) {
+        return !message.got && !message.withdrawn && held.get(message) != null;
+    }
+
     void removeHeld(StoredMessage message) {
         held.remove(message);
         if (message.got) {

@@ -235,6 +235,16 @@ public final class ObjectCatalog {
         }
     }
 
+    /** Disables an event and enables its successors. Returns false if another thread did so first. */
+    public synchronized boolean claim(LocalQueue queue, DepthEvent event) {
+        if (queues.get(queue.name()) != queue || !event.isEnabled(queue)) {
+            return false;
+        }
+        queue.change(queue.attributes().with(event.switches()), queue.altered());
+        keep(queue);
+        return true;
+    }
+
     private static boolean closed(Attributes attributes) {
         return attributes.number(Attribute.GET) == 1 || attributes.number(Attribute.PUT) == 1;
     }

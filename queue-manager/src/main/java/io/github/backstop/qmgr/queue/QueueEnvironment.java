@@ -6,6 +6,7 @@ import io.github.backstop.qmgr.store.Store;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
@@ -21,10 +22,19 @@ import java.util.function.LongSupplier;
  * @param expiries     what becomes of messages that ask for a report when they have outlived themselves
  * @param store        where persistent messages are kept
  * @param definitions  where objects are kept
+ * @param depthEvents  told of queue depth events, outside the lock of the queue
  */
 public record QueueEnvironment(Clock clock, ScheduledExecutorService timer, LongSupplier sequence,
         IntSupplier markInterval, ReturnPolicy returns, Triggers triggers, Expiries expiries, Store store,
-        Definitions definitions) {
+        Definitions definitions, BiConsumer<LocalQueue, DepthEvent> depthEvents) {
+
+    /** Without queue depth events. */
+    public QueueEnvironment(Clock clock, ScheduledExecutorService timer, LongSupplier sequence,
+            IntSupplier markInterval, ReturnPolicy returns, Triggers triggers, Expiries expiries, Store store,
+            Definitions definitions) {
+        this(clock, timer, sequence, markInterval, returns, triggers, expiries, store, definitions,
+                (queue, event) -> { });
+    }
 
     /** Messages that are backed out are counted and go back; nothing is triggered, nothing kept. */
     public QueueEnvironment(Clock clock, ScheduledExecutorService timer, LongSupplier sequence,

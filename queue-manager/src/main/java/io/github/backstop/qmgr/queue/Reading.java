@@ -29,7 +29,7 @@ final class Reading {
         this.statistics = statistics;
     }
 
-    Outcome retrieve(Retrieval wanted, Cursor cursor, List<Waiter> awakened) {
+    Outcome retrieve(Retrieval wanted, Cursor cursor, List<StoredMessage> ownPuts, List<Waiter> awakened) {
         if (queue.inhibited() || cursor.inhibited()) {
             return Outcome.nothing(ReasonCode.GET_INHIBITED);
         }
@@ -43,7 +43,7 @@ final class Reading {
             return Outcome.nothing(ReasonCode.INCONSISTENT_BROWSE);
         }
         long now = environment.clock().millis();
-        StoredMessage message = find(wanted, cursor);
+        StoredMessage message = earliest(find(wanted, cursor), ownPuts, wanted, cursor, now);
         if (message == null) {
             return Outcome.nothing(wanted.from() == Retrieval.From.CURSOR ? ReasonCode.NO_MSG_UNDER_CURSOR
                     : ReasonCode.NO_MSG_AVAILABLE);
@@ -79,9 +79,34 @@ final class Reading {
                 take(whole.parts(), wanted, cursor));
     }
 
+    /** A get under syncpoint also sees the puts of its own unit of work, except as parts of a group or message. */
+    private StoredMessage earliest(StoredMessage committed, List<StoredMessage> ownPuts, Retrieval wanted,
+            Cursor cursor, long now) {
+        if (ownPuts.isEmpty() || wanted.browse() || wanted.from() != Retrieval.From.FIRST
+                || wanted.hold() != Retrieval.Hold.ALL || cursor.got != null && wanted.logical()) {
+            return committed;
+        }
+        StoredMessage first = committed;
+        for (StoredMessage own : ownPuts) {
+            if ((first == null || own.compareTo(first) < 0) && messages.isUncommittedPut(own) && own.expiresAt > now
+                    && !(wanted.looksAtOthers() && own.hasPlace()) && wanted.suits(own, cursor)) {
+                first = own;
+            }
+        }
+        return first;
+    }
+
     /** @return whether it waits on the queue for the end of the unit of work */
     private boolean take(List<StoredMessage> parts, Retrieval wanted, Cursor cursor) {
         StoredMessage first = parts.get(0);
+        if (!first.available) {
+            // Puts reach the store at commit, so there is nothing to remove from it.
+            messages.removeHeld(first);
+            first.withdrawn = true;
+            first.record = 0;
+            statistics.got(first);
+            return true;
+        }
         GroupState after = GroupState.after(parts.get(parts.size() - 1), wanted.hold() == Retrieval.Hold.ALL,
                 wanted.logical());
         if (after != null || cursor.got != null) {

@@ -33,6 +33,8 @@ public final class StoredMessage extends Position {
     boolean available;
     /** A unit of work has got it and is not decided yet. */
     boolean got;
+    /** The unit of work that put it has also got it, so it is gone however that ends. */
+    boolean withdrawn;
     /** What it triggers when the unit of work that put it ends; null = nothing. */
     PreparedTrigger trigger;
     /** The handle whose MQGMO_LOCK hides this message from all others. */
@@ -89,6 +91,10 @@ public final class StoredMessage extends Position {
     /** Whether the store has it, or will have. */
     public boolean isRecorded() {
         return record != 0;
+    }
+
+    public boolean isWithdrawn() {
+        return withdrawn;
     }
 
     public long record() {

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Recursive descent over the grammar of Jakarta Messaging 3.1, 3.8.1.1. Types that are known without a message are
@@ -71,6 +72,9 @@ final class Parser {
             if (!operator.equals("=") && !operator.equals("<>")) {
                 number(left);
                 number(right);
+            } else if (Stream.of(Type.BOOLEAN, Type.NUMBER, Type.STRING)
+                    .noneMatch(type -> left.couldBe(type) && right.couldBe(type))) {
+                throw refuse("the two sides of " + operator + " have different types");
             }
             return new Expression.Comparison(left, operator, right);
         }

@@ -30,6 +30,7 @@ final class GuardedFiles extends NIOSequentialFileFactory {
     private static final String DATA = ".dat";
     private static final int HEADER = 16;
 
+    private final DirectBuffers buffers = new DirectBuffers();
     private final Disk disk;
     private final Inventory inventory;
     private final Set<GuardedFile> written = ConcurrentHashMap.newKeySet();
@@ -96,6 +97,21 @@ final class GuardedFiles extends NIOSequentialFileFactory {
             all &= file.erase();
         }
         return all;
+    }
+
+    @Override
+    public ByteBuffer newBuffer(int size, boolean zeroed) {
+        return buffers.borrow(size, zeroed);
+    }
+
+    @Override
+    public void releaseBuffer(ByteBuffer buffer) {
+        buffers.release(buffer);
+    }
+
+    @Override
+    public void releaseDirectBuffer(ByteBuffer buffer) {
+        // Left to the garbage collector: see DirectBuffers.
     }
 
     @Override

@@ -30,7 +30,16 @@ public record ConnectionAuthentication(int type, int maximumUserLength, int maxi
         if (userLength > LONGEST || passwordLength > LONGEST) {
             throw new FormatException("user length " + userLength + " or password length " + passwordLength);
         }
-        byte[] reserved = in.bytes(8);
+        // Clients up to 9.3.0 have no reserved bytes. Those begin with a zero, and no name or password does.
+        byte[] rest = in.rest();
+        boolean old = rest.length == 0 ? userLength == 0 && passwordLength == 0 : rest[0] != 0;
+        return read(StructureInput.of(rest), old, type, maximumUserLength, maximumPasswordLength, userLength,
+                passwordLength);
+    }
+
+    private static ConnectionAuthentication read(StructureInput in, boolean old, int type, int maximumUserLength,
+            int maximumPasswordLength, int userLength, int passwordLength) {
+        byte[] reserved = old ? new byte[8] : in.bytes(8);
         byte[] user = in.bytes(userLength);
         byte[] password = in.bytes(passwordLength);
         int block = -passwordLength & 7;
