@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr;
 
+import io.github.backstop.formats.text.TextReader;
 import io.github.backstop.qmgr.broker.Broker;
 import io.github.backstop.qmgr.broker.BrokerSettings;
 import io.github.backstop.qmgr.broker.BrokerStanza;
 import io.github.backstop.qmgr.channel.MessageChannels;
 import io.github.backstop.qmgr.command.DefaultObjects;
 import io.github.backstop.qmgr.command.MqscException;
+import io.github.backstop.qmgr.command.Script;
 import io.github.backstop.qmgr.fault.Faults;
 import io.github.backstop.qmgr.fault.FaultyFactory;
 import io.github.backstop.qmgr.mqi.QueueManager;
@@ -26,7 +28,6 @@ import io.github.backstop.qmgr.store.StoreException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -61,6 +62,7 @@ public final class EmbeddedQueueManager implements AutoCloseable {
     private final MessageChannels messageChannels;
     private final Broker broker;
     private final ClientChannelServer server;
+    private final List<String> scriptWarnings;
     private boolean closed;
 
     private EmbeddedQueueManager(Builder builder) {
@@ -78,7 +80,7 @@ public final class EmbeddedQueueManager implements AutoCloseable {
                 queueManager.withoutSegments();
             }
             builder.brokerSettings.stanza().logWithoutEffect();
-            builder.scripts.forEach(script -> script.run(queueManager));
+            scriptWarnings = queueManager.load(builder.scripts);
             queueManager.refreshSecurity();
             if (listening.tlsOnly()) {
                 queueManager.guardOtherMachines();
@@ -149,6 +151,11 @@ public final class EmbeddedQueueManager implements AutoCloseable {
     /** Empties all local queues, also those that clients have open; what units of work hold stays. */
     public void discardMessages() {
         queueManager.discardMessages();
+    }
+
+    /** Returns what the start-up scripts asked for and did not get, one line each, as it was logged. */
+    public List<String> scriptWarnings() {
+        return scriptWarnings;
     }
 
     /** Records calls of clients once started. */
@@ -235,16 +242,6 @@ public final class EmbeddedQueueManager implements AutoCloseable {
     @Override
     public String toString() {
         return "queue manager " + name() + " at " + address();
-    }
-
-    private record Script(String source, String commands) {
-        void run(QueueManager queueManager) {
-            try {
-                queueManager.run(commands);
-            } catch (MqscException e) {
-                throw source.isEmpty() ? e : e.in(source);
-            }
-        }
     }
 
     /** How a queue manager is to be. Methods refuse bad values at once. */
@@ -364,9 +361,9 @@ public final class EmbeddedQueueManager implements AutoCloseable {
             return this;
         }
 
-        /** MQSC commands in a UTF-8 file, read now. */
+        /** MQSC commands in a text file, read now. */
         public Builder mqscFile(Path file) throws IOException {
-            scripts.add(new Script(file.toString(), Files.readString(file)));
+            scripts.add(Script.read(file));
             return this;
         }
 
@@ -402,9 +399,9 @@ public final class EmbeddedQueueManager implements AutoCloseable {
             return mqsc(brokerSettings.stanza().attributes());
         }
 
-        /** As {@link #brokerStanza(String)}, of a UTF-8 file, read now. */
+        /** As {@link #brokerStanza(String)}, of a text file, read now. */
         public Builder brokerStanza(Path qmIni) throws IOException {
-            return brokerStanza(Files.readString(qmIni));
+            return brokerStanza(TextReader.readString(qmIni, BrokerStanza.FORMAT));
         }
 
         /**

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.junit5;
 
+import io.github.backstop.formats.text.TextReader;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.command.Script;
 import io.github.backstop.qmgr.fault.Faults;
 import io.github.backstop.qmgr.record.Recorder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -184,7 +185,7 @@ public final class QueueManagerExtension implements BeforeAllCallback, BeforeEac
                 throw new IllegalArgumentException("MQSC resource " + resource + " is not on the class path of "
                         + testClass.getName());
             }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return TextReader.of(in, resource, Script.FORMAT).readRemaining();
         } catch (IOException e) {
             throw new UncheckedIOException(resource, e);
         }

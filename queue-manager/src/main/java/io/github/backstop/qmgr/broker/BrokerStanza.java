@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.broker;
 
+import io.github.backstop.formats.text.TextFormat;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.Optional;
  */
 public final class BrokerStanza {
 
+    public static final TextFormat FORMAT = new TextFormat("a qm.ini", TextFormat.MIB, 65_536, "#;", true);
+
     /** Nothing is said. */
     public static final BrokerStanza EMPTY = new BrokerStanza(Map.of());
 
@@ -33,7 +36,7 @@ public final class BrokerStanza {
      *
      * @param text of a qm.ini: a line {@code Broker:}, below it a line {@code key=value} each; lines that begin with
      *             # or ; are comments
-     * @throws IllegalArgumentException with line, key and what is allowed, also when there is no Broker stanza
+     * @throws IllegalArgumentException with line, key and what is allowed, also when there is no stanza at all
      */
     public static BrokerStanza read(String text) {
         return new BrokerStanza(new StanzaReader().read(text));

@@ -6,6 +6,8 @@ import java.lang.System.Logger.Level;
 
 /** What is logged of the broker's configuration and of messages that it cannot process. */
 enum LadderMessage {
+    NO_STANZA("BSTP1511I", Level.INFO, "the qm.ini has no Broker stanza, and no other stanza is read: the defaults "
+            + "apply; add the stanza to change them"),
     NO_EFFECT("BSTP1450I", Level.INFO, "Broker stanza of qm.ini: %s has no effect here, as %s; it can be left out"),
     BLOCKED("BSTP1451W", Level.WARNING, "queue %s of the broker is blocked by message %s: %s; tried %d times so far. "
             + "Mend that, or give the queue manager a dead-letter queue that takes the message; else it is tried again"),

@@ -12,13 +12,17 @@ final class StanzaReader {
     private final Map<StanzaKey, String> values = new EnumMap<>(StanzaKey.class);
     private boolean found;
     private boolean inside;
+    private boolean otherStanza;
     private int number;
 
     /** @throws IllegalArgumentException with line, key and what is allowed */
     Map<StanzaKey, String> read(String text) {
         text.lines().forEach(this::line);
-        if (!found) {
+        if (!found && !otherStanza) {
             throw new IllegalArgumentException("there is no line '" + BROKER + "', with keys below it");
+        }
+        if (!found) {
+            LadderMessage.NO_STANZA.log();
         }
         return values;
     }
@@ -35,6 +39,7 @@ final class StanzaReader {
                 throw bad("a second stanza '" + BROKER + "'; put the keys below the first one");
             }
             found |= inside;
+            otherStanza |= !inside;
         } else if (inside) {
             key(line);
         }

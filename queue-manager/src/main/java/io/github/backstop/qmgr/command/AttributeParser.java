@@ -32,6 +32,11 @@ final class AttributeParser {
         if (type == ObjectType.TOPIC && shown(parameter).equals("TYPE(LOCAL)")) {
             return;
         }
+        if (parameter.values() == null && (word.equals("DISTL") || word.equals("NODISTL"))) {
+            // Not MQSC, but earlier versions took DISTL as a flag.
+            accept(Statement.Parameter.of("DISTL", word.equals("DISTL") ? "YES" : "NO", parameter.keyword().line()));
+            return;
+        }
         for (Attribute attribute : Attribute.of(type)) {
             boolean off = attribute.rule() instanceof ValueRule.Flag flag && flag.off().equals(keyword);
             if (off || attribute.keyword().equals(keyword)) {

@@ -37,6 +37,9 @@ final class ChannelRecordChange implements RecordChange {
     /** A range is in another of the same kind of rule for the same channels, or around it, or apart from it. */
     private static void checkRanges(Map<String, Map<String, String>> records, String key, Map<String, String> values) {
         for (String word : List.of("ADDRESS", "ADDRLIST")) {
+            if (!values.getOrDefault(word, "").contains("-")) {
+                continue;
+            }
             List<String> others = new ArrayList<>(members(values.getOrDefault(word, "")));
             records.forEach((present, record) -> {
                 if (!present.equals(key) || word.equals("ADDRLIST")) {

@@ -82,7 +82,7 @@ final class ChannelTypes {
     }
 
     static String standard(Map<Attribute, Object> values) {
-        return STANDARD.get((Integer) values.getOrDefault(Attribute.CHLTYPE, Attribute.CHLTYPE.standard()));
+        return STANDARD.getOrDefault(values.getOrDefault(Attribute.CHLTYPE, Attribute.CHLTYPE.standard()), "");
     }
 
     /** Whether it is a channel between queue managers of a kind that is run: SDR or RCVR. */

@@ -48,7 +48,8 @@ public enum CommandFailure {
     ADDRESS_RANGE("AMQ8404E", 3343, "%s."),
     CHLAUTH_EXISTS("AMQ8883E", 3337, "Channel authentication record of %s already exists."),
     CHLAUTH_NOT_FOUND("AMQ8884E", 3338, "Channel authentication record not found: %s."),
-    TOPIC_ROOT("AMQ8404E", 3377, "%s, the root of the topic tree, cannot be deleted.");
+    TOPIC_ROOT("AMQ8404E", 3377, "%s, the root of the topic tree, cannot be deleted."),
+    NO_ROUTE("AMQ8404E", 3153, "subscription refused: %s.");
 
     private final String id;
     private final int reason;

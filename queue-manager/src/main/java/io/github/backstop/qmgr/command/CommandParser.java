@@ -42,6 +42,9 @@ final class CommandParser {
     private Command command() {
         int line = statement.verb().line();
         String verb = VERBS.get(statement.verb().folded());
+        if (verb == null) {
+            throw failure(statement.verb(), Vocabulary.unknownVerb(statement.verb().folded()));
+        }
         switch (verb) {
             case "DISPLAY":
                 return DisplayParser.parse(statement);

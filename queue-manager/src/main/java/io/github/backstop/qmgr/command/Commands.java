@@ -36,6 +36,10 @@ public final class Commands {
     static final Set<ObjectType> HAVE_RECORDS = EnumSet.of(ObjectType.QLOCAL, ObjectType.QALIAS, ObjectType.QMODEL,
             ObjectType.QREMOTE, ObjectType.TOPIC);
 
+    /** The queue manager has these open for input itself, which does not stand in the way of NOSHARE. */
+    private static final Set<String> SERVED = Set.of("SYSTEM.ADMIN.COMMAND.QUEUE", "SYSTEM.CHANNEL.INITQ",
+            "SYSTEM.BROKER.CONTROL.QUEUE", "SYSTEM.BROKER.DEFAULT.STREAM", "SYSTEM.BROKER.ADMIN.STREAM");
+
     private final CommandParts parts;
     private final ObjectCatalog catalog;
     private final Permissions permissions;
@@ -282,6 +286,9 @@ public final class Commands {
     private void permit(ObjectType type, String name, Definition present, Attributes attributes) {
         if (type == ObjectType.SUB) {
             permissions.requireToSubscribe(name, attributes);
+            if (catalog.of(type) instanceof SubscriptionRepository subscriptions) {
+                permissions.requireToSendOn(subscriptions.transmissionQueue(name, attributes));
+            }
             String owner = present == null ? user : present.attributes().text(Attribute.SUBUSER);
             if (!attributes.text(Attribute.SUBUSER).equals(owner)) {
                 permissions.require(Authority.ALTUSR);
@@ -322,7 +329,8 @@ public final class Commands {
 
     private boolean needsForce(QueueObject queue, Map<Attribute, Object> values) {
         LocalQueue local = queue instanceof LocalQueue its ? its : null;
-        return ForcedChange.needed(queue, values, local != null && local.openInputCount() > 0,
+        int own = SERVED.contains(queue.name()) ? 1 : 0;
+        return ForcedChange.needed(queue, values, local != null && local.openInputCount() > own,
                 local != null && (local.inUse() || local.depth() > 0), local == null && parts.open.leadThrough(queue));
     }
 

@@ -28,7 +28,7 @@ final class ControlParser {
     private static final Map<String, Set<String>> CHOICES = Map.of(
             "STOP CHANNEL MODE", Set.of("QUIESCE", "FORCE", "TERMINATE"),
             "STOP CHANNEL STATUS", Set.of("STOPPED", "INACTIVE"), "RESOLVE CHANNEL ACTION", Set.of("COMMIT", "BACKOUT"),
-            "REFRESH SECURITY TYPE", Set.of("AUTHSERV", "CONNAUTH"), "REFRESH QMGR TYPE", Set.of("PROXYSUB"));
+            "REFRESH SECURITY TYPE", Set.of("AUTHSERV", "CONNAUTH", "SSL"), "REFRESH QMGR TYPE", Set.of("PROXYSUB"));
 
     private ControlParser() {
     }

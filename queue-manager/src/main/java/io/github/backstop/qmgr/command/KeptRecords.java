@@ -10,18 +10,38 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps the records of SET AUTHREC or SET CHLAUTH over the end of the queue manager: all of a kind together. */
+/** Keeps the records of SET AUTHREC or SET CHLAUTH over the end of the queue manager. */
 public final class KeptRecords {
 
     private KeptRecords() {
     }
 
-    /** Takes up what was kept, and keeps every change from now on. */
+    /** Takes up what was kept, and writes all records as one entry at every change. */
     public static void keep(Records records, String section, Definitions definitions) {
         if (definitions.durable()) {
             definitions.of(section).forEach(found -> records.restore(read(found.content())));
             records.follow(all -> definitions.keep(section, "", bytes(all)));
         }
+    }
+
+    /** As {@link #keep}, with an entry for each record, so that a change writes only that record. */
+    public static void keepEach(Records records, String section, Definitions definitions) {
+        if (!definitions.durable()) {
+            return;
+        }
+        definitions.of(section).forEach(found -> records.restore(read(found.content())));
+        if (definitions.find(section, "") != null) {
+            // Earlier versions wrote one entry for all. It goes last, so a crash in between loses nothing.
+            records.all().forEach(record -> definitions.keep(section, records.key(record), bytes(List.of(record))));
+            definitions.drop(section, "");
+        }
+        records.onChange((record, present) -> {
+            if (present) {
+                definitions.keep(section, records.key(record), bytes(List.of(record)));
+            } else {
+                definitions.drop(section, records.key(record));
+            }
+        });
     }
 
     private static byte[] bytes(List<Map<String, String>> all) {

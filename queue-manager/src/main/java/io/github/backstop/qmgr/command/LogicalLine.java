@@ -2,7 +2,9 @@
 package io.github.backstop.qmgr.command;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A command with its continuation lines joined, which remembers where each character came from. A plus sign at the
@@ -16,12 +18,19 @@ final class LogicalLine {
 
     static List<LogicalLine> of(String script) {
         List<LogicalLine> commands = new ArrayList<>();
+        readWhile(script, commands::add);
+        return commands;
+    }
+
+    /** Passes on one command at a time until {@code reader} returns false, so a large script is not held twice. */
+    static void readWhile(String script, Predicate<LogicalLine> reader) {
         LogicalLine current = null;
         boolean skipBlanks = false;
         int number = 0;
-        for (String line : script.split("\r\n|\n|\r", -1)) {
+        for (Iterator<String> lines = script.lines().iterator(); lines.hasNext();) {
+            String line = lines.next();
             number++;
-            if (line.startsWith("*") || line.isBlank()) {
+            if (line.startsWith("*") || line.isBlank() || current == null && line.stripLeading().startsWith("*")) {
                 continue;
             }
             String part = (skipBlanks ? line.stripLeading() : line).stripTrailing();
@@ -29,16 +38,20 @@ final class LogicalLine {
             boolean more = plus || part.endsWith("-");
             if (current == null) {
                 current = new LogicalLine();
-                commands.add(current);
             }
             current.append(more ? part.substring(0, part.length() - 1) : part, number);
             skipBlanks = plus;
             if (!more) {
+                if (!reader.test(current)) {
+                    return;
+                }
                 current = null;
                 skipBlanks = false;
             }
         }
-        return commands;
+        if (current != null) {
+            reader.test(current);
+        }
     }
 
     private void append(String part, int line) {

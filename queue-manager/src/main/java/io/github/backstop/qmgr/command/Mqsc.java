@@ -47,11 +47,7 @@ public final class Mqsc {
             try {
                 replies.add(perform(command));
             } catch (CommandException e) {
-                if (command instanceof Command.Display || command instanceof Command.DisplayEntity) {
-                    CoreMessage.NOTHING_TO_DISPLAY.log(command.line(), e.getMessage());
-                } else if (e.failure() == CommandFailure.EXISTS || e.failure() == CommandFailure.CHLAUTH_EXISTS) {
-                    CoreMessage.EXISTS.log(command.line(), e.getMessage());
-                } else {
+                if (!logIfRoutine(command, e)) {
                     throw new MqscException(command.line(), e.object(), e.getMessage());
                 }
                 replies.add(e.getMessage());
@@ -60,8 +56,25 @@ public final class Mqsc {
         return new MqscResult(replies);
     }
 
+    /** Returns whether the failure is one that ends no script, and logs it if so. */
+    static boolean logIfRoutine(Command command, CommandException e) {
+        if (command instanceof Command.Display || command instanceof Command.DisplayEntity) {
+            CoreMessage.NOTHING_TO_DISPLAY.log(command.line(), e.getMessage());
+            return true;
+        }
+        boolean exists = e.failure() == CommandFailure.EXISTS || e.failure() == CommandFailure.CHLAUTH_EXISTS;
+        if (exists) {
+            CoreMessage.EXISTS.log(command.line(), e.getMessage());
+        }
+        return exists;
+    }
+
     static List<Command> parse(String script) {
-        return Statement.of(script).stream().map(CommandParser::parse).toList();
+        List<Command> parsed = new ArrayList<>();
+        ScriptErrors errors = new ScriptErrors();
+        Statement.read(script, statement -> parsed.add(CommandParser.parse(statement)), errors::add);
+        errors.throwIfAny();
+        return parsed;
     }
 
     /** @throws CommandException when it cannot be done */

@@ -45,6 +45,14 @@ public final class MqscException extends RuntimeException {
         this.message = found.message;
     }
 
+    /** Several errors, one on each line of {@code all}; line and word are those of the first. */
+    MqscException(MqscException first, String all) {
+        super(all);
+        this.line = first.line;
+        this.word = first.word;
+        this.message = first.message;
+    }
+
     /** The same with the name of the file that the commands are from. */
     public MqscException in(String source) {
         return new MqscException(source, this);

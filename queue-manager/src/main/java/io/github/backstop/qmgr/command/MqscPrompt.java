@@ -13,7 +13,7 @@ import java.util.Set;
 /** Commands as runmqsc takes them: one after the other, each answered at once; mistakes end nothing (rule E-8). */
 public final class MqscPrompt {
 
-    private static final Set<String> ENDS = Set.of("END", "EXIT", "QUIT");
+    static final Set<String> ENDS = Set.of("END", "EXIT", "QUIT");
 
     /** What runmqsc ends with when a command failed. */
     public static final int SOME_FAILED = 10;

@@ -6,6 +6,7 @@ import io.github.backstop.qmgr.pubsub.TopicCatalog;
 import io.github.backstop.qmgr.queue.Attribute;
 import io.github.backstop.qmgr.queue.Attributes;
 import io.github.backstop.qmgr.queue.Definition;
+import io.github.backstop.qmgr.queue.LocalQueue;
 import io.github.backstop.qmgr.queue.ObjectType;
 import io.github.backstop.qmgr.security.Access;
 import io.github.backstop.qmgr.security.Authority;
@@ -69,6 +70,13 @@ final class Permissions {
         requireOfTopic(Authority.SUB, topic, name);
         if (!attributes.text(Attribute.DEST).isBlank()) {
             require(Authority.PUT, ObjectType.QLOCAL, attributes.text(Attribute.DEST));
+        }
+    }
+
+    /** A queue at another queue manager needs authority for the transmission queue, as with MQOPEN. */
+    void requireToSendOn(LocalQueue transmissionQueue) {
+        if (transmissionQueue != null) {
+            require(Authority.PUT, transmissionQueue);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -18,6 +19,7 @@ public final class Records implements RowSource {
     private final Map<String, Map<String, String>> records = new LinkedHashMap<>();
 
     private final List<Consumer<List<Map<String, String>>>> followers = new ArrayList<>();
+    private final List<BiConsumer<Map<String, String>, Boolean>> listeners = new ArrayList<>();
 
     /**
      * @param keys   words whose values tell records apart; the first is the name that DISPLAY selects by
@@ -36,6 +38,14 @@ public final class Records implements RowSource {
         follower.accept(all());
     }
 
+    /**
+     * Tells of each record that is set (true) or removed (false) from now on, at a cost that does not grow with their
+     * number. Only for authority records: a command for channel rules can change several.
+     */
+    public synchronized void onChange(BiConsumer<Map<String, String>, Boolean> listener) {
+        listeners.add(listener);
+    }
+
     /** All records by their words, oldest first. */
     public synchronized List<Map<String, String>> all() {
         return records.values().stream()
@@ -45,11 +55,10 @@ public final class Records implements RowSource {
     /** Takes up records that were kept, by their words. */
     synchronized void restore(List<Map<String, String>> kept) {
         kept.forEach(record -> records.put(key(record), new LinkedHashMap<>(record)));
-        List<Map<String, String>> now = all();
-        followers.forEach(follower -> follower.accept(now));
+        followers.forEach(follower -> follower.accept(all()));
     }
 
-    private String key(Map<String, String> values) {
+    String key(Map<String, String> values) {
         StringBuilder key = new StringBuilder();
         keys.forEach(word -> key.append(values.getOrDefault(word, "")).append('\n'));
         return key.toString();
@@ -57,9 +66,10 @@ public final class Records implements RowSource {
 
     /** @throws CommandException when it cannot be done */
     synchronized void set(Map<String, String> values) {
-        change.apply(records, key(values), values);
-        List<Map<String, String>> now = all();
-        followers.forEach(follower -> follower.accept(now));
+        String key = key(values);
+        change.apply(records, key, values);
+        listeners.forEach(listener -> listener.accept(records.getOrDefault(key, values), records.containsKey(key)));
+        followers.forEach(follower -> follower.accept(all()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.github.backstop.qmgr.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A command as written: verb, object, parameters; not yet checked against what there is.
@@ -13,6 +14,11 @@ record Statement(Token verb, Token noun, Token name, List<Parameter> parameters)
 
     /** A keyword and, in parentheses, its values; null when it stands alone. */
     record Parameter(Token keyword, List<Token> values) {
+
+        static Parameter of(String keyword, String value, int line) {
+            return new Parameter(new Token(Token.Kind.WORD, keyword, line),
+                    List.of(new Token(Token.Kind.QUOTED, value, line)));
+        }
 
         /** The only value there may be. */
         Token value() {
@@ -32,20 +38,34 @@ record Statement(Token verb, Token noun, Token name, List<Parameter> parameters)
         return values.get(0);
     }
 
-    /** All commands of a script, up to END if there is one. */
-    static List<Statement> of(String script) {
-        List<Statement> statements = new ArrayList<>();
-        for (LogicalLine line : LogicalLine.of(script)) {
-            Reader reader = new Reader(Tokenizer.tokens(line));
-            while (reader.more()) {
-                Statement statement = reader.statement();
-                if (statement == null) {
-                    return statements;
+    /** Returns the first value of a parameter, or "" if it is not given. */
+    String value(String keyword) {
+        return parameters.stream().filter(each -> each.keyword().folded().equals(keyword))
+                .filter(each -> each.values() != null && !each.values().isEmpty())
+                .map(each -> each.values().get(0).folded().strip()).findFirst().orElse("");
+    }
+
+    Statement with(List<Parameter> others) {
+        return new Statement(verb, noun, name, others);
+    }
+
+    /** Passes on the commands of a script, up to END. After an error, also one of {@code each}, it reads on. */
+    static void read(String script, Consumer<Statement> each, Consumer<MqscException> errors) {
+        LogicalLine.readWhile(script, line -> {
+            try {
+                Reader reader = new Reader(Tokenizer.tokens(line));
+                while (reader.more()) {
+                    Statement statement = reader.statement();
+                    if (statement == null) {
+                        return false;
+                    }
+                    each.accept(statement);
                 }
-                statements.add(statement);
+            } catch (MqscException e) {
+                errors.accept(e);
             }
-        }
-        return statements;
+            return true;
+        });
     }
 
     private static final class Reader {
@@ -66,21 +86,31 @@ record Statement(Token verb, Token noun, Token name, List<Parameter> parameters)
 
         Statement statement() {
             Token verb = word("a command");
-            if (verb.folded().equals("END")) {
+            if (MqscPrompt.ENDS.contains(verb.folded())) {
                 return null;
             }
-            if (!CommandParser.VERBS.containsKey(verb.folded())) {
+            if (!CommandParser.VERBS.containsKey(verb.folded()) && !Vocabulary.isOtherVerb(verb.folded())) {
                 throw new MqscException(verb.line(), verb.text(), Vocabulary.unknownVerb(verb.folded()));
             }
             Token noun = word("a type of object after " + verb.text());
             List<Token> names = values(noun);
-            Token name = names == null ? null : single(noun, names);
             List<Parameter> parameters = new ArrayList<>();
             while (!tokens.get(at).is(Token.Kind.END)) {
                 Token keyword = word("an attribute");
                 parameters.add(new Parameter(keyword, values(keyword)));
             }
-            return new Statement(verb, noun, name, parameters);
+            Parameter object = object(new Parameter(noun, names), parameters);
+            return new Statement(verb, object.keyword(), object.value(), parameters);
+        }
+
+        /** On z/OS other parameters may precede the object: CSQUTIL writes DEFINE NOREPLACE QLOCAL(name). */
+        private static Parameter object(Parameter first, List<Parameter> others) {
+            Parameter object = first;
+            for (int left = others.size(); left > 0 && Vocabulary.mayPrecedeObject(object.keyword().folded()); left--) {
+                others.add(object);
+                object = others.remove(0);
+            }
+            return object;
         }
 
         private Token word(String what) {

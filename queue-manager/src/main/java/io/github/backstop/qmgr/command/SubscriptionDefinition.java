@@ -2,6 +2,7 @@
 package io.github.backstop.qmgr.command;
 
 import io.github.backstop.qmgr.call.SubscribeRequest;
+import io.github.backstop.qmgr.pubsub.NamedDestination;
 import io.github.backstop.qmgr.pubsub.Subscription;
 import io.github.backstop.qmgr.queue.Attribute;
 import io.github.backstop.qmgr.queue.Attributes;
@@ -17,11 +18,13 @@ record SubscriptionDefinition(String name, Attributes attributes, Instant create
 
     static SubscriptionDefinition of(Subscription subscription, String queueManager) {
         SubscribeRequest terms = subscription.terms();
+        NamedDestination named = subscription.destination();
         Attributes attributes = Attributes.standard(ObjectType.SUB).with(Map.ofEntries(
                 Map.entry(Attribute.TOPICSTR, subscription.topicString()),
                 Map.entry(Attribute.TOPICOBJ, terms.objectName()),
-                Map.entry(Attribute.DEST, subscription.queue().name()),
-                Map.entry(Attribute.DESTQMGR, queueManager),
+                Map.entry(Attribute.DEST, named == null ? subscription.queue().name() : named.queue()),
+                Map.entry(Attribute.DESTQMGR,
+                        named == null || named.queueManager().isEmpty() ? queueManager : named.queueManager()),
                 Map.entry(Attribute.DESTCLAS, terms.has(SubscribeRequest.MANAGED) ? 1 : 2),
                 Map.entry(Attribute.SUB_SELECTOR, terms.selectionString()),
                 Map.entry(Attribute.SUB_USERDATA, terms.userData()),

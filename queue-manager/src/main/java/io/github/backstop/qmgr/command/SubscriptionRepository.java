@@ -4,6 +4,7 @@ package io.github.backstop.qmgr.command;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.qmgr.call.MqiException;
 import io.github.backstop.qmgr.call.SubscribeRequest;
+import io.github.backstop.qmgr.pubsub.NamedDestination;
 import io.github.backstop.qmgr.pubsub.PublishSubscribe;
 import io.github.backstop.qmgr.pubsub.Subscription;
 import io.github.backstop.qmgr.queue.Attribute;
@@ -52,33 +53,50 @@ public final class SubscriptionRepository implements Repository {
 
     @Override
     public void define(ObjectType type, String name, Attributes attributes) {
-        String elsewhere = attributes.text(Attribute.DESTQMGR);
-        if (!elsewhere.isBlank() && !elsewhere.equals(queueManager)) {
-            throw CommandFailure.SUBSCRIPTION_REFUSED.of(name + ", publications are not sent on to queue manager "
-                    + elsewhere);
-        }
         if (attributes.text(Attribute.TOPICSTR).isEmpty() && attributes.text(Attribute.TOPICOBJ).isBlank()) {
             throw CommandFailure.REQUIRED.of("SUB(" + name + ") needs TOPICSTR, TOPICOBJ or both", Attribute.TOPICSTR,
                     PcfException.PARM_COUNT_TOO_SMALL);
         }
         boolean managed = attributes.number(Attribute.DESTCLAS) == MANAGED;
-        LocalQueue destination = managed ? null : destination(name, attributes.text(Attribute.DEST));
+        String queue = attributes.text(Attribute.DEST);
+        String where = attributes.text(Attribute.DESTQMGR);
+        NamedDestination named = new NamedDestination(queue, where.equals(queueManager) ? "" : where);
+        boolean local = named.queueManager().isEmpty() && catalog.find(queue) instanceof LocalQueue;
+        if (managed && !named.queueManager().isEmpty()) {
+            throw CommandFailure.SUBSCRIPTION_REFUSED.of(name + ", DESTCLAS(MANAGED) does not go with DESTQMGR");
+        }
+        LocalQueue destination = managed ? null : local ? (LocalQueue) catalog.find(queue) : destination(name, named);
         try {
-            broker.define(request(name, managed, attributes), attributes.text(Attribute.SUBUSER), destination);
+            broker.define(request(name, managed, attributes), attributes.text(Attribute.SUBUSER), destination,
+                    managed || local ? null : named);
         } catch (MqiException refused) {
             throw because(refused, name, attributes);
         }
     }
 
-    private LocalQueue destination(String name, String queue) {
+    private LocalQueue destination(String name, NamedDestination named) {
+        String queue = named.queue();
         if (queue.isBlank()) {
             throw CommandFailure.REQUIRED.of("SUB(" + name + ") needs DEST, or DESTCLAS(MANAGED)", Attribute.DEST,
                     PcfException.PARM_COUNT_TOO_SMALL);
         }
-        if (catalog.find(queue) instanceof LocalQueue found) {
-            return found;
+        try {
+            return broker.resolve(named).queue();
+        } catch (MqiException refused) {
+            if (refused.reason() == ReasonCode.UNKNOWN_OBJECT_NAME.number()) {
+                throw CommandFailure.NAMED_NOT_FOUND.of(queue);
+            }
+            throw CommandFailure.NO_ROUTE.of(name + ", publications are not sent on to "
+                    + (named.queueManager().isEmpty() ? queue : "queue manager " + named.queueManager()) + ": "
+                    + refused.getMessage());
         }
-        throw CommandFailure.NAMED_NOT_FOUND.of(queue);
+    }
+
+    /** Returns the queue that leads to DESTQMGR, or null if that is this queue manager. */
+    LocalQueue transmissionQueue(String name, Attributes attributes) {
+        String where = attributes.text(Attribute.DESTQMGR);
+        return where.isBlank() || where.equals(queueManager) || attributes.number(Attribute.DESTCLAS) == MANAGED ? null
+                : destination(name, new NamedDestination(attributes.text(Attribute.DEST), where));
     }
 
     private static CommandException because(MqiException refused, String name, Attributes attributes) {

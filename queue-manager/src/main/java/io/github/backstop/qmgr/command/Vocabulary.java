@@ -11,7 +11,9 @@ import java.util.Set;
 final class Vocabulary {
 
     private static final Set<String> LATER_VERBS = Set.of("MOVE", "SUSPEND", "RESUME", "ARCHIVE",
-            "BACKUP", "RECOVER", "PURGE");
+            "BACKUP", "RECOVER", "PURGE", "RVERIFY");
+    private static final Set<String> BEFORE_OBJECT = Set.of("REPLACE", "NOREPLACE", "FORCE", "PURGE", "NOPURGE",
+            "QSGDISP", "CMDSCOPE");
     private static final Set<String> LATER_NOUNS = Set.of("SVSTATUS", "CLUSQMGR", "QCLUSTER", "QC",
             "APSTATUS", "AUTHSERV", "POLICY", "CLUSTER", "TCLUSTER");
     private static final Set<String> LATER_COMMANDS = Set.of("START SERVICE", "STOP SERVICE",
@@ -29,6 +31,14 @@ final class Vocabulary {
             "SUMMARY", "CLUSINFO", "MATCH");
 
     private Vocabulary() {
+    }
+
+    static boolean isOtherVerb(String word) {
+        return LATER_VERBS.contains(word);
+    }
+
+    static boolean mayPrecedeObject(String word) {
+        return BEFORE_OBJECT.contains(word);
     }
 
     static String unknownVerb(String word) {

@@ -36,7 +36,7 @@ record Placement(QueueManager queueManager, LocalQueue queue, RemoteDestination 
         return List.of(onQueue(kept));
     }
 
-    private Rendition onQueue(Rendition message) {
+    Rendition onQueue(Rendition message) {
         return remote == null ? message : new Rendition(
                 RemoteDestination.outer(message.descriptor(), queueManager.identifiers().message()),
                 remote.wrap(message.descriptor(), message.data()));

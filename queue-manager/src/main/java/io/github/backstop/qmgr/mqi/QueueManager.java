@@ -18,6 +18,8 @@ import io.github.backstop.qmgr.command.Mqsc;
 import io.github.backstop.qmgr.command.MqscPrompt;
 import io.github.backstop.qmgr.command.MqscResult;
 import io.github.backstop.qmgr.command.RowSource;
+import io.github.backstop.qmgr.command.Script;
+import io.github.backstop.qmgr.command.ScriptLoader;
 import io.github.backstop.qmgr.command.SubscriptionRepository;
 import io.github.backstop.qmgr.command.View;
 import io.github.backstop.qmgr.pubsub.PublishSubscribe;
@@ -127,6 +129,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
                         : ReturnPolicy.COUNT, new TriggerMessages(this), reports, store, definitions, new PerformanceEvents(this)::raise));
         this.topics = new TopicCatalog(clock, definitions);
         this.publishSubscribe = new PublishSubscribe(name, catalog, topics, clock, identifiers::message, definitions);
+        publishSubscribe.resolveWith(new SubscriberRoutes(this)::resolve);
         this.authorities = new Authorities(name, users);
         this.setting = new Setting(catalog);
         this.inquiry = new Inquiry(name, identifier, clock.instant(), catalog, embeddedJmsServer);
@@ -155,7 +158,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
         commands.onClear(publishSubscribe::clearRetained);
         commands.show(View.CHSTATUS, new ChannelRows(channels)::rows);
         this.delayedDelivery = new DelayedDelivery(this, catalog, clock, timer);
-        KeptRecords.keep(commands.records(View.AUTHREC), "AUTHREC", definitions);
+        KeptRecords.keepEach(commands.records(View.AUTHREC), "AUTHREC", definitions);
         KeptRecords.keep(commands.records(View.CHLAUTH), "CHLAUTH", definitions);
         mqsc.fill(DefaultObjects.system());
         if (users.any() && settings().text(Attribute.CONNAUTH).isBlank()) {
@@ -165,7 +168,8 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
             publishSubscribe.restore();
             new Restoring(this).run(found, number -> sequence.accumulateAndGet(number, Math::max));
         }
-        commands.records(View.AUTHREC).follow(authorities::load);
+        authorities.load(commands.records(View.AUTHREC).all());
+        commands.records(View.AUTHREC).onChange(authorities::change);
         this.entrance = new Entrance(name, catalog, users, authorities, timer);
         commands.records(View.CHLAUTH).follow(entrance::load);
         commands.onRefresh(entrance::refresh);
@@ -274,6 +278,13 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
         MqscResult result = mqsc.run(script);
         force();
         return result;
+    }
+
+    /** Runs start-up scripts as {@link ScriptLoader} does, and returns its warnings. */
+    public List<String> load(List<Script> scripts) {
+        List<String> warnings = new ScriptLoader(mqsc, catalog, name).load(scripts);
+        force();
+        return warnings;
     }
 
     /** Not on an event loop: it waits. */

@@ -9,10 +9,12 @@ import io.github.backstop.qmgr.call.SubscribeRequest;
 import io.github.backstop.qmgr.queue.Attribute;
 import io.github.backstop.qmgr.queue.LocalQueue;
 import io.github.backstop.qmgr.queue.ObjectCatalog;
+import io.github.backstop.qmgr.queue.Rendition;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 /** Puts a publication on the queues of its subscribers, each with a descriptor of its own. */
 final class Copying {
@@ -25,6 +27,9 @@ final class Copying {
     private final ObjectCatalog catalog;
     private final Clock clock;
     private final DeadLetters deadLetters;
+    Function<NamedDestination, NamedDestination.Route> resolver = named -> {
+        throw MqiException.because(ReasonCode.UNKNOWN_OBJECT_NAME, "queue " + named.queue());
+    };
 
     Copying(String queueManager, ObjectCatalog catalog, Clock clock) {
         this.queueManager = queueManager;
@@ -66,9 +71,10 @@ final class Copying {
         LocalQueue queue = standing(subscription);
         PublicationData copy = publication.copy(subscription, old);
         MessageDescriptor descriptor = descriptor(publication, copy.descriptor(), subscription);
+        NamedDestination named = subscription.destination();
         try {
-            Distribution.Copy put = new Distribution.Copy(queue,
-                    queue.put(descriptor, copy.data(), true, maximumLength()));
+            Rendition message = new Rendition(descriptor, copy.data());
+            Distribution.Copy put = named == null ? put(queue, message) : put(named, message);
             subscription.deliveries().add(clock.instant());
             return put;
         } catch (MqiException refused) {
@@ -77,9 +83,22 @@ final class Copying {
             if (!settings.usesDeadLetterQueue() || deleted && (subscription.managed() || subscription.removed())) {
                 return null;
             }
-            return deadLetters.put(descriptor, copy.data(), queue.name(),
+            return deadLetters.put(descriptor, copy.data(),
+                    named == null ? new NamedDestination(queue.name(), "") : named,
                     deleted ? ReasonCode.UNKNOWN_OBJECT_NAME.number() : refused.reason());
         }
+    }
+
+    private Distribution.Copy put(NamedDestination named, Rendition message) {
+        NamedDestination.Route route = resolver.apply(named);
+        if (route.putInhibited()) {
+            throw MqiException.because(ReasonCode.PUT_INHIBITED, named.queue() + " is PUT(DISABLED)");
+        }
+        return put(route.queue(), route.form().apply(message));
+    }
+
+    private Distribution.Copy put(LocalQueue queue, Rendition message) {
+        return new Distribution.Copy(queue, queue.put(message.descriptor(), message.data(), true, maximumLength()));
     }
 
     /** A queue that was deleted and defined again is the subscriber's again: it names a queue, not an object. */

@@ -23,12 +23,13 @@ final class DeadLetters {
     }
 
     /** Null when there is no dead-letter queue, or it refuses too. */
-    Distribution.Copy put(MessageDescriptor d, byte[] data, String destination, int reason) {
+    Distribution.Copy put(MessageDescriptor d, byte[] data, NamedDestination destination, int reason) {
         LocalQueue queue = catalog.deadLetterQueue();
         if (queue == null) {
             return null;
         }
-        DeadLetter letter = DeadLetter.of(d, data, reason, destination, queueManager, clock);
+        DeadLetter letter = DeadLetter.of(d, data, reason, destination.queue(),
+                destination.queueManager().isEmpty() ? queueManager : destination.queueManager(), queueManager, clock);
         try {
             return new Distribution.Copy(queue, queue.put(letter.descriptor(), letter.data(), true,
                     catalog.settings().number(Attribute.QMGR_MAXMSGL)));

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -77,7 +78,7 @@ public final class PublishSubscribe {
      * @throws MqiException 2085, 2425, 2428, 2429, 2432, 2436, 2440, 2459, 2503, 2509, 2510, 2524
      */
     public Subscription subscribe(SubscribeRequest request, String user, LocalQueue destination) {
-        return subscribe(request, user, destination, false);
+        return subscribe(request, user, destination, null, false);
     }
 
     /**
@@ -104,25 +105,41 @@ public final class PublishSubscribe {
      * @param owner whose subscription it is; "" = the administrator's
      */
     public void define(SubscribeRequest request, String owner, LocalQueue destination) {
-        close(subscribe(request, owner.isEmpty() ? SubscriptionRules.ADMINISTRATOR : owner, destination, true));
+        define(request, owner, destination, null);
+    }
+
+    /** The same for a destination that is an alias or remote, and now resolves to {@code queue}. */
+    public void define(SubscribeRequest request, String owner, LocalQueue queue, NamedDestination named) {
+        close(subscribe(request, owner.isEmpty() ? SubscriptionRules.ADMINISTRATOR : owner, queue, named, true));
+    }
+
+    /** Sets how destinations are resolved, before anybody subscribes. */
+    public void resolveWith(Function<NamedDestination, NamedDestination.Route> resolver) {
+        copying.resolver = resolver;
+    }
+
+    public NamedDestination.Route resolve(NamedDestination named) {
+        return copying.resolver.apply(named);
     }
 
     private Subscription subscribe(SubscribeRequest request, String user, LocalQueue destination,
-            boolean administrative) {
+            NamedDestination named, boolean administrative) {
         SubscriptionRules.check(request);
         List<Distribution.Copy> old = new ArrayList<>();
         Subscription subscription;
         synchronized (lock) {
-            removeExpired();
-            subscription = table.find(request.name());
+            if (!administrative) {
+                removeExpired();
+            }
+            subscription = find(request.name());
             if (subscription == null) {
                 if (!request.has(SubscribeRequest.CREATE)) {
                     throw MqiException.because(ReasonCode.NO_SUBSCRIPTION,
                             "no subscription is named '" + request.name() + "'");
                 }
-                subscription = create(request, user, administrative, destination, old);
+                subscription = create(request, user, administrative, destination, named, old);
             } else {
-                reuse(subscription, request, user, administrative, destination);
+                reuse(subscription, request, user, administrative, destination, named);
             }
             if (!administrative) {
                 subscription.resumed(clock.instant());
@@ -133,8 +150,9 @@ public final class PublishSubscribe {
     }
 
     private Subscription create(SubscribeRequest request, String user, boolean administrative,
-            LocalQueue destination, List<Distribution.Copy> old) {
+            LocalQueue destination, NamedDestination named, List<Distribution.Copy> old) {
         Subscription subscription = made(request, user, administrative, destination);
+        subscription.destination(named);
         subscription.attach(request.shared());
         table.add(subscription);
         keep(subscription);
@@ -156,12 +174,12 @@ public final class PublishSubscribe {
         Subscription subscription = new Subscription(topic,
                 TopicFilter.of(topic, request.has(SubscribeRequest.WILDCARD_CHAR)), selector, identifiers.get(), user,
                 administrative, queue, request, end(request), clock.instant());
-        SubscriptionGroups.check(subscription, table.all());
+        SubscriptionGroups.check(subscription, request.has(SubscribeRequest.GROUP_SUB) ? table.all() : List.of());
         return subscription;
     }
 
     private void reuse(Subscription present, SubscribeRequest request, String user, boolean administrative,
-            LocalQueue destination) {
+            LocalQueue destination, NamedDestination named) {
         if (!request.has(SubscribeRequest.RESUME) && !request.has(SubscribeRequest.ALTER)) {
             throw MqiException.because(ReasonCode.SUB_ALREADY_EXISTS, "subscription '" + present.name() + "' exists");
         }
@@ -182,6 +200,7 @@ public final class PublishSubscribe {
         if (alter) {
             present.change(request, Objects.requireNonNullElse(destination, present.queue()), end(request),
                     clock.instant());
+            present.destination(destination == null ? present.destination() : named);
             keep(present);
         }
     }
@@ -293,7 +312,10 @@ public final class PublishSubscribe {
     /** Null when there is none. */
     public Subscription find(String name) {
         synchronized (lock) {
-            removeExpired();
+            Subscription found = table.find(name);
+            if (found != null && (found.expired(clock.millis()) || found.orphaned())) {
+                remove(found);
+            }
             return table.find(name);
         }
     }

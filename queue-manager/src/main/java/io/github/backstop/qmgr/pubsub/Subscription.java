@@ -24,6 +24,7 @@ public final class Subscription {
     /** What CREATE, or ALTER after it, asked for. */
     private SubscribeRequest terms;
     private LocalQueue queue;
+    private volatile NamedDestination destination;
     /** Zero stands for the CorrelId of the publisher. */
     private byte[] correlationId;
     /** Clock milliseconds. */
@@ -87,6 +88,15 @@ public final class Subscription {
 
     public LocalQueue queue() {
         return queue;
+    }
+
+    /** Returns null unless publications go by way of an alias or to another queue manager. */
+    public NamedDestination destination() {
+        return destination;
+    }
+
+    void destination(NamedDestination named) {
+        destination = named;
     }
 
     public byte[] correlationId() {

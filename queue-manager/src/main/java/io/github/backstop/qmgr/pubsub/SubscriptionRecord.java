@@ -5,6 +5,7 @@ import io.github.backstop.formats.StructureInput;
 import io.github.backstop.formats.StructureOutput;
 import io.github.backstop.qmgr.call.SubscribeRequest;
 import io.github.backstop.qmgr.queue.LocalQueue;
+import io.github.backstop.qmgr.queue.ObjectType;
 import io.github.backstop.qmgr.selector.Selector;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -22,7 +23,9 @@ final class SubscriptionRecord {
         SubscribeRequest terms = subscription.terms();
         StructureOutput out = StructureOutput.create();
         text(out, subscription.topicString());
-        text(out, subscription.queue().name());
+        NamedDestination named = subscription.destination();
+        text(out, subscription.queue().name()
+                + (named == null ? "" : "\n" + named.queue() + "\n" + named.queueManager()));
         text(out, subscription.user());
         out.uint8(subscription.administrative() ? 1 : 0).bytes(subscription.id(), 24)
                 .int64(subscription.expiresAt()).int64(subscription.created().toEpochMilli())
@@ -48,7 +51,12 @@ final class SubscriptionRecord {
     static Subscription of(byte[] bytes, Function<String, LocalQueue> queues) {
         StructureInput in = StructureInput.of(bytes);
         String topicString = text(in);
-        LocalQueue queue = queues.apply(text(in));
+        String[] names = text(in).split("\n", -1);
+        LocalQueue queue = queues.apply(names[0]);
+        if (queue == null && names.length > 1) {
+            // The names may lead elsewhere by now. Copies follow them; this queue only supplies defaults.
+            queue = queues.apply(ObjectType.QLOCAL.standard());
+        }
         String user = text(in);
         boolean administrative = in.uint8() == 1;
         byte[] id = in.bytes(24);
@@ -66,6 +74,9 @@ final class SubscriptionRecord {
                 terms.selectionString().isBlank() ? null : Selector.parse(terms.selectionString()), id, user,
                 administrative, queue, terms, expiresAt, created);
         subscription.change(terms, queue, expiresAt, altered);
+        if (names.length > 1) {
+            subscription.destination(new NamedDestination(names[1], names[2]));
+        }
         if (in.remaining() > 0) {
             subscription.queued(QueuedRecord.readTerms(in));
         }

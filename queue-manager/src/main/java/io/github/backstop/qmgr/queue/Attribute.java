@@ -66,7 +66,7 @@ public enum Attribute {
     DEFBIND("DEFBIND", 61, choice("OPEN", 0, "NOTFIXED", 1, "GROUP", 2), 0, QLOCAL, QALIAS, QREMOTE),
     DEFPRESP("DEFPRESP", 184, choice("SYNC", 1, "ASYNC", 2), 1, QLOCAL, QALIAS, QMODEL, QREMOTE),
     DEFREADA("DEFREADA", 188, choice("NO", 0, "YES", 1, "DISABLED", 2), 0, QLOCAL, QALIAS, QMODEL),
-    DISTL("DISTL", 34, new ValueRule.Flag("NODISTL"), 0, QLOCAL, QMODEL),
+    DISTL("DISTL", 34, choice("NO", 0, "YES", 1), 0, QLOCAL, QMODEL),
     IMGRCOVQ("IMGRCOVQ", 272, choice("QMGR", 2, "NO", 0, "YES", 1), 2, QLOCAL, QMODEL),
     MAXFSIZE("MAXFSIZE", 274, new ValueRule.RangeOrWord(20, 267_386_880, "DEFAULT"), -1, QLOCAL, QMODEL),
     MONQ("MONQ", 123, choice("QMGR", -3, "OFF", 0, "LOW", 17, "MEDIUM", 33, "HIGH", 65), -3, QLOCAL, QMODEL),
@@ -170,7 +170,7 @@ public enum Attribute {
     SUITEB("SUITEB", 247, choice("NONE", 1, "128_BIT", 2, "192_BIT", 4), 1, QMGR),
 
     CHLTYPE("CHLTYPE", 1511, choice("SDR", 1, "SVR", 2, "RCVR", 3, "RQSTR", 4, "CLNTCONN", 6, "SVRCONN", 7,
-            "CLUSRCVR", 8, "CLUSSDR", 9), 7, CHANNEL),
+            "CLUSRCVR", 8, "CLUSSDR", 9, "MQTT", 10, "AMQP", 11), 7, CHANNEL),
     CHANNEL_DESCR("DESCR", 3502, new ValueRule.Text(64), "", CHANNEL),
     TRPTYPE("TRPTYPE", 1501, choice("LU62", 1, "TCP", 2), 2, CHANNEL),
     CHANNEL_MAXMSGL("MAXMSGL", 1510, new ValueRule.Range(0, 104_857_600), 4_194_304, CHANNEL),

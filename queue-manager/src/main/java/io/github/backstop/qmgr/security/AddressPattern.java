@@ -49,6 +49,15 @@ public record AddressPattern(String text) {
         return null;
     }
 
+    public boolean isHostName() {
+        return text.matches("[\\w.*-]+") && fault() == Fault.HOST_NAME;
+    }
+
+    /** Whether only DNS could tell which addresses it stands for. */
+    public boolean needsLookup() {
+        return isHostName() && !text.equalsIgnoreCase("localhost");
+    }
+
     private static Fault range(String part, boolean six) {
         int dash = part.indexOf('-');
         int low = number(part.substring(0, dash), six);
@@ -87,6 +96,9 @@ public record AddressPattern(String text) {
     boolean matches(String address) {
         if (text.equals(ANY)) {
             return true;
+        }
+        if (text.equalsIgnoreCase("localhost")) {
+            return address.equals("127.0.0.1") || new AddressPattern("::1").matches(address);
         }
         boolean six = address.contains(":");
         if (fault() != null || text.contains(":") != six && !text.matches("[*.]+")) {
@@ -153,6 +165,10 @@ public record AddressPattern(String text) {
 
     /** The more of it is fixed, the more specific. */
     int weight() {
+        if (isHostName()) {
+            // Below every IP address and above *, as with IBM MQ.
+            return needsLookup() ? 1 : 2;
+        }
         return (int) text.chars().filter(c -> c != '*' && c != '-').count() * 2 - (text.contains("-") ? 1 : 0);
     }
 }

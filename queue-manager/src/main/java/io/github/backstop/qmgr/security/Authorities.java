@@ -27,6 +27,11 @@ public final class Authorities {
         records.load(granted);
     }
 
+    /** Sets or removes one record, given by the words of SET AUTHREC. */
+    public void change(Map<String, String> record, boolean present) {
+        records.change(record, present);
+    }
+
     /** What a user may do. */
     public Access of(String user) {
         return users.any() ? new Access(this, user, users.administrator(user)) : Access.EVERYTHING;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.security;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,24 +21,33 @@ final class AuthorityRecords {
     private record Holder(String type, Entity who) {
     }
 
-    private volatile Map<Holder, List<Grant>> grants = Map.of();
+    /** By holder and by the profile as it was written. Guarded by {@code this}. */
+    private final Map<Holder, Map<String, Grant>> grants = new HashMap<>();
 
     /** @param records by the words of SET AUTHREC, with AUTHLIST for what is granted */
-    void load(List<Map<String, String>> records) {
-        Map<Holder, List<Grant>> loaded = new HashMap<>();
-        for (Map<String, String> record : records) {
-            Set<Authority> authorities = EnumSet.noneOf(Authority.class);
-            for (String word : record.getOrDefault("AUTHLIST", "").split(",")) {
-                authorities.addAll(Authority.of(word));
-            }
-            String type = record.getOrDefault("OBJTYPE", "");
-            Entity who = record.containsKey("GROUP") ? Entity.group(record.get("GROUP"))
-                    : Entity.user(record.get("PRINCIPAL"));
-            loaded.computeIfAbsent(new Holder(type, who), none -> new ArrayList<>()).add(new Grant(
-                    Profile.of(type.equals(Access.QUEUE_MANAGER) ? "**" : record.getOrDefault("PROFILE", "")),
-                    authorities));
+    synchronized void load(List<Map<String, String>> records) {
+        grants.clear();
+        records.forEach(record -> change(record, true));
+    }
+
+    synchronized void change(Map<String, String> record, boolean present) {
+        String type = record.getOrDefault("OBJTYPE", "");
+        String profile = record.getOrDefault("PROFILE", "");
+        Holder holder = new Holder(type, record.containsKey("GROUP") ? Entity.group(record.get("GROUP"))
+                : Entity.user(record.get("PRINCIPAL")));
+        Map<String, Grant> held = grants.computeIfAbsent(holder, none -> new LinkedHashMap<>());
+        if (!present) {
+            held.remove(profile);
+            grants.remove(holder, Map.of());
+            return;
         }
-        grants = loaded;
+        Set<Authority> authorities = EnumSet.noneOf(Authority.class);
+        for (String word : record.getOrDefault("AUTHLIST", "").split(",")) {
+            authorities.addAll(Authority.of(word));
+        }
+        // Dumps have a record '@class' beside 'self'. It is about creating, and must not hide the other.
+        boolean ofQueueManager = type.equals(Access.QUEUE_MANAGER) && !profile.equalsIgnoreCase("@class");
+        held.put(profile, new Grant(Profile.of(ofQueueManager ? "**" : profile), authorities));
     }
 
     /** Whether a user, or one of its groups, has an authority; of several profiles the most specific counts. */
@@ -53,27 +62,29 @@ final class AuthorityRecords {
                 || groups.stream().anyMatch(group -> toCreate(type, Entity.group(group)));
     }
 
-    private boolean toCreate(String type, Entity who) {
-        return grants.getOrDefault(new Holder(type, who), List.of()).stream().anyMatch(Grant::toCreate);
+    private synchronized boolean toCreate(String type, Entity who) {
+        return grants.getOrDefault(new Holder(type, who), Map.of()).values().stream().anyMatch(Grant::toCreate);
     }
 
     /** Whether any record is for a user or group. */
-    boolean name(Entity who) {
+    synchronized boolean name(Entity who) {
         return grants.keySet().stream().anyMatch(holder -> holder.who().equals(who));
     }
 
     /** Whether any record has exactly this profile. */
-    boolean has(String type, String profile) {
+    synchronized boolean has(String type, String profile) {
         return grants.entrySet().stream().filter(all -> all.getKey().type().equals(type))
-                .flatMap(all -> all.getValue().stream()).anyMatch(grant -> grant.profile().text().equals(profile));
+                .flatMap(all -> all.getValue().values().stream())
+                .anyMatch(grant -> grant.profile().text().equals(profile));
     }
 
     /** What is granted to one, without its groups. @param name of an object, or of a profile that there is */
-    Set<Authority> of(String type, String name, Entity who) {
+    synchronized Set<Authority> of(String type, String name, Entity who) {
         Grant best = null;
-        for (Grant grant : grants.getOrDefault(new Holder(type, who), List.of())) {
+        for (Grant grant : grants.getOrDefault(new Holder(type, who), Map.of()).values()) {
             boolean holds = grant.profile().text().equals(name)
-                    || !Profile.isGeneric(name) && grant.profile().matches(name);
+                    || !Profile.isGeneric(name) && Profile.isGeneric(grant.profile().text())
+                    && grant.profile().matches(name);
             if (holds && (best == null || grant.profile().before(best.profile()))) {
                 best = grant;
             }

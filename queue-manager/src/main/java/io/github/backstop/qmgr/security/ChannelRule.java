@@ -34,7 +34,7 @@ record ChannelRule(Map<String, String> words) {
 
     /** Whether a mapping rule is one for this client. */
     boolean matches(Partner partner, String user) {
-        if (!word("ADDRESS").isEmpty() && !new AddressPattern(word("ADDRESS")).matches(partner.address())) {
+        if (!mayBeFrom(partner)) {
             return false;
         }
         return switch (word("TYPE")) {
@@ -49,8 +49,17 @@ record ChannelRule(Map<String, String> words) {
     boolean matchesQueueManager(Partner partner, String name) {
         boolean meant = word("TYPE").equals("QMGRMAP") ? isUser(word("QMNAME"), name)
                 : !word("TYPE").equals("USERMAP") && matches(partner, "");
-        return meant && (word("ADDRESS").isEmpty()
-                || new AddressPattern(word("ADDRESS")).matches(partner.address()));
+        return meant && mayBeFrom(partner);
+    }
+
+    /** Any client could be the host that a rule names, so such a rule applies to all and refuses them. */
+    private boolean mayBeFrom(Partner partner) {
+        return word("ADDRESS").isEmpty() || namesHost()
+                || new AddressPattern(word("ADDRESS")).matches(partner.address());
+    }
+
+    private boolean namesHost() {
+        return new AddressPattern(word("ADDRESS")).needsLookup();
     }
 
     private static boolean isUser(String generic, String user) {
@@ -84,7 +93,7 @@ record ChannelRule(Map<String, String> words) {
     }
 
     boolean refuses() {
-        return word("USERSRC").equals("NOACCESS");
+        return word("USERSRC").equals("NOACCESS") || namesHost();
     }
 
     /** The user that the connection gets instead of its own; null = it keeps its own. */
@@ -95,6 +104,9 @@ record ChannelRule(Map<String, String> words) {
 
     /** Why it refuses somebody. */
     String refusal(String user) {
+        if (namesHost()) {
+            return this + " names a host, and host names are not looked up; give IP addresses";
+        }
         return refuses() ? this + " has USERSRC(NOACCESS)" : this + " blocks user " + user;
     }
 

@@ -13,11 +13,21 @@ final class ChannelRules {
     private static final Comparator<ChannelRule> MORE_SPECIFIC = Comparator.comparing(ChannelRule::channelWeight)
             .thenComparing(ChannelRule::identityWeight).reversed();
 
-    private volatile List<ChannelRule> rules = List.of();
+    private List<Map<String, String>> records = List.of();
+    /** Sorted when first needed, not for each rule of a script. */
+    private List<ChannelRule> sorted;
 
     /** @param records by the words of SET CHLAUTH */
-    void load(List<Map<String, String>> records) {
-        rules = records.stream().map(ChannelRule::new).sorted(MORE_SPECIFIC).toList();
+    synchronized void load(List<Map<String, String>> records) {
+        this.records = List.copyOf(records);
+        sorted = null;
+    }
+
+    private synchronized List<ChannelRule> rules() {
+        if (sorted == null) {
+            sorted = records.stream().map(ChannelRule::new).sorted(MORE_SPECIFIC).toList();
+        }
+        return sorted;
     }
 
     /**
@@ -55,7 +65,7 @@ final class ChannelRules {
      * @param warned hears of each rule that would refuse it, but for WARN(YES)
      */
     ChannelRule of(Partner partner, String user, Consumer<ChannelRule> warned) {
-        for (ChannelRule rule : rules) {
+        for (ChannelRule rule : rules()) {
             if (rule.maps() && rule.isFor(partner.channel()) && rule.matches(partner, user)
                     && !warned(rule, rule.refuses(), warned)) {
                 return rule;
@@ -66,7 +76,7 @@ final class ChannelRules {
 
     /** As {@link #of}, of another queue manager. */
     ChannelRule ofQueueManager(Partner partner, String name, Consumer<ChannelRule> warned) {
-        for (ChannelRule rule : rules) {
+        for (ChannelRule rule : rules()) {
             if (rule.maps() && rule.isFor(partner.channel()) && rule.matchesQueueManager(partner, name)
                     && !warned(rule, rule.refuses(), warned)) {
                 return rule;
@@ -77,13 +87,13 @@ final class ChannelRules {
 
     /** The rule that blocks a client's address; null when none does. */
     ChannelRule blockingAddress(Partner partner, Consumer<ChannelRule> warned) {
-        return rules.stream().filter(rule -> rule.blocksAddress(partner.address()) && !warned(rule, true, warned))
+        return rules().stream().filter(rule -> rule.blocksAddress(partner.address()) && !warned(rule, true, warned))
                 .findFirst().orElse(null);
     }
 
     /** The rule that blocks a user; only the most specific list for the channel counts. Null when none does. */
     private ChannelRule blockingUser(Partner partner, String user, boolean administrator, Consumer<ChannelRule> warned) {
-        ChannelRule list = rules.stream()
+        ChannelRule list = rules().stream()
                 .filter(rule -> rule.word("TYPE").equals("BLOCKUSER") && rule.isFor(partner.channel()))
                 .findFirst().orElse(null);
         boolean blocks = list != null && list.blocksUser(user, administrator);

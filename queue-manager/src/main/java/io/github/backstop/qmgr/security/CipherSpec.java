@@ -37,6 +37,11 @@ public final class CipherSpec {
         return FAMILIES.containsKey(name) || OF_TLS13.contains(name) || OF_TLS12.containsKey(name);
     }
 
+    /** Whether the name belongs to one of IBM's families of CipherSpecs, but is deprecated or unknown to Java. */
+    public static boolean unavailable(String name) {
+        return !known(name) && name.matches("(TLS|ECDHE|TRIPLE_DES|DES|RC2|RC4|NULL|AES|FIPS)_[A-Z0-9_]{1,40}");
+    }
+
     /** Whether what a client came with is what the name asks for. */
     static boolean allows(String name, Tls tls) {
         if (FAMILIES.containsKey(name)) {

@@ -114,7 +114,10 @@ public final class Entrance implements AutoCloseable {
         ChannelRule blocking = checked() ? rules.blockingAddress(Partner.of(request), warned(request)) : null;
         String gap = guarded && !isLocal(request.address()) && settings.problem() == null
                 ? gap(settings, check(settings, request)) : null;
-        if (blocking != null) {
+        String missing = new MissingChecks(catalog, users).refusal(Partner.of(request));
+        if (missing != null) {
+            refuse(request, missing, answer);
+        } else if (blocking != null) {
             refuse(request, blocking + " blocks the address", answer);
         } else if (gap != null) {
             refuse(request, gap + " would let in everybody from other machines", answer);
@@ -205,11 +208,15 @@ public final class Entrance implements AutoCloseable {
         if (guarded && !isLocal(address) && tls.certificate() == null) {
             throw refused("a queue manager on another machine has to show a certificate that the trust store knows");
         }
+        Partner partner = Partner.of(channel, address, tls);
+        String missing = new MissingChecks(catalog, users).refusal(partner);
+        if (missing != null) {
+            throw refused(missing);
+        }
         String user = asserted(channel, "");
         if (!checked()) {
             return user;
         }
-        Partner partner = Partner.of(channel, address, tls);
         Consumer<ChannelRule> warned = rule -> CoreMessage.WOULD_BE_BLOCKED.log(queueManager, address, channel, rule);
         ChannelRule blocking = rules.blockingAddress(partner, warned);
         if (blocking != null) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.security;
 
+import io.github.backstop.formats.text.TextFormat;
+import io.github.backstop.formats.text.TextReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ public final class Users {
     /** The group of administrators, who may do everything. */
     public static final String ADMINISTRATORS = "mqm";
 
+    private static final TextFormat FORMAT = new TextFormat("a users file", 4L * TextFormat.MIB, 65_536, "#", true);
     private static final Pattern NAME = Pattern.compile("[^\\s:,*?'\"()]{1,12}");
 
     private final Map<String, User> named = new LinkedHashMap<>();
@@ -72,9 +74,9 @@ public final class Users {
     private static Map<String, User> read(Path file) throws IOException {
         Map<String, User> read = new LinkedHashMap<>();
         int number = 0;
-        for (String line : Files.readAllLines(file)) {
+        for (String line : TextReader.readString(file, FORMAT).lines().toList()) {
             number++;
-            if (line.isBlank() || line.startsWith("#")) {
+            if (line.isBlank() || line.strip().startsWith("#")) {
                 continue;
             }
             String[] parts = line.strip().split(":", -1);
