@@ -31,6 +31,13 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-queue-manager</artifactId>
+      <version>${project.version}</version>
+      <classifier>unshaded</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
