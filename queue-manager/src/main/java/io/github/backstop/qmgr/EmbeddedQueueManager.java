@@ -93,7 +93,7 @@ public final class EmbeddedQueueManager implements AutoCloseable {
             messageChannels.open();
             broker.open();
             queueManager.started();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             threads.close();
             store.close();
             throw e;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.io.RandomAccessFile;
 import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.json.JSONObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,7 @@ class StandaloneQueueManagerTest {
 
     private static Process run(String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-Xmx256m",
                 "-cp", System.getProperty("java.class.path"), StandaloneQueueManager.class.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).start();
@@ -91,6 +94,32 @@ class StandaloneQueueManagerTest {
         assertThat(process.isAlive()).isTrue();
         process.toHandle().destroy();
         assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--mqsc, '32 MiB, the limit for an MQSC script'", "--users, '4 MiB, the limit for a users file'",
+        "--qm-ini, '1 MiB, the limit for a qm.ini'"})
+    void anOversizedFileIsRefusedInOneLine(String option, String limit, @TempDir Path directory) throws Exception {
+        Path file = directory.resolve("large");
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(300_000_000);
+        }
+        Process process = run("--name", "QM1", "--port", "0", option, file.toString());
+        assertThat(process.errorReader().lines()).containsExactly(file + ": larger than " + limit);
+        assertThat(process.waitFor()).isEqualTo(2);
+    }
+
+    @Test
+    void jsonHasThePortAndWhatWasSkipped(@TempDir Path directory) throws Exception {
+        Path script = Files.writeString(directory.resolve("q.mqsc"), "START SERVICE('a\"b')");
+        Process process = run("--name", "QM1", "--port", "0", "--json", "--mqsc", script.toString());
+        try {
+            JSONObject started = new JSONObject(process.inputReader().readLine());
+            assertThat(started.getString("address")).isEqualTo("127.0.0.1:" + started.getInt("port"));
+            assertThat(started.getJSONArray("warnings").getString(0)).contains("START SERVICE(a\"b)");
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
     }
 
     @Test

@@ -16,7 +16,7 @@ class StandaloneUsersTest {
 
     @Test
     void whatHashPasswordPrintsIsALineOfAFileOfUsers(@TempDir Path directory) throws Exception {
-        String line = StandaloneQueueManager.hashed("boss:mqm,ops", new BufferedReader(new StringReader("Secret1\n")));
+        String line = QueueManagerCommand.hashed("boss:mqm,ops", new BufferedReader(new StringReader("Secret1\n")));
 
         assertThat(line).startsWith("boss:mqm,ops:pbkdf2-sha512$").doesNotContain("Secret1");
         Path file = Files.writeString(directory.resolve("users"), line);
