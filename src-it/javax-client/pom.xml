@@ -66,6 +66,7 @@
           <!-- What the IBM client writes about itself stays below target. -->
           <workingDirectory>${project.build.directory}</workingDirectory>
           <systemPropertyVariables>
+            <backstop.client.version>${ibm-mq-javax-client.version}</backstop.client.version>
             <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms.log</com.ibm.msg.client.commonservices.log.outputName>
             <com.ibm.msg.client.commonservices.ffst.outputName>${project.build.directory}/FFDC</com.ibm.msg.client.commonservices.ffst.outputName>
           </systemPropertyVariables>
@@ -73,4 +74,98 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Repeats the tests with the oldest and the newest supported clients. -->
+      <id>client-matrix</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>client-9.2.5.0</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>9.2.5.0</reportNameSuffix>
+                  <classpathDependencyExcludes>com.ibm.mq:com.ibm.mq.allclient</classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>com.ibm.mq</groupId>
+                      <artifactId>com.ibm.mq.allclient</artifactId>
+                      <version>9.2.5.0</version>
+                      <exclusions>
+                        <exclusion>
+                          <groupId>*</groupId>
+                          <artifactId>*</artifactId>
+                        </exclusion>
+                      </exclusions>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                  <systemPropertyVariables>
+                    <backstop.client.version>9.2.5.0</backstop.client.version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>client-9.3.0.0</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>9.3.0.0</reportNameSuffix>
+                  <classpathDependencyExcludes>com.ibm.mq:com.ibm.mq.allclient</classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>com.ibm.mq</groupId>
+                      <artifactId>com.ibm.mq.allclient</artifactId>
+                      <version>9.3.0.0</version>
+                      <exclusions>
+                        <exclusion>
+                          <groupId>*</groupId>
+                          <artifactId>*</artifactId>
+                        </exclusion>
+                      </exclusions>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                  <systemPropertyVariables>
+                    <backstop.client.version>9.3.0.0</backstop.client.version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>client-10.0.1.0</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>10.0.1.0</reportNameSuffix>
+                  <classpathDependencyExcludes>com.ibm.mq:com.ibm.mq.allclient</classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>com.ibm.mq</groupId>
+                      <artifactId>com.ibm.mq.allclient</artifactId>
+                      <version>10.0.1.0</version>
+                      <exclusions>
+                        <exclusion>
+                          <groupId>*</groupId>
+                          <artifactId>*</artifactId>
+                        </exclusion>
+                      </exclusions>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                  <systemPropertyVariables>
+                    <backstop.client.version>10.0.1.0</backstop.client.version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

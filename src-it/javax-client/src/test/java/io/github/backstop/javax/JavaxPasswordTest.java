@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.javax;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.ibm.mq.jms.MQConnectionFactory;
+import com.ibm.msg.client.wmq.WMQConstants;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import javax.jms.JMSContext;
+import javax.jms.JMSException;
+import javax.jms.Queue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Clients up to 9.3.0 send their password in a shorter structure than later ones. */
+class JavaxPasswordTest {
+
+    @Test
+    void theClientIsTheVersionThatTheBuildAskedFor() {
+        assertThat(MQConnectionFactory.class.getProtectionDomain().getCodeSource().getLocation().getPath())
+                .endsWith("allclient-" + System.getProperty("backstop.client.version") + ".jar");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, eightchr", "true, a-much-longer-password", "false, eightchr"})
+    void theRightPasswordConnectsAndAWrongOneIsNotAuthorized(boolean mqcsp, String password) throws JMSException {
+        try (EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").developerDefaults()
+                .developerPasswords(password, null).mqsc("ALTER AUTHINFO(DEV.AUTHINFO) FAILDLAY(0)").start()) {
+            MQConnectionFactory factory = new MQConnectionFactory();
+            factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+            factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
+            factory.setChannel("DEV.APP.SVRCONN");
+            factory.setBooleanProperty(WMQConstants.USER_AUTHENTICATION_MQCSP, mqcsp);
+
+            try (JMSContext context = factory.createContext("app", password)) {
+                Queue queue = context.createQueue("DEV.QUEUE.1");
+                context.createProducer().send(queue, "hello");
+                assertThat(context.createConsumer(queue).receiveBody(String.class, JavaxClient.PATIENCE))
+                        .isEqualTo("hello");
+            }
+            assertThatThrownBy(() -> factory.createContext("app", "wrong")).hasStackTraceContaining("'2035'");
+        }
+    }
+}
