@@ -19,7 +19,7 @@
     <!-- short: under 15 minutes; full: some hours -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->
-    <bench.only>1,2,3,4,5,6,7,9</bench.only>
+    <bench.only>1,2,3,4,5,6,7,9,10</bench.only>
     <bench.results>${project.build.directory}/results</bench.results>
   </properties>
 

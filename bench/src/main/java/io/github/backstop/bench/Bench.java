@@ -2,6 +2,7 @@
 package io.github.backstop.bench;
 
 import io.github.backstop.bench.report.Report;
+import io.github.backstop.bench.scaling.InputScaling;
 import io.github.backstop.bench.suite.Benchmark;
 import io.github.backstop.bench.suite.DepthScaling;
 import io.github.backstop.bench.suite.Durability;
@@ -35,7 +36,8 @@ public final class Bench {
             "5", Selectors::new,
             "6", Memory::new,
             "7", StartUp::new,
-            "9", Durability::new));
+            "9", Durability::new,
+            "10", InputScaling::new));
 
     private Bench() {
     }
