@@ -2,6 +2,7 @@
 package io.github.backstop.qmgr.call;
 
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A running instance of a server-connection channel: one socket of one client. What it counts is written by the
@@ -145,6 +146,11 @@ public final class ChannelInstance {
     /** Closes the socket: the client finds its connections broken (2009). */
     public void cut() {
         socket.cut();
+    }
+
+    /** See {@link ClientSocket#hangUp}. */
+    public CompletableFuture<Void> hangUp() {
+        return socket.hangUp();
     }
 
     /** Tells the client, if it can be told. */

@@ -53,6 +53,22 @@ final class AuthorityRecordChange implements RecordChange {
         });
     }
 
+    /** The queue manager's profile is 'self' in dumps and usually left out elsewhere: both mean one record. */
+    static Map<String, String> withExistingProfile(Map<String, String> values, Records records) {
+        List<String> spellings = List.of("", "self", "SELF");
+        if ("QMGR".equals(values.get("OBJTYPE")) && spellings.contains(values.getOrDefault("PROFILE", ""))
+                && !records.has(values)) {
+            for (String spelling : spellings) {
+                Map<String, String> other = new LinkedHashMap<>(values);
+                other.compute("PROFILE", (word, given) -> spelling.isEmpty() ? null : spelling);
+                if (records.has(other)) {
+                    return other;
+                }
+            }
+        }
+        return values;
+    }
+
     /** A record for each principal and each group that is named: they are kept, and removed, one by one. */
     static List<Map<String, String>> eachEntity(Map<String, String> record) {
         List<Map<String, String>> each = new ArrayList<>();

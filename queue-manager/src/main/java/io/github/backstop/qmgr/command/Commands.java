@@ -241,8 +241,12 @@ public final class Commands {
         permissions.require(Authority.CHG);
         if (view == View.AUTHREC) {
             AuthorityRecordChange.check(record);
+            for (Map<String, String> each : AuthorityRecordChange.eachEntity(record)) {
+                parts.authorities.set(AuthorityRecordChange.withExistingProfile(each, parts.authorities));
+            }
+        } else {
+            parts.channelRules.set(record);
         }
-        (view == View.AUTHREC ? AuthorityRecordChange.eachEntity(record) : List.of(record)).forEach(records(view)::set);
     }
 
     /**

@@ -57,10 +57,10 @@ public final class PcfCommands {
         return answer(0, 1, true, reason, List.of()).write();
     }
 
-    /** Whether a command may have to wait for another queue manager: PING CHANNEL, also as an escape. */
+    /** Whether a command may have to wait for a peer: PING and START CHANNEL, also as an escape. */
     public static boolean mayWait(byte[] data, ByteOrder order) {
         int number = PcfHeaderCheck.command(data, order);
-        return number == PcfControl.PING || number == ESCAPE;
+        return number == PcfControl.PING || number == PcfControl.START || number == ESCAPE;
     }
 
     /** The answer to a command that was performed, but did not last. */

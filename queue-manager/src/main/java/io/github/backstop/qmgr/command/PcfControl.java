@@ -9,6 +9,7 @@ import java.util.HexFormat;
 final class PcfControl {
 
     /** MQCMD_PING_CHANNEL. */
+    static final int START = 28;
     static final int PING = 26;
     /** MQCA_INITIATION_Q_NAME. */
     static final int INITIATION_QUEUE = 2008;

@@ -64,6 +64,10 @@ public final class Records implements RowSource {
         return key.toString();
     }
 
+    synchronized boolean has(Map<String, String> values) {
+        return records.containsKey(key(values));
+    }
+
     /** @throws CommandException when it cannot be done */
     synchronized void set(Map<String, String> values) {
         String key = key(values);

@@ -90,8 +90,8 @@ public final class ScriptLoader {
 
     private static boolean isHarmless(Command command, CommandException e) {
         if (command instanceof Command.Define define) {
-            // Some system queues have another type on z/OS, and a subscription may rely on a cluster for its route.
-            return e.failure() == CommandFailure.NO_ROUTE
+            // Some system queues have another type on z/OS, and a subscription may rely on a cluster for its queue.
+            return e.failure() == CommandFailure.NO_ROUTE || e.failure() == CommandFailure.NAMED_NOT_FOUND
                     || (e.failure() == CommandFailure.WRONG_TYPE && define.name().startsWith("SYSTEM."));
         }
         if (command instanceof Command.Alter alter) {

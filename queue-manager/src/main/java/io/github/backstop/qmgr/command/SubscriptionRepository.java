@@ -63,7 +63,7 @@ public final class SubscriptionRepository implements Repository {
         NamedDestination named = new NamedDestination(queue, where.equals(queueManager) ? "" : where);
         boolean local = named.queueManager().isEmpty() && catalog.find(queue) instanceof LocalQueue;
         if (managed && !named.queueManager().isEmpty()) {
-            throw CommandFailure.SUBSCRIPTION_REFUSED.of(name + ", DESTCLAS(MANAGED) does not go with DESTQMGR");
+            throw CommandFailure.NO_ROUTE.of(name + ", DESTCLAS(MANAGED) does not go with DESTQMGR");
         }
         LocalQueue destination = managed ? null : local ? (LocalQueue) catalog.find(queue) : destination(name, named);
         try {

@@ -43,7 +43,8 @@ final class Tokenizer {
     }
 
     private static boolean separates(char c) {
-        return Character.isWhitespace(c) || c == ',';
+        // Commands copied from a web page have no-break spaces.
+        return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == ',';
     }
 
     private void single(Token.Kind kind) {

@@ -8,6 +8,7 @@ import io.github.backstop.qmgr.command.Control;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -30,7 +31,8 @@ final class ChannelControl implements Control {
     @Override
     public void startChannel(String name) {
         // Clients would share a quiescing socket for their new connections, and be refused on it.
-        channels.running(name, null).stream().filter(ChannelInstance::quiescing).forEach(ChannelInstance::cut);
+        channels.running(name, null).stream().filter(ChannelInstance::quiescing).map(ChannelInstance::hangUp).toList()
+                .forEach(CompletableFuture::join);
         channels.admit(name);
     }
 

@@ -20,6 +20,7 @@ import io.github.backstop.qmgr.wire.StatusData;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
@@ -28,6 +29,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
@@ -147,7 +150,7 @@ final class SocketHandler extends ChannelInboundHandlerAdapter {
         negotiated = offer.answer(server.settings().fapLevel(), ChannelSettings.TRANSMISSION_SIZE,
                 terms.maximumMessageLength(), terms.heartbeatInterval(), terms.sharingConversations(),
                 server.factory().queueManagerName(), server.factory().queueManagerIdentifier());
-        agreed = negotiated.errorFlags1() == 0;
+        agreed = negotiated.errorFlags1() == 0 && negotiated.errorFlags2() == 0;
         StructureOutput out = StructureOutput.create();
         negotiated.write(out);
         writer.segment(header.kind(), header.conversation(), header.request(), SegmentType.INITIAL_DATA.number(),
@@ -197,6 +200,21 @@ final class SocketHandler extends ChannelInboundHandlerAdapter {
         @Override
         public void cut() {
             channel.eventLoop().execute(SocketHandler.this::close);
+        }
+
+        @Override
+        public CompletableFuture<Void> hangUp() {
+            CompletableFuture<Void> closed = new CompletableFuture<>();
+            channel.closeFuture().addListener(done -> closed.complete(null));
+            channel.eventLoop().execute(() -> {
+                closing = true;
+                // A client that reads the end of the stream closes its side, and that closes the channel.
+                if (channel instanceof SocketChannel socket) {
+                    socket.shutdownOutput();
+                }
+                channel.eventLoop().schedule(SocketHandler.this::close, 1, TimeUnit.SECONDS);
+            });
+            return closed.completeOnTimeout(null, 2, TimeUnit.SECONDS);
         }
 
         @Override

@@ -47,6 +47,8 @@ public enum CoreMessage {
     USERS_UNREADABLE("BSTP1033E", Level.ERROR, "the users stay as they were: %s; mend the file and refresh security"),
     EVENT_LOST("BSTP1510W", Level.WARNING, "a queue depth event of %s was discarded: the put to "
             + "SYSTEM.ADMIN.PERFM.EVENT failed with reason %d; define that queue, make room on it and allow puts"),
+    NO_USERS("BSTP1512W", Level.WARNING, "users file %s has no users, and without any nobody is checked; add a line "
+            + "from --hash-password and restart"),
     NOTHING_TO_DISPLAY("BSTP1013I", Level.INFO, "MQSC line %d: DISPLAY finds nothing: %s");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.qmgr");

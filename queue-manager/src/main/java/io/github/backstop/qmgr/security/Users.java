@@ -3,6 +3,7 @@ package io.github.backstop.qmgr.security;
 
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
+import io.github.backstop.qmgr.queue.CoreMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ public final class Users {
      */
     public synchronized void addFile(Path file) throws IOException {
         Map<String, User> read = read(file);
+        if (read.isEmpty()) {
+            CoreMessage.NO_USERS.log(file);
+        }
         files.add(file);
         load(read);
     }

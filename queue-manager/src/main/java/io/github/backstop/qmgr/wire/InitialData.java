@@ -3,6 +3,7 @@ package io.github.backstop.qmgr.wire;
 
 import io.github.backstop.formats.StructureInput;
 import io.github.backstop.formats.StructureOutput;
+import java.util.HexFormat;
 
 /**
  * INITIAL_DATA, "ID  ": what both sides are able to do (protocol spec 2.1). The client offers, the queue manager
@@ -22,6 +23,11 @@ public record InitialData(int fapLevel, int capabilities1, int extendedCapabilit
     public static final int LENGTH = 240;
     /** Error flags 1. */
     public static final int ERROR_HEARTBEAT = 0x80;
+    /** Error flags 2. */
+    private static final int ERROR_HEADER_COMPRESSION = 0x01;
+    private static final int ERROR_MESSAGE_COMPRESSION = 0x02;
+    /** Two places for headers and sixteen for messages: NONE, then unused ones. */
+    private static final byte[] NO_COMPRESSION = HexFormat.of().parseHex("00ff00" + "ff".repeat(15));
 
     public static InitialData read(StructureInput in) {
         in.expect(EYECATCHER);
@@ -105,10 +111,14 @@ public record InitialData(int fapLevel, int capabilities1, int extendedCapabilit
             int ownConversations, String ownName, String ownIdentifier) {
         int heartbeat = Math.max(heartbeatInterval, ownHeartbeat);
         int errors = heartbeatInterval == heartbeat ? 0 : ERROR_HEARTBEAT;
+        // A client compresses with the first technique of its list until it is told that there is none.
+        int compressionErrors = (compression[0] > 0 ? ERROR_HEADER_COMPRESSION : 0)
+                | (compression[2] > 0 ? ERROR_MESSAGE_COMPRESSION : 0);
         return new InitialData(Math.min(fapLevel, ownFapLevel), capabilities1, extendedCapabilities1, errors,
                 maximumMessagesPerBatch, Math.min(maximumTransmissionSize, ownTransmissionSize),
                 Math.min(maximumMessageSize, ownMessageSize), sequenceWrap, channel, capabilities2,
-                extendedCapabilities2, 819, ownName, heartbeat, eflLength, 0, compression, keyResetCount,
+                extendedCapabilities2, 819, ownName, heartbeat, eflLength, compressionErrors, NO_COMPRESSION.clone(),
+                keyResetCount,
                 Math.min(conversationsPerSocket, ownConversations), capabilities3, processId, threadId, traceId,
                 "MQMM09040500", ownIdentifier, passwordProtection);
     }

@@ -78,7 +78,8 @@ class BrokerStanzaTest {
 
     @Test
     void oneStanzaHasToBeThere() {
-        assertThatThrownBy(() -> BrokerStanza.read("Log:\n  LogType=CIRCULAR\n"))
+        assertThat(BrokerStanza.read("Log:\n  LogType=CIRCULAR\n").attributes()).isEmpty();
+        assertThatThrownBy(() -> BrokerStanza.read("MaxMsgRetryCount=7\n"))
                 .hasMessage("there is no line 'Broker:', with keys below it");
         assertThatThrownBy(() -> BrokerStanza.read("Broker:\nbroker:\n"))
                 .hasMessage("line 2: a second stanza 'Broker:'; put the keys below the first one");

@@ -43,7 +43,7 @@ class PromptedQueueTest {
         assertThat(type("display chstatus(none) where(cursshcnv gt 1)\n")).contains("AMQ8405I");
         assertThat(type("display chstatus(none) where(curshcnv gt many)\n")).contains("AMQ8405I",
                 "CURSHCNV needs a number");
-        assertThat(type("display chstatus(none) bytssent\n")).contains("AMQ8404E: BYTSSENT is not supported",
+        assertThat(type("display chstatus(none) rversion\n")).contains("AMQ8404E: RVERSION is not supported",
                 "One valid MQSC command could not be processed.");
         assertThat(type("display conn(none) where(usrid eq x)\n")).contains("AMQ8405I");
         assertThat(type("dis qc(*)\n")).contains("AMQ8404E: DISPLAY QC is not supported");
