@@ -244,6 +244,7 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>lib/**</exclude>
+                    <exclude>META-INF/versions/**</exclude>
                     <exclude>META-INF/*.versions.properties</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/reactor.*</exclude>
