@@ -63,6 +63,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Hashing passwords takes many times longer without the optimizing compiler. -->
+          <argLine>-XX:+UseSerialGC</argLine>
           <!-- What the IBM client writes about itself stays below target. -->
           <workingDirectory>${project.build.directory}</workingDirectory>
           <systemPropertyVariables>

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ClientTest
 class StartupScriptTest {
 
+    private static final String USER = Users.line("boss", Set.of("mqm"), "secret");
+
     @TempDir
     private Path directory;
 
@@ -108,7 +110,7 @@ class StartupScriptTest {
         Path ini = Files.write(directory.resolve("qm.ini"),
                 (mark + line.repeat(3).formatted("Broker:", "# für", " MaxMsgRetryCount=7")).getBytes(charset));
         Path users = Files.write(directory.resolve("users"),
-                (mark + Users.line("boss", Set.of("mqm"), "secret") + "\r\n# für\r\n").getBytes(charset));
+                (mark + USER + "\r\n# für\r\n").getBytes(charset));
         try (EmbeddedQueueManager mq =
                 EmbeddedQueueManager.named("QM1").mqscFile(script).brokerStanza(ini).users(users).start()) {
             assertThat(Mqsc.answer(mq, "DIS QL(Q)\nDIS QMGR\nDIS ENTAUTH PRINCIPAL('boss') OBJTYPE(QMGR)"))

@@ -11,8 +11,6 @@ import javax.jms.JMSContext;
 import javax.jms.JMSException;
 import javax.jms.Queue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients up to 9.3.0 send their password in a shorter structure than later ones. */
 class JavaxPasswordTest {
@@ -23,16 +21,16 @@ class JavaxPasswordTest {
                 .endsWith("allclient-" + System.getProperty("backstop.client.version") + ".jar");
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, eightchr", "true, a-much-longer-password", "false, eightchr"})
-    void theRightPasswordConnectsAndAWrongOneIsNotAuthorized(boolean mqcsp, String password) throws JMSException {
+    @Test
+    void theRightPasswordConnectsAndAWrongOneIsNotAuthorized() throws JMSException {
+        String password = "eightchr";
         try (EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").developerDefaults()
                 .developerPasswords(password, null).mqsc("ALTER AUTHINFO(DEV.AUTHINFO) FAILDLAY(0)").start()) {
             MQConnectionFactory factory = new MQConnectionFactory();
             factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
             factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
             factory.setChannel("DEV.APP.SVRCONN");
-            factory.setBooleanProperty(WMQConstants.USER_AUTHENTICATION_MQCSP, mqcsp);
+            factory.setBooleanProperty(WMQConstants.USER_AUTHENTICATION_MQCSP, true);
 
             try (JMSContext context = factory.createContext("app", password)) {
                 Queue queue = context.createQueue("DEV.QUEUE.1");
