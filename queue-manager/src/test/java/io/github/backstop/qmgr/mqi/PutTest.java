@@ -34,7 +34,8 @@ class PutTest {
         assertThat(answer.putTime()).isEqualTo("05060789");
         assertThat(answer.persistence()).isZero();
         assertThat(answer.priority()).isZero();
-        assertThat(fixture.only("Q1").descriptor()).isEqualTo(answer);
+        assertThat(answer.replyToQueueManager()).isBlank();
+        assertThat(fixture.only("Q1").descriptor()).isEqualTo(answer.toBuilder().replyToQueueManager("QM1").build());
     }
 
     @Test
