@@ -26,6 +26,11 @@
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-migration</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
       <artifactId>backstop-queue-manager</artifactId>
     </dependency>
     <dependency>

@@ -42,7 +42,8 @@ public final class InputScaling implements Benchmark {
             new Input("topics with a subscription", 1000, script(
                     "DEFINE TOPIC(T#) TOPICSTR('t/#')\nDEFINE SUB(S#) TOPICOBJ(T#) DESTCLAS(MANAGED)", false)),
             new Input("authority records", 1000, script(AUTHORITY, false)),
-            new Input("authority records, with a store", 500, script(AUTHORITY, true)));
+            new Input("authority records, with a store", 500, script(AUTHORITY, true)),
+            new Input("listener ports to migrate", 300, PortMigration::nanos));
 
     /** Times the script alone: the fixed cost of a start would flatter the ratio. */
     private static Task script(String template, boolean durable) {
