@@ -5,11 +5,11 @@ import io.github.backstop.qmgr.queue.Attribute;
 import io.github.backstop.qmgr.queue.ForcedChange;
 import io.github.backstop.qmgr.queue.ObjectType;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Checks a statement's words and values. Synonyms are fixed words, not abbreviations (rule E-4). */
@@ -176,7 +176,8 @@ final class CommandParser {
     }
 
     private Map<Attribute, Object> values(ObjectType type, boolean mayCopy, String... switches) {
-        Map<Attribute, Object> values = new EnumMap<>(Attribute.class);
+        // A whole script is parsed before it runs, and an EnumMap has a slot for each of some 300 attributes.
+        Map<Attribute, Object> values = new TreeMap<>();
         AttributeParser attributes = new AttributeParser(type, values);
         for (Statement.Parameter parameter : statement.parameters()) {
             String word = parameter.keyword().folded();
