@@ -110,8 +110,9 @@ public final class SubscriptionRepository implements Repository {
 
     private SubscribeRequest request(String name, boolean managed, Attributes attributes) {
         Subscription present = broker.find(name);
-        // The topic string of a subscription that is there is its full one already.
-        String object = present == null ? attributes.text(Attribute.TOPICOBJ) : "";
+        // ALTER carries the full topic string over; REPLACE gives the topic object and the rest again.
+        boolean full = present != null && present.topicString().equals(attributes.text(Attribute.TOPICSTR));
+        String object = full ? "" : attributes.text(Attribute.TOPICOBJ);
         byte[] correlationId = HexFormat.of().parseHex(attributes.text(Attribute.DESTCORL));
         byte[] accountingToken = Arrays.copyOf(HexFormat.of().parseHex(attributes.text(Attribute.PUBACCT)), TOKEN);
         return new SubscribeRequest(options(managed, attributes), false, object, attributes.text(Attribute.TOPICSTR),

@@ -84,6 +84,17 @@ class StartupScriptTest {
     }
 
     @Test
+    void subscriptionsOnATopicObjectAreReplacedWhenTheScriptRunsAgain() {
+        try (EmbeddedQueueManager mq = start("""
+                DEFINE TOPIC(T) TOPICSTR('claims') REPLACE
+                DEFINE SUB(A) TOPICSTR('') TOPICOBJ(T) DESTCLAS(MANAGED) REPLACE
+                DEFINE SUB(B) TOPICSTR('new') TOPICOBJ(T) DESTCLAS(MANAGED) REPLACE
+                """.repeat(2))) {
+            assertThat(Mqsc.answer(mq, "DISPLAY SUB(*) ALL")).contains("TOPICSTR(claims)", "TOPICSTR(claims/new)");
+        }
+    }
+
+    @Test
     void theSyntaxErrorsOfAllScriptsAreListedTogether() throws IOException {
         Path file = Files.writeString(directory.resolve("a.mqsc"), "DEF QL(A) BOTRESH(1)\nDEF QL(B)\nDEF QL('C)");
         assertThatThrownBy(EmbeddedQueueManager.named("QM1").mqscFile(file).mqsc("DEF QL(D) X\u001b")::start)
