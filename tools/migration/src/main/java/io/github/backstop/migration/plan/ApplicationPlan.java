@@ -18,4 +18,10 @@ public record ApplicationPlan(String name, Optional<Archive> archive, List<Modul
 
     /** A reference and its resource on the new server. */
     public record BoundReference(Reference reference, String jndiName, Target target) { }
+
+    /** Returns the name of the converted copy. An EAR keeps the name that its {@code java:global} names have. */
+    public String fileName() {
+        return archive.filter(Archive::isModule).map(Archive::fileName)
+                .orElse(name.replaceFirst("(?i)(\\.ear)?$", ".ear"));
+    }
 }

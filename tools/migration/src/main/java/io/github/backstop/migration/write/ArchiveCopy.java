@@ -2,7 +2,6 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.Archive;
-import io.github.backstop.migration.plan.ApplicationPlan;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -34,12 +33,6 @@ final class ArchiveCopy {
     private static final Logger CONVERTER_LOG = Logger.getLogger(Migration.class.getPackageName());
 
     private ArchiveCopy() { }
-
-    /** The application keeps its name, which is part of its {@code java:global} names. */
-    static String fileName(ApplicationPlan application) {
-        Archive archive = application.archive().orElseThrow();
-        return archive.isModule() ? archive.fileName() : application.name().replaceFirst("(?i)(\\.ear)?$", ".ear");
-    }
 
     /** Writes the copy. The descriptors are given by module path, then by file name. */
     static void write(Archive archive, Map<String, Map<String, String>> modules, Path target) throws IOException {

@@ -4,6 +4,7 @@ package io.github.backstop.migration.write;
 import static io.github.backstop.migration.write.Dialect.LIBERTY;
 
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
@@ -50,7 +51,7 @@ final class LibertyServer {
             }
         }
         plan.applications().stream().filter(application -> application.archive().isPresent())
-                .map(ArchiveCopy::fileName).forEach(file -> xml.empty(file.endsWith(".jar") ? "ejbApplication"
+                .map(ApplicationPlan::fileName).forEach(file -> xml.empty(file.endsWith(".jar") ? "ejbApplication"
                         : "application", Map.of("location", Dialect.text(file))));
         return xml.finish();
     }

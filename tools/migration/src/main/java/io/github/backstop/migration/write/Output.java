@@ -75,7 +75,7 @@ public final class Output {
         }
         if (application.archive().isPresent()) {
             archive(new Conversion(application.archive().get(), modules),
-                    server.resolve("apps").resolve(ArchiveCopy.fileName(application)));
+                    server.resolve("apps").resolve(application.fileName()));
         }
     }
 

@@ -26,7 +26,7 @@ final class Report {
         plan.destinations().forEach(one -> lines.add(one.type() + " " + one.jndiName() + ": " + one.properties()));
         for (ApplicationPlan application : plan.applications()) {
             lines.add("application " + application.name() + ": " + (application.archive().isPresent()
-                    ? "converted to apps/" + ArchiveCopy.fileName(application)
+                    ? "converted to apps/" + application.fileName()
                     : "descriptors only, because the cell has no archive; pass it with --ear"));
             application.modules().forEach(module -> module.references().forEach(bound -> lines.add("  "
                     + module.module().path() + " " + bound.reference().bean() + ": " + bound.reference().name()
