@@ -6,6 +6,7 @@ import io.github.backstop.ra.config.ConnectionBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
 import io.github.backstop.ra.xa.BranchCompleter;
+import io.github.backstop.ra.xa.CrashRecoveryGate;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
 import jakarta.resource.spi.ConnectionRequestInfo;
@@ -63,7 +64,9 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     @Override
     public ManagedConnection createManagedConnection(Subject subject, ConnectionRequestInfo request)
             throws ResourceException {
-        return new ManagedMqConnection(this, settings(subject, request));
+        ConnectionSettings settings = settings(subject, request);
+        CrashRecoveryGate.shared().pass(settings);
+        return new ManagedMqConnection(this, settings);
     }
 
     @Override

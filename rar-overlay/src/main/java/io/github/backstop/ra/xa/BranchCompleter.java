@@ -100,6 +100,7 @@ public final class BranchCompleter {
             adapters.remove(adapter).ifPresent(store::withdraw);
             if (adapters.isEmpty()) {
                 status.unregister();
+                CrashRecoveryGate.shared().stop();
                 wakeUp.release();
             }
         }

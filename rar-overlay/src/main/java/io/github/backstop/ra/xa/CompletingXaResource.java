@@ -81,6 +81,7 @@ public final class CompletingXaResource implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         BranchId branch = BranchId.of(xid);
+        CrashRecoveryGate.shared().mark(guard.qmid());
         try {
             int vote = resource.prepare(xid);
             if (vote == XA_RDONLY) {

@@ -90,7 +90,7 @@ final class DecisionFile {
         }
     }
 
-    private static void create(Path directory) throws IOException {
+    static void create(Path directory) throws IOException {
         if (!Files.isDirectory(directory) && directory.getParent() != null) {
             create(directory.getParent());
             Files.createDirectories(directory);
@@ -98,7 +98,7 @@ final class DecisionFile {
         }
     }
 
-    private static void sync(Path directory) {
+    static void sync(Path directory) {
         boolean interrupted = Thread.interrupted();
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

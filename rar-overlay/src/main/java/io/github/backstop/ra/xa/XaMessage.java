@@ -26,7 +26,11 @@ enum XaMessage {
     CLEANUP_FAILED("BSTP0439W", "cleaning up after a transaction failed: %s; the outcome is not affected; check the "
             + "queue manager for a connection that stays open"),
     NOT_WRITABLE("BSTP0440W", "transaction decisions cannot be saved in %s; set stateDirectory of the resource "
-            + "adapter to a writable directory that survives a restart");
+            + "adapter to a writable directory that survives a restart"),
+    RECOVERY_WAITS("BSTP0441W", "the server crashed, and its transaction recovery is waiting for %s: %s; make the "
+            + "queue manager reachable, or delete %s to go on and resolve its in-doubt branches by hand"),
+    MARKER_FAILED("BSTP0442W", "cannot update %s: %s; make the directory writable, and until then start the queue "
+            + "manager before the server");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 
