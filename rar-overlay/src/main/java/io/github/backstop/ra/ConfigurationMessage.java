@@ -10,7 +10,11 @@ enum ConfigurationMessage {
     NOT_IN_JNDI("BSTP0301W", "port %s: useJNDI=true, but no destination is bound to %s, so it is used as the queue "
             + "name or topic string; create the administered object, or set useJNDI=false"),
     GROUP("BSTP0302W", "port %s: queueManager=%s is a group, so transaction recovery and message moves may not reach "
-            + "the member that delivered a message; define one port for each queue manager to avoid this");
+            + "the member that delivered a message; define one port for each queue manager to avoid this"),
+    LIBERTY_OBJECT_ID("BSTP0303W", "port %s: the bean's destination=%s is used as the queue name or topic string, "
+            + "because Liberty does not pass on the object that the bean is bound to; to use that object, name it in "
+            + "destinationLookup of a ListenerPortSettings object and set listenerPortJndi; otherwise "
+            + "set useJNDI=false");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

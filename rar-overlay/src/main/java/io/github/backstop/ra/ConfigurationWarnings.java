@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 /** Logs what an activation accepts although it may not be what was meant. */
 final class ConfigurationWarnings {
+    private static final String LIBERTY_HOME = "wlp.install.dir";
+
     private ConfigurationWarnings() { }
 
     /** Servers drop unknown properties before the adapter sees them, but the bean's annotation still has them. */
@@ -39,6 +41,10 @@ final class ConfigurationWarnings {
         }
         if (config.delegate().isPresent()) {
             return;
+        }
+        if (System.getProperty(LIBERTY_HOME) != null && spec.getDestination() != null && spec.getUseJNDI() == null
+                && !found.containsKey(AdapterProperties.DESTINATION_TYPE.name())) {
+            ConfigurationMessage.LIBERTY_OBJECT_ID.log(port, spec.getDestination());
         }
         if (config.connection().userName().isEmpty() && !config.connection().password().isEmpty()) {
             AdapterMessage.NO_EFFECT.log(subject, AdapterProperties.PASSWORD.name(), "***", "Why: userName is blank.");
