@@ -15,10 +15,14 @@ final class PayaraMicro implements Server {
 
     /** Does not wait for it. */
     static ServerProcess launch(Site site, Path commands) {
+        return launch(site, commands, FreePorts.one());
+    }
+
+    static ServerProcess launch(Site site, Path commands, int httpPort) {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         return new Command(site.directory(), "server", java, "-jar", Site.server("payara-micro.jar"),
                 "--nocluster", "--disablephonehome", "--rootDir", site.directory().resolve("root"),
-                "--port", FreePorts.one(),
+                "--port", httpPort,
                 "--prebootcommandfile", site.guide("micro/loopback.asadmin", "loopback.asadmin"),
                 "--postbootcommandfile", commands).start();
     }

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static io.github.backstop.servers.ServerContract.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.qmgr.QueuedMessage;
+import io.github.backstop.servers.probe.ProbeServlet;
+import io.github.backstop.servers.probe.Sender;
+import jakarta.jms.JMSException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What applications written for IBM's adapter do, tried by a probe application beside the order example. */
+abstract class ApplicationsContract extends OrderExampleContract {
+
+    private static final String OUT = "PROBE.OUT";
+    private static final String DEFINITIONS = """
+            DEFINE CHANNEL(PLAIN) CHLTYPE(SVRCONN)
+            DEFINE QLOCAL(PROBE.OUT) MSGDLVSQ(FIFO)
+            DEFINE QLOCAL(PROBE.ECHO)
+            SET AUTHREC OBJTYPE(QMGR) GROUP('apps') AUTHADD(CONNECT,INQ)
+            SET AUTHREC PROFILE('SYSTEM.BASE.TOPIC') OBJTYPE(TOPIC) GROUP('apps') AUTHADD(PUB,SUB,RESUME)
+            SET AUTHREC PROFILE('PROBE.**') OBJTYPE(QUEUE) GROUP('apps') AUTHADD(PUT,GET,BROWSE,INQ)
+            SET AUTHREC PROFILE('PROBE.USERNAME') OBJTYPE(QUEUE) GROUP('apps') AUTHADD(PUT)
+            SET AUTHREC PROFILE('PROBE.USERNAME') OBJTYPE(QUEUE) PRINCIPAL('other') AUTHADD(GET,BROWSE,INQ)
+            """;
+    private static final String CHANNEL_TABLE = """
+            {"channel": [{"name": "PLAIN", "type": "clientConnection",
+              "clientConnection": {"connection": [{"host": "127.0.0.1", "port": 1414}], "queueManager": "GROUP"}}]}
+            """;
+    /** WildFly resolves the relative name in {@code @Resource(lookup)} under java:comp/env. */
+    private static final String WILDFLY_BINDING = """
+            <resource-env-ref>
+              <resource-env-ref-name>jms/%1$s</resource-env-ref-name>
+              <resource-env-ref-type>java.lang.Object</resource-env-ref-type>
+              <lookup-name>java:/jms/%1$s</lookup-name>
+            </resource-env-ref>
+            """;
+
+    private int earlier;
+
+    /** The beans to deploy on this server. */
+    abstract Set<ProbeBean> beans();
+
+    /** Starts the server with the order example, the probe's resources, probe.war and the beans. */
+    abstract void install(Site site) throws Exception;
+
+    abstract int httpPort();
+
+    @Override
+    final void install() throws Exception {
+        Site site = backend.site();
+        for (ProbeBean bean : ProbeBean.values()) {
+            backend.queueManager().mqsc("DEFINE QLOCAL(PROBE." + bean + ")");
+            bean.write(backend);
+        }
+        backend.queueManager().mqsc(DEFINITIONS);
+        site.write(backend.localize(CHANNEL_TABLE), "ccdt.json");
+        new Archive().classes("WEB-INF/classes/", ProbeServlet.class, Sender.class)
+                .text("WEB-INF/jboss-web.xml", Stream.of("queues", "topics", "other", "mainframe", "news")
+                        .map(WILDFLY_BINDING::formatted).collect(Collectors.joining("", "<jboss-web>", "</jboss-web>")))
+                .write(site.directory().resolve("probe.war"));
+        install(site);
+    }
+
+    @BeforeEach
+    void skipMessagesOfEarlierTests() {
+        earlier = backend.messages(OUT).size();
+    }
+
+    private List<String> sent() throws JMSException {
+        return backend.texts(OUT).stream().skip(earlier).toList();
+    }
+
+    private QueuedMessage onlyMessage() {
+        assertThat(backend.messages(OUT)).hasSize(earlier + 1);
+        return backend.messages(OUT).get(earlier);
+    }
+
+    final String probe(String request) throws Exception {
+        return Http.get(httpPort(), "/probe/" + request);
+    }
+
+    private void run(String request) throws Exception {
+        assertThat(probe(request)).isEqualTo("done");
+    }
+
+    final void assertSentBy(String user, String request) throws Exception {
+        run(request);
+        assertThat(onlyMessage().descriptor().userIdentifier().trim()).isEqualTo(user);
+    }
+
+    /** Finds the port by its default name, which must tell the bean from every other. */
+    final ServerPort portOf(ProbeBean bean) {
+        Pattern word = Pattern.compile("\\b" + bean + "\\b");
+        return soon().until(() -> ports.all().stream().filter(port -> word.matcher(port.toString()).find()).toList(),
+                found -> found.size() == 1).get(0);
+    }
+
+    final Stream<ProbeBean> echoingBeans() {
+        return beans().stream().filter(ProbeBean::echoes);
+    }
+
+    @ParameterizedTest
+    @MethodSource("echoingBeans")
+    void aBeanReceivesWithTheActivationPropertiesItCameWith(ProbeBean bean) throws Exception {
+        awaitState(portOf(bean), "STARTED");
+        backend.send(bean.destination(), bean.name());
+        soon().untilAsserted(() -> assertThat(backend.texts("PROBE.ECHO")).containsOnlyOnce(bean.name()));
+    }
+
+    @Test
+    void aQueueObjectShapesTheMessageAndServesAsReplyTo() throws Exception {
+        run("queue");
+        assertThat(new String(onlyMessage().data(), EBCDIC)).isEqualTo("HELLO");
+        var descriptor = onlyMessage().descriptor();
+        assertThat(descriptor.priority()).isEqualTo(7);
+        assertThat(descriptor.persistence()).isZero();
+        assertThat(descriptor.expiry()).isBetween(1, 36_000);
+        assertThat(descriptor.replyToQueue().trim()).isEqualTo("PROBE.LOOKUP");
+    }
+
+    @Test
+    void aTopicConnectionFactoryPublishesAndSubscribesWithATopicObject() throws Exception {
+        run("topic");
+        assertThat(sent()).containsExactly("news");
+    }
+
+    @Test
+    void aPoolWithAClientIdServesADurableSubscriber() throws Exception {
+        run("durable?factory=jms/identified");
+        assertThat(sent()).containsExactly("kept for shop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"injected?factory=jms/probe", "kept?factory=jms/probe", "kept?factory=jms/untracked",
+        "keptProducer?factory=jms/probe", "keptProducer?factory=jms/untracked"})
+    void aSendSharesTheFateOfItsTransaction(String how) throws Exception {
+        for (int call = 1; call <= 4; call++) {
+            run(how + "&text=" + call + "&rollBack=" + (call % 2 == 0));
+        }
+        assertThat(sent()).containsExactly("1", "3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jms/probe", "jms/untracked"})
+    void aBeanThatConnectsOnceSendsInEachDeliverysTransaction(String factory) throws Exception {
+        backend.send(ProbeBean.KEPT.destination(), factory);
+        soon().untilAsserted(() -> assertThat(sent()).containsExactly("delivery 3"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jms/probe", "jms/untracked"})
+    void noSendEscapesATransactionThatTimedOut(String factory) throws Exception {
+        run("timeout?factory=" + factory);
+        assertThat(sent()).as("one before the transaction, one after it").containsExactly("sent", "sent");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"probe, send", "other, send?factory=jms/other", "other, send?factory=jms/lowerCase",
+        "other, send?factory=application", "other, sendAs?factory=application",
+        "orders, sendAs?factory=application&user=orders&password=mq-secret",
+        "other, sendAs?user=other&password=mq-secret"})
+    void theCallersUserWinsOverTheFactorysAndThatOverTheAdapters(String user, String request) throws Exception {
+        assertSentBy(user, request);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"application", "jms/probe", "jms/other"})
+    void aWrongPasswordIsASecurityExceptionWithAnErrorCode(String factory) throws Exception {
+        assertThat(probe("connectAs?user=other&password=wrong&factory=" + factory))
+                .startsWith("error code JMSWMQ2013, security");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jms/tlsOnPlain, TLS_ON_PLAIN, 2397", "jms/wrongPeer, WRONG_PEER, 2398"})
+    void whenTlsCannotBeHadAsConfiguredNothingConnects(String factory, ProbeBean bean, String reason) throws Exception {
+        assertThat(probe("send?factory=" + factory)).contains(reason);
+        assertThat(sent()).isEmpty();
+        ServerPort port = portOf(bean);
+        soon().untilAsserted(() -> assertThat(port.text("Reason")).contains(reason));
+        assertThat(backend.queueManager().queue(bean.destination()).openInputCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jms/group", "jms/tuned"})
+    void aFactoryTakesIbmsOtherProperties(String factory) throws Exception {
+        assertSentBy("probe", "send?factory=" + factory);
+    }
+
+    @Test
+    void closingAConnectionClosesItsBrowsers() throws Exception {
+        assertSentBy("probe", "browsers");
+    }
+
+    @Test
+    void anApplicationsOwnContextMaySetAutoStartAcknowledgeAndRecover() throws Exception {
+        assertSentBy("probe", "contextControls");
+    }
+}

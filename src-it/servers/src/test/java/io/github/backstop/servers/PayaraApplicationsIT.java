@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static io.github.backstop.servers.ServerContract.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class PayaraApplicationsIT extends ApplicationsContract {
+
+    private final Payara payara = new Payara();
+
+    @Override
+    Set<ProbeBean> beans() {
+        return EnumSet.complementOf(
+                EnumSet.of(ProbeBean.DESTINATION_REF, ProbeBean.OBJECT_ID, ProbeBean.OBJECT_ID_WITH_PORT));
+    }
+
+    @Override
+    void install(Site site) throws IOException {
+        List<String> commands = new ArrayList<>();
+        commands.add("create-resource-adapter-config" + properties(ProbeResource.ADAPTER) + " backstop");
+        commands.add(Files.readString(OrderBackend.SETUP.resolve("payara.asadmin")));
+        ProbeResource.ALL.forEach(resource -> commands.add(create(resource)));
+        beans().forEach(bean -> commands.add("deploy " + bean.archive()));
+        commands.add("deploy probe.war");
+        commands.add("deploy " + site.add("backstop-no-rar.ear").getFileName());
+        server = payara.launch(site);
+        payara.multimode(site, site.write(backend.localize(String.join("\n", commands) + "\n"), "setup.asadmin"));
+    }
+
+    private static String create(ProbeResource resource) {
+        String command = resource.isFactory()
+                ? "create-connector-connection-pool --raname backstop --transactionsupport XATransaction"
+                        + " --connectiondefinition jakarta.jms.%1$s%2$s %3$s\n"
+                        + "create-connector-resource --poolname %3$s jms/%3$s"
+                : "create-admin-object --raname backstop --restype jakarta.jms.%s%s jms/%s";
+        return command.formatted(resource.type(), properties(resource.properties()), resource.name());
+    }
+
+    private static String properties(String pairs) {
+        return pairs.isEmpty() ? ""
+                : " --property " + pairs.replace(":", "\\\\:").replace("CN=", "CN\\\\=").replace(' ', ':');
+    }
+
+    @Override
+    int httpPort() {
+        return payara.httpPort();
+    }
+
+    @Test
+    void aPortWhoseBeanCannotBeCreatedWarnsAndIsNotUp() throws Exception {
+        awaitState(portOf(ProbeBean.UNRESOLVED), "STARTED");
+        assertThat(Http.get(httpPort(), "/backstop/health")).contains("UP").doesNotContain("DOWN");
+
+        backend.send(ProbeBean.UNRESOLVED.destination(), "waits");
+
+        soon().untilAsserted(() -> assertThat(Http.get(httpPort(), "/backstop/health")).contains("DOWN"));
+        assertThat(server.output().lines().filter(line -> line.contains("UNRESOLVED")))
+                .anyMatch(Pattern.compile("BSTP\\d+[WE]").asPredicate());
+        soon().untilAsserted(() ->
+                assertThat(backend.texts(ProbeBean.UNRESOLVED.destination())).containsExactly("waits"));
+    }
+}
