@@ -193,6 +193,15 @@ final class ObservedEndpoint implements GatedEndpoint {
         });
         try {
             ((MessageListener) endpoint).onMessage(message);
+        } catch (RuntimeException | Error e) {
+            if (ServerFailures.mustRollBack(e)) {
+                forbidCommit();
+            }
+            if (ServerFailures.isUndeploying(e) && isInTransaction()) {
+                late = true;
+                ServerFailures.awaitDeactivation(bean::isOpen);
+            }
+            throw e;
         } finally {
             resource.beforeRollback(null);
         }

@@ -96,7 +96,7 @@ public final class CompletingXaResource implements XAResource {
                 if (!XaErrors.isFinal(failure)) {
                     // Only the reply may be lost. This exception is a vote against, so the manager cannot commit.
                     completer.takeOver(guard.decision(branch, Outcome.ROLLBACK), failure);
-                    reportIfBroken(failure);
+                    failure = diagnose(failure);
                 }
                 abandon(branch);
             }
@@ -115,8 +115,7 @@ public final class CompletingXaResource implements XAResource {
             XAException failure = XaErrors.checked(e);
             if (onePhase) {
                 failed = branch;
-                reportIfBroken(failure);
-                throw failure;
+                throw diagnose(failure);
             }
             handOver(branch, Outcome.COMMIT, failure);
         } finally {
@@ -137,8 +136,7 @@ public final class CompletingXaResource implements XAResource {
             XAException failure = XaErrors.checked(e);
             if (!recovered && !prepared.contains(branch)) {
                 failed = branch;
-                reportIfBroken(failure);
-                throw failure;
+                throw diagnose(failure);
             }
             handOver(branch, Outcome.ROLLBACK, failure);
         } finally {
@@ -164,10 +162,13 @@ public final class CompletingXaResource implements XAResource {
         }
     }
 
-    private void reportIfBroken(XAException failure) {
-        if (!XaErrors.isFinal(failure) && inDoubt(failure).isEmpty()) {
-            guard.broken(failure);
+    /** A dead connection is XAER_RMFAIL. From XAER_RMERR a manager would infer a rollback or a heuristic outcome. */
+    private XAException diagnose(XAException failure) {
+        if (XaErrors.isFinal(failure) || inDoubt(failure).isPresent()) {
+            return failure;
         }
+        guard.broken(failure);
+        return XaErrors.unavailable(failure);
     }
 
     /** Empty if the connection is dead. */

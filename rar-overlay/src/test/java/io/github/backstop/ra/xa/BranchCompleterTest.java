@@ -188,7 +188,8 @@ class BranchCompleterTest {
     void aPrepareWhoseReplyWasLostIsRolledBack() throws Exception {
         session.getXAResource().prepare(xid);
         wire.cut();
-        assertThatThrownBy(() -> resource.prepare(xid)).isInstanceOf(XAException.class);
+        assertFails(() -> resource.prepare(xid), XAException.XAER_RMFAIL);
+        assertFails(() -> resource.rollback(xid), XAException.XAER_RMFAIL);
         awaitMessages(0);
         assertThat(guard.isIdle()).isTrue();
     }
@@ -196,7 +197,7 @@ class BranchCompleterTest {
     @Test
     void aFailedOnePhaseCommitIsReportedAndNotRepeated() {
         wire.cut();
-        assertThatThrownBy(() -> resource.commit(xid, true)).isInstanceOf(XAException.class);
+        assertFails(() -> resource.commit(xid, true), XAException.XAER_RMFAIL);
         assertThat(decisions()).doesNotExist();
     }
 
