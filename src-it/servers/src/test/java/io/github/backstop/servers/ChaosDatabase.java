@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A PostgreSQL instance of the test's own, on the loopback address. */
+final class ChaosDatabase implements AutoCloseable {
+    private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
+    /** PostgreSQL refuses to run as root. */
+    private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
+
+    private final Path programs = programs();
+    private final Path directory = Files.createTempDirectory("backstop-postgres");
+    private final int port = FreePorts.one();
+    private final ServerProcess process;
+    private final Connection connection;
+
+    ChaosDatabase() throws IOException, SQLException {
+        if (ROOT) {
+            Files.setOwner(directory,
+                    directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
+        }
+        command("initdb", "--username=ledger", "--auth=trust", "--no-sync", "--locale=C").run();
+        process = command("postgres", "-h", "127.0.0.1", "-p", port, "-k", "", "-F",
+                "--max_prepared_transactions=200").start().awaitOutput("ready to accept connections");
+        connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=ledger");
+        try (Statement statement = connection.createStatement()) {
+            // not unique: a second booking must show, not fail
+            statement.execute("create table booking (input text); create index on booking (input)");
+        }
+    }
+
+    private static Path programs() throws IOException {
+        String given = System.getProperty("chaos.postgres");
+        if (given != null) {
+            return Path.of(given);
+        }
+        assertThat(DEBIAN).as("install the package postgresql, or set -Dchaos.postgres to its bin directory").exists();
+        try (Stream<Path> versions = Files.list(DEBIAN)) {
+            return versions.map(version -> version.resolve("bin")).filter(bin -> Files.exists(bin.resolve("initdb")))
+                    .max(Comparator.naturalOrder()).orElseThrow(() -> new IOException("no initdb below " + DEBIAN));
+        }
+    }
+
+    private Command command(String program, Object... arguments) {
+        List<Object> words = new ArrayList<>(ROOT ? List.of("runuser", "-u", "postgres", "--") : List.of());
+        words.addAll(List.of(programs.resolve(program), "-D", directory.resolve("data")));
+        words.addAll(List.of(arguments));
+        return new Command(directory, program, words.toArray());
+    }
+
+    int port() {
+        return port;
+    }
+
+    List<String> rows() throws SQLException {
+        return query("select input from booking");
+    }
+
+    boolean hasRow(String input) throws SQLException {
+        return !query("select input from booking where input = ?", input).isEmpty();
+    }
+
+    List<String> inDoubt() throws SQLException {
+        return query("select gid from pg_prepared_xacts");
+    }
+
+    private List<String> query(String sql, String... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setString(i + 1, parameters[i]);
+            }
+            List<String> values = new ArrayList<>();
+            for (ResultSet result = statement.executeQuery(); result.next();) {
+                values.add(result.getString(1));
+            }
+            return values;
+        }
+    }
+
+    @Override
+    public void close() throws IOException, SQLException {
+        try (process) {
+            connection.close();
+            command("pg_ctl", "stop", "--mode=immediate").run();
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

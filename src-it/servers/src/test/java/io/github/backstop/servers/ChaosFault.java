@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import io.github.backstop.servers.ChaosNetwork.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** What goes wrong, and whether it happens before an XA call reaches the queue manager or before its reply returns. */
+record ChaosFault(Kind kind, Step step, boolean reply) {
+    enum Kind {
+        CUT, CUT_ALL, SILENCE, QUEUE_MANAGER_SIGTERM, QUEUE_MANAGER_KILL, REDEPLOY, SERVER_KILL,
+        /** The queue manager dies, and so does the server before it could repeat the commit. */
+        BOTH_KILLED,
+        /** The server dies, and starts again while the queue manager is down. */
+        SERVER_KILL_AND_OUTAGE
+    }
+
+    /** A cut on either side of every step, the other faults at commit, then random ones up to {@code count}. */
+    static List<ChaosFault> plan(int count, Random random) {
+        List<ChaosFault> plan = new ArrayList<>();
+        for (Step step : Step.values()) {
+            plan.add(new ChaosFault(Kind.CUT, step, false));
+            plan.add(new ChaosFault(Kind.CUT, step, true));
+        }
+        Stream.of(Kind.values()).filter(kind -> kind != Kind.CUT && kind != Kind.SERVER_KILL)
+                .forEach(kind -> plan.add(new ChaosFault(kind, Step.COMMIT, false)));
+        for (int i = 0; i < (count + 50) / 100; i++) { // few, because a server takes long to start
+            plan.add(new ChaosFault(Kind.SERVER_KILL, i % 2 == 0 ? Step.PREPARE : Step.COMMIT, true));
+        }
+        List<Kind> kinds = new ArrayList<>(Collections.nCopies(30, Kind.CUT));
+        kinds.addAll(Collections.nCopies(5, Kind.CUT_ALL));
+        kinds.addAll(Collections.nCopies(2, Kind.QUEUE_MANAGER_KILL));
+        kinds.addAll(List.of(Kind.SILENCE, Kind.QUEUE_MANAGER_SIGTERM, Kind.REDEPLOY));
+        List<Step> steps = new ArrayList<>(List.of(Step.values()));
+        steps.addAll(List.of(Step.PREPARE, Step.COMMIT, Step.COMMIT));
+        while (plan.size() < count) {
+            plan.add(new ChaosFault(kinds.get(random.nextInt(kinds.size())), steps.get(random.nextInt(steps.size())),
+                    random.nextBoolean()));
+        }
+        Collections.shuffle(plan, random);
+        return plan;
+    }
+
+    @Override
+    public String toString() {
+        return kind == Kind.REDEPLOY ? kind.name() : kind + " at " + step + (reply ? " reply" : " request");
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Exactly-once delivery while the network, the queue manager and the server fail. See docs/reliability.md. */
+class ChaosIT {
+    private static final long SEED = Long.getLong("chaos.seed", 1);
+    private static final Map<String, String> FORMS = Map.of(
+            "short", "payara:17",
+            "long", "payara:200,wildfly:50,liberty:50");
+
+    static Stream<Arguments> runs() {
+        String form = System.getProperty("chaos", "short");
+        String runs = FORMS.getOrDefault(form, form);
+        assertThat(runs).as("-Dchaos is short, long, or a list of server:faults").matches("(\\w+:\\d+,?)+");
+        return Stream.of(runs.split(",")).map(run -> run.split(":"))
+                .map(run -> Arguments.of(run[0], Integer.parseInt(run[1])));
+    }
+
+    @ParameterizedTest(name = "{0}, {1} faults")
+    @MethodSource("runs")
+    void eachInputIsBookedAndAnsweredOnceOrMovedOnce(String name, int faults) throws Exception {
+        Random random = new Random(SEED);
+        List<ChaosFault> plan = ChaosFault.plan(faults, random);
+        int port = FreePorts.one();
+        try (ChaosNetwork network = new ChaosNetwork(port); ChaosDatabase database = new ChaosDatabase()) {
+            Site site = site(name, network.port());
+            System.out.println("chaos on " + name + ", seed " + SEED + ", logs in " + site.directory() + ": " + plan
+                    .stream().collect(Collectors.groupingBy(ChaosFault::kind, TreeMap::new, Collectors.counting())));
+            try (ChaosQueueManager queueManager = new ChaosQueueManager(site, port);
+                    ChaosServer server = server(name, site)) {
+                queueManager.start();
+                server.start(database.port());
+                ChaosLedger ledger = new ChaosLedger(queueManager, database, SEED);
+                String totals = new ChaosRun(server, network, queueManager, ledger).survive(plan, random);
+                System.out.println("chaos on " + name + ": " + totals);
+            }
+        }
+    }
+
+    private static Site site(String name, int port) throws IOException {
+        Site site = Site.prepare("ChaosIT-" + name, System.getProperty("servers.client"), port, List.of());
+        String rar = System.getProperty("chaos.rar");
+        if (rar != null) {
+            Files.copy(Path.of(rar), site.directory().resolve("backstop.rar"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        return site;
+    }
+
+    private static ChaosServer server(String name, Site site) {
+        return switch (name) {
+            case "payara" -> new ChaosServer.OnPayara(site);
+            case "wildfly" -> new ChaosServer.OnWildFly(site);
+            case "liberty" -> new ChaosServer.OnLiberty(site);
+            default -> throw new IllegalArgumentException(name + " is not payara, wildfly or liberty");
+        };
+    }
+}

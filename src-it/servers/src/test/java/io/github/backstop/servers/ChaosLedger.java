@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.constants.CMQC;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Sends the inputs, remembers them, and checks what became of each. */
+final class ChaosLedger {
+    private static final int BATCH = 10;
+    private static final int BACKLOG = 30;
+
+    private final ChaosQueueManager queueManager;
+    private final ChaosDatabase database;
+    private final Random random;
+    private final Map<String, List<String>> sent = new TreeMap<>();
+
+    ChaosLedger(ChaosQueueManager queueManager, ChaosDatabase database, long seed) {
+        this.queueManager = queueManager;
+        this.database = database;
+        random = new Random(seed);
+        ChaosQueueManager.INPUTS.forEach(queue -> sent.put(queue, new ArrayList<>()));
+    }
+
+    /** Adds a batch to each queue that is running low. The texts name the latest fault, to help trace a failure. */
+    void feed(int fault) throws IOException, MQException {
+        for (String queue : ChaosQueueManager.INPUTS) {
+            if (queueManager.depth(queue) < BACKLOG) {
+                List<String> texts = sent.get(queue);
+                for (int i = 0; i < BATCH; i++) {
+                    boolean poison = texts.size() % 100 == 15;
+                    String text = queue + "-" + texts.size() + "-fault" + fault + (poison ? "-poison" : "");
+                    byte[] id = new byte[CMQC.MQ_MSG_ID_LENGTH]; // zeros ask for a unique one
+                    if (random.nextInt(poison ? 2 : 5) == 0) {
+                        Arrays.fill(id, (byte) 7);
+                    }
+                    queueManager.put(queue, text, id);
+                    texts.add(text);
+                }
+            }
+        }
+        queueManager.commit();
+    }
+
+    /** Returns a condition that holds when each port has booked an input that was sent after this call. */
+    Callable<Boolean> everyPortBooksAgain() {
+        Map<String, List<String>> probes = new TreeMap<>();
+        return () -> {
+            boolean all = true;
+            for (String queue : ChaosQueueManager.INPUTS) {
+                all &= probe(queue, probes.computeIfAbsent(queue, key -> new ArrayList<>()));
+            }
+            return all;
+        };
+    }
+
+    private boolean probe(String queue, List<String> probes) throws IOException, MQException, SQLException {
+        for (String probe : probes) {
+            if (database.hasRow(probe)) {
+                return true;
+            }
+        }
+        if (probes.isEmpty() || queueManager.texts(queue).isEmpty()) { // the last may be in doubt or backed out
+            String text = queue + "-" + sent.get(queue).size() + (sent.get(queue).size() % 100 == 15 ? "-poison" : "");
+            queueManager.put(queue, text, new byte[CMQC.MQ_MSG_ID_LENGTH]);
+            queueManager.commit();
+            sent.get(queue).add(text);
+            probes.add(text);
+        }
+        return false;
+    }
+
+    /** Lists what is still waiting or in doubt. */
+    List<String> unfinished() throws Exception {
+        List<String> found = new ArrayList<>();
+        for (String queue : ChaosQueueManager.INPUTS) {
+            int depth = queueManager.depth(queue);
+            if (depth > 0) {
+                found.add(depth + " messages left on " + queue);
+            }
+        }
+        queueManager.inDoubt().forEach(xid -> found.add("in doubt at the queue manager: " + xid));
+        database.inDoubt().forEach(xid -> found.add("in doubt at the database: " + xid));
+        return found;
+    }
+
+    /** Asserts that the ledger balances, and returns its totals. */
+    String check() throws Exception {
+        Map<String, Long> rows = counts(database.rows());
+        Map<String, Long> replies = counts(queueManager.texts("REPLIES"));
+        Map<String, Long> moved = counts(queueManager.texts("BACKOUT"));
+        Set<String> inputs = new LinkedHashSet<>();
+        sent.values().forEach(inputs::addAll);
+        List<String> wrong = unfinished();
+        for (String input : inputs) {
+            List<Long> found = Stream.of(rows, replies, moved).map(place -> place.getOrDefault(input, 0L)).toList();
+            boolean booked = found.equals(List.of(1L, 1L, 0L)) && !input.endsWith("poison");
+            if (!booked && !found.equals(List.of(0L, 0L, 1L))) {
+                wrong.add(input + ": %d rows, %d replies, %d on the backout queue".formatted(found.toArray()));
+            }
+        }
+        Stream.of(rows, replies, moved).flatMap(place -> place.keySet().stream())
+                .filter(text -> !inputs.contains(text)).forEach(text -> wrong.add("never sent: " + text));
+        long poison = inputs.stream().filter(input -> input.endsWith("poison")).count();
+        String totals = "%d inputs (%d poison), %d booked, %d on the backout queue"
+                .formatted(inputs.size(), poison, rows.size(), moved.size());
+        assertThat(wrong).withFailMessage("%s:%n%s", totals, String.join("\n", wrong)).isEmpty();
+        assertThat(rows.size()).as("moving everything would balance too: %s", totals)
+                .isGreaterThan(inputs.size() * 9 / 10);
+        return totals;
+    }
+
+    private static Map<String, Long> counts(List<String> texts) {
+        return texts.stream().collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQGetMessageOptions;
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.MQPutMessageOptions;
+import com.ibm.mq.MQQueue;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.jakarta.jms.MQXAConnectionFactory;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.qmgr.StandaloneQueueManager;
+import jakarta.jms.JMSException;
+import jakarta.jms.XAConnection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Hashtable;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+/** A queue manager with a store in a process of its own, and the test's direct connection to it. */
+final class ChaosQueueManager implements AutoCloseable {
+    /** One for each consumer. The ports have the same names. */
+    static final List<String> INPUTS = List.of("ASF", "NONASF", "MARKING");
+
+    private static final String DEFINITIONS = """
+            ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) HBINT(2)
+            DEFINE CHANNEL(LEDGER) CHLTYPE(SVRCONN) REPLACE
+            DEFINE QLOCAL(REPLIES) MAXDEPTH(999999) REPLACE
+            DEFINE QLOCAL(BACKOUT) MAXDEPTH(999999) REPLACE
+            DEFINE QLOCAL(ASF) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
+            DEFINE QLOCAL(NONASF) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
+            DEFINE QLOCAL(MARKING) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
+            """;
+
+    private final Site site;
+    private final int port;
+    private int starts;
+    private ServerProcess process;
+    private MQQueueManager connection;
+
+    ChaosQueueManager(Site site, int port) {
+        this.site = site;
+        this.port = port;
+    }
+
+    void start() throws MQException {
+        if (process != null) {
+            await().atMost(ChaosRun.PATIENCE).until(process::hasEnded);
+            process.close();
+        }
+        process = new Command(site.directory(), "queue-manager-" + ++starts,
+                Path.of(System.getProperty("java.home"), "bin", "java"), StandaloneQueueManager.class.getName(),
+                "--name", "QM1", "--port", port, "--store", "store", "--end-wait", 2,
+                "--mqsc", site.write(DEFINITIONS, "chaos.mqsc"))
+                .with(Map.of("CLASSPATH", System.getProperty("java.class.path"))).start().awaitOutput("listening on");
+        connection = connect();
+    }
+
+    private MQQueueManager connect() throws MQException {
+        return new MQQueueManager("QM1", new Hashtable<String, Object>(Map.of(CMQC.HOST_NAME_PROPERTY, "127.0.0.1",
+                CMQC.PORT_PROPERTY, port, CMQC.CHANNEL_PROPERTY, "LEDGER")));
+    }
+
+    /** Sends SIGTERM, and returns when it refuses new connections. */
+    void quiesce() throws MQException {
+        connection.disconnect();
+        process.process().destroy();
+        await().atMost(ChaosRun.PATIENCE).untilAsserted(() ->
+                assertThatThrownBy(() -> connect().disconnect()).isInstanceOf(MQException.class));
+    }
+
+    void kill() throws MQException {
+        connection.disconnect();
+        process.kill();
+        await().atMost(ChaosRun.PATIENCE).until(process::hasEnded);
+    }
+
+    void put(String queue, String text, byte[] messageId) throws IOException, MQException {
+        MQMessage message = new MQMessage();
+        message.format = CMQC.MQFMT_STRING;
+        message.persistence = CMQC.MQPER_PERSISTENT;
+        message.messageId = messageId;
+        message.writeString(text);
+        MQPutMessageOptions options = new MQPutMessageOptions();
+        options.options = CMQC.MQPMO_SYNCPOINT;
+        connection.put(queue, message, options);
+    }
+
+    void commit() throws MQException {
+        connection.commit();
+    }
+
+    int depth(String name) throws MQException {
+        MQQueue queue = connection.accessQueue(name, CMQC.MQOO_INQUIRE);
+        try {
+            return queue.getCurrentDepth();
+        } finally {
+            queue.close();
+        }
+    }
+
+    List<String> texts(String name) throws IOException, MQException {
+        MQQueue queue = connection.accessQueue(name, CMQC.MQOO_BROWSE);
+        List<String> texts = new ArrayList<>();
+        try {
+            while (true) {
+                MQGetMessageOptions options = new MQGetMessageOptions();
+                options.options = CMQC.MQGMO_BROWSE_NEXT | CMQC.MQGMO_NO_PROPERTIES;
+                MQMessage message = new MQMessage();
+                queue.get(message, options);
+                texts.add(message.readStringOfByteLength(message.getDataLength()));
+            }
+        } catch (MQException e) {
+            if (e.getReason() != CMQC.MQRC_NO_MSG_AVAILABLE) {
+                throw e;
+            }
+            return texts;
+        } finally {
+            queue.close();
+        }
+    }
+
+    List<String> inDoubt() throws JMSException, XAException {
+        MQXAConnectionFactory factory = new MQXAConnectionFactory();
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setConnectionNameList("127.0.0.1(" + port + ")");
+        factory.setChannel("LEDGER");
+        try (XAConnection xa = factory.createXAConnection()) {
+            Xid[] found = xa.createXASession().getXAResource().recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
+            return Stream.ofNullable(found).flatMap(Arrays::stream)
+                    .map(xid -> HexFormat.of().formatHex(xid.getGlobalTransactionId())).toList();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (process != null) {
+            process.kill();
+            process.close();
+        }
+    }
+}

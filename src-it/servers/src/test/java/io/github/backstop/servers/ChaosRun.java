@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.servers.ChaosFault.Kind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Injects faults under load. After each one every port must deliver again without an operator. */
+record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queueManager, ChaosLedger ledger) {
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** Returns the ledger's totals. */
+    String survive(List<ChaosFault> plan, Random random) throws Exception {
+        awaitPorts("the start");
+        for (int i = 1; i <= plan.size(); i++) {
+            ChaosFault fault = plan.get(i - 1);
+            System.out.println(LocalTime.now() + " fault " + i + ": " + fault);
+            if (fault.kind() == Kind.REDEPLOY) {
+                CompletableFuture<Void> redeployment = CompletableFuture.runAsync(server::redeploy);
+                feedUntil(i, redeployment::isDone);
+                redeployment.join();
+            } else {
+                inject(i, fault, random.nextInt(fault.step() == ChaosNetwork.Step.ROLLBACK ? 3 : 12));
+            }
+            awaitPorts("fault " + i + ", " + fault);
+        }
+        // a message in a running transaction is on no queue yet; waiting cures neither a loss nor a duplicate
+        await().pollInSameThread().pollInterval(Duration.ofSeconds(2)).atMost(PATIENCE).untilAsserted(ledger::check);
+        return ledger.check();
+    }
+
+    private void inject(int number, ChaosFault fault, int skip) throws Exception {
+        try (ChaosNetwork.Trap trap = network.hold(fault.step(), fault.reply(), skip)) {
+            feedUntil(number, trap::isHolding);
+            switch (fault.kind()) {
+                case CUT -> trap.cutItsSocket();
+                case CUT_ALL -> network.cutAll();
+                case SILENCE -> network.silence();
+                case QUEUE_MANAGER_SIGTERM -> queueManager.quiesce();
+                case QUEUE_MANAGER_KILL -> queueManager.kill();
+                case SERVER_KILL -> {
+                    server.kill();
+                    network.cutAll();
+                    server.restart();
+                }
+                case BOTH_KILLED -> killBoth();
+                case SERVER_KILL_AND_OUTAGE -> restartServerFirst();
+                default -> throw new IllegalArgumentException(fault.toString());
+            }
+        }
+        if (fault.kind() == Kind.QUEUE_MANAGER_SIGTERM || fault.kind() == Kind.QUEUE_MANAGER_KILL) {
+            queueManager.start();
+        }
+    }
+
+    private void killBoth() throws Exception {
+        try (ServerPorts ports = ServerPorts.of(server.process.java())) {
+            queueManager.kill();
+            network.cutAll();
+            // let the interrupted transactions return, so that a server which forgets them has done so
+            eventually(() -> ChaosQueueManager.INPUTS.stream()
+                    .allMatch(name -> ports.port(name).number("ActiveSessions") == 0));
+        }
+        server.kill();
+        queueManager.start();
+        server.restart();
+    }
+
+    private void restartServerFirst() throws Exception {
+        server.kill();
+        queueManager.kill();
+        network.cutAll();
+        CompletableFuture<Void> restart = CompletableFuture.runAsync(server::restart);
+        await().atMost(PATIENCE.multipliedBy(3)).until(() -> server.logged("BSTP0441W") > 0
+                || (restart.isDone() && server.hasTriedRecovery()));
+        queueManager.start();
+        restart.join();
+    }
+
+    private void feedUntil(int fault, Supplier<Boolean> done) {
+        assertThat(eventually(() -> {
+            if (done.get()) {
+                return true;
+            }
+            ledger.feed(fault);
+            return false;
+        })).as("fault %d takes place", fault).isTrue();
+    }
+
+    private void awaitPorts(String after) throws Exception {
+        if (eventually(ledger.everyPortBooksAgain())) {
+            return;
+        }
+        ProcessHandle java = server.process.java();
+        new Command(server.site.directory(), "threads", Path.of(System.getProperty("java.home"), "bin", "jstack"),
+                java.pid()).run();
+        try (ServerPorts ports = ServerPorts.of(java)) {
+            throw new AssertionError("a port delivers nothing after " + after + ": " + ChaosQueueManager.INPUTS
+                    .stream().map(ports::port).map(port -> port + " " + port.state() + " " + port.text("Reason"))
+                    .toList() + "; " + ledger.unfinished());
+        }
+    }
+
+    private static boolean eventually(Callable<Boolean> condition) {
+        try {
+            await().pollInSameThread().pollDelay(Duration.ZERO).atMost(PATIENCE).until(condition);
+            return true;
+        } catch (ConditionTimeoutException never) {
+            return false;
+        }
+    }
+}

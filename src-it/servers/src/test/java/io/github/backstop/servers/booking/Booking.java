@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers.booking;
+
+import jakarta.ejb.EJBException;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/** Writes a row and sends a reply in the delivery's transaction. Poison fails after both. */
+public abstract class Booking implements MessageListener {
+    @Override
+    public void onMessage(Message message) {
+        try {
+            String text = message.getBody(String.class);
+            try (Connection database = InitialContext.<DataSource>doLookup("jdbc/ledger").getConnection();
+                    PreparedStatement insert = database.prepareStatement("insert into booking values (?)")) {
+                insert.setString(1, text);
+                insert.executeUpdate();
+            }
+            try (JMSContext context = InitialContext.<ConnectionFactory>doLookup("jms/backstop").createContext()) {
+                context.createProducer().send(context.createQueue("queue:///REPLIES?targetClient=1"), text);
+            }
+            if (text.endsWith("poison")) {
+                throw new EJBException(text);
+            }
+        } catch (JMSException | NamingException | SQLException e) {
+            throw new EJBException(e);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<server>
+  <featureManager>
+    <feature>mdb-4.0</feature>
+    <feature>connectors-2.1</feature>
+    <feature>messaging-3.1</feature>
+    <feature>jdbc-4.3</feature>
+    <feature>jndi-1.0</feature>
+  </featureManager>
+  <logging consoleLogLevel="INFO" consoleFormat="simple"/>
+  <!-- each nonASFTimeout session and each marking browser keeps one thread -->
+  <executor coreThreads="20"/>
+  <transaction heuristicRetryInterval="5s"/>
+
+  <dataSource id="ledger" jndiName="jdbc/ledger" type="javax.sql.XADataSource">
+    <jdbcDriver>
+      <library><file name="${server.config.dir}/postgresql.jar"/></library>
+    </jdbcDriver>
+    <properties.postgresql serverName="127.0.0.1" portNumber="DATABASE_PORT" databaseName="postgres" user="ledger"/>
+  </dataSource>
+  <resourceAdapter id="backstop" location="${server.config.dir}/backstop.rar">
+    <properties.backstop hostName="127.0.0.1" port="1414" queueManager="QM1"/>
+  </resourceAdapter>
+  <adminObject jndiName="lp/chaos">
+    <properties.backstop maximumRetries="20" maximumSessions="4" recoveryRetries="1000" recoveryInterval="1"/>
+  </adminObject>
+  <jmsConnectionFactory id="replies" jndiName="jms/backstop"><properties.backstop/></jmsConnectionFactory>
+
+  <jmsActivationSpec id="chaos/AsfBooking"><properties.backstop/></jmsActivationSpec>
+  <jmsActivationSpec id="chaos/NonAsfBooking"><properties.backstop/></jmsActivationSpec>
+  <jmsActivationSpec id="chaos/MarkingBooking"><properties.backstop/></jmsActivationSpec>
+  <application type="ejb" location="chaos.jar"/>
+</server>
