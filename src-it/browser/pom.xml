@@ -38,6 +38,18 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-example-orders</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.3.232</version>
+      <scope>test</scope>
+    </dependency>
     <!-- built before this module; they are copied, not put on the class path -->
     <dependency>
       <groupId>io.github.backstop</groupId>
@@ -141,6 +153,12 @@
                   <version>${project.version}</version>
                   <type>rar</type>
                   <destFileName>backstop.rar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.backstop</groupId>
+                  <artifactId>backstop-example-orders</artifactId>
+                  <version>${project.version}</version>
+                  <destFileName>order-service.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -14,9 +14,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,6 +42,8 @@ class AdminConsoleIT {
         browser = Browser.open(TARGET.resolve("browser")); // first: it says at once what is missing
         queueManager = EmbeddedQueueManager.named("QM1").mqsc("""
                 DEFINE QLOCAL(ORDERS)
+                DEFINE QLOCAL(ORDERS.IN)
+                DEFINE QLOCAL(ORDERS.REPLY)
                 DEFINE QLOCAL(DLQ)
                 ALTER QMGR DEADQ(DLQ)
                 DEFINE QLOCAL(RATES) MAXDEPTH(1)
@@ -126,6 +131,44 @@ class AdminConsoleIT {
         await().atMost(PATIENCE).until(() -> backoutCounts().equals(List.of(3)));
         assertThat(backstop("show", PORT)).contains("3 failed deliveries", "no such customer")
                 .containsPattern("maximumRetries +3 +admin object");
+    }
+
+    @Test
+    void theOrderExamplesPortIsCreatedEntirelyInTheAdminConsole() throws Exception {
+        createOrderPools();
+        NewAdminObjectScreen screen = new NewAdminObjectScreen(browser, server.adminPort(), TARGET);
+        screen.create("jms/Orders", "jakarta.jms.Queue", Map.of("baseQueueName", "ORDERS.IN"));
+        screen.create("jms/OrderReplies", "jakarta.jms.Queue",
+                Map.of("baseQueueName", "ORDERS.REPLY", "targetClient", "MQ", "CCSID", "500"));
+        screen.create("lp/OrderPort", "io.github.backstop.ra.ListenerPortSettings", Map.of("listenerPort", "OrderPort",
+                "connectionFactoryLookup", "jms/OrdersQCF", "destinationLookup", "jms/Orders", "maximumRetries", "2"));
+        server.asadmin("deploy", ARCHIVES.resolve("order-service.jar").toString());
+        try {
+            send("ORDERS.IN", "A1,BOLT,5");
+            send("ORDERS.IN", "P1,ANVIL,1");
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(backstop("show", "OrderPort"))
+                    .contains("state: STOPPED", "2 failed deliveries", "no such item: ANVIL"));
+            assertThat(queueManager.queue("ORDERS.REPLY").browse()).filteredOn(QueuedMessage::available)
+                    .extracting(reply -> new String(reply.data(), "IBM500")).containsExactly("ACCEPTED A1");
+        } finally {
+            server.asadmin("undeploy", "order-service");
+        }
+    }
+
+    private static void createOrderPools() throws Exception {
+        String url = "jdbc:h2:" + Files.createTempDirectory(TARGET, "database").resolve("orders");
+        try (var database = DriverManager.getConnection(url, "orders", "orders");
+                Statement statement = database.createStatement()) {
+            statement.execute(Files.readString(Path.of("../../examples/orders/setup/schema.sql")));
+        }
+        server.asadmin("create-jdbc-connection-pool", "--restype", "javax.sql.XADataSource", "--datasourceclassname",
+                "org.h2.jdbcx.JdbcDataSource", "--property",
+                "user=orders:password=orders:URL=" + url.replace(":", "\\:"), "OrdersDatabase");
+        server.asadmin("create-jdbc-resource", "--connectionpoolid", "OrdersDatabase", "jdbc/Orders");
+        server.asadmin("create-connector-connection-pool", "--raname", "backstop", "--connectiondefinition",
+                "jakarta.jms.QueueConnectionFactory", "--transactionsupport", "XATransaction", "OrdersQCF");
+        server.asadmin("create-connector-resource", "--poolname", "OrdersQCF", "jms/OrdersQCF");
     }
 
     @Test

@@ -37,10 +37,15 @@ final class Browser {
     private Browser(Process driver, int port, Path profile) throws Exception {
         this.driver = driver;
         var arguments = Json.createArrayBuilder();
-        List.of("--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
+        List.of("--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync",
                 "--disable-dev-shm-usage", "--window-size=1400,1000", "--user-data-dir=" + profile)
                 .forEach(arguments::add);
+        // the admin console embeds pages from its vendor's site
+        arguments.add("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1").add("--no-proxy-server");
+        if (System.getProperty("user.name").equals("root")) {
+            arguments.add("--no-sandbox"); // Chromium does not start as root with its sandbox
+        }
         String root = "http://127.0.0.1:" + port + "/session";
         JsonObject answer = send(root, Json.createObjectBuilder().add("capabilities", Json.createObjectBuilder()
                 .add("alwaysMatch", Json.createObjectBuilder().add("browserName", "chrome").add("goog:chromeOptions",

@@ -15,21 +15,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A full Payara, unpacked by the build, on ports of its own. */
 final class FullPayara {
     private static final Path HOME = Path.of(System.getProperty("it.target"), "server", "payara6");
     private static final int PATIENCE_SECONDS = 300;
+    /** Without these elements Payara phones home, and its built-in broker listens on every address. */
+    private static final String LOCAL = """
+            <phone-home-runtime-configuration enabled="false"/>
+            <jms-service type="EMBEDDED" default-jms-host="default_JMS_host">
+              <jms-host name="default_JMS_host" host="127.0.0.1" port="7676"/>
+            </jms-service>
+            """;
 
     private final Map<String, Integer> ports = new TreeMap<>();
+    /** A fresh copy for each run, which must not find the users and applications of an earlier one. */
+    private final Path domains;
 
-    private FullPayara() { }
+    private FullPayara() throws IOException {
+        domains = Files.createTempDirectory(HOME.getParent(), "domains");
+    }
 
     static FullPayara start() throws Exception {
         FullPayara server = new FullPayara();
-        Path domain = HOME.resolve("glassfish/domains/domain1/config/domain.xml");
-        String xml = Files.readString(domain);
-        // once for all tests: the second class would find other numbers
+        Path original = HOME.resolve("glassfish/domains/domain1");
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, server.domains.resolve(original.getParent().relativize(file)));
+            }
+        }
+        Path domain = server.domains.resolve("domain1/config/domain.xml");
+        String xml = Files.readString(domain).replaceFirst("<hazelcast-config-specific-configuration", LOCAL + "$0");
         for (String port : List.of("4848", "8080", "8181", "8686", "3700", "3820", "3920", "7676", "4900")) {
             int free = freePort();
             server.ports.put(port, free);
@@ -38,8 +55,8 @@ final class FullPayara {
         // nothing listens to the world, and no cluster is looked for
         Files.writeString(domain, xml.replace("address=\"0.0.0.0\"", "address=\"127.0.0.1\"")
                 .replace("<network-listener port=", "<network-listener address=\"127.0.0.1\" port=")
-                .replace("<hazelcast-runtime-configuration ", "<hazelcast-runtime-configuration enabled=\"false\" "));
-        server.asadmin("start-domain");
+                .replaceAll("<hazelcast-(runtime|config-specific)-configuration", "$0 enabled=\"false\""));
+        server.asadmin("start-domain", "--domaindir", server.domains.toString(), "domain1");
         return server;
     }
 
@@ -60,6 +77,7 @@ final class FullPayara {
         command.add(0, "sh");
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("AS_JAVA", System.getProperty("java.home"));
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as(String.join(" ", words)).isTrue();
@@ -68,7 +86,7 @@ final class FullPayara {
     }
 
     void close() throws Exception {
-        asadmin("stop-domain");
+        asadmin("stop-domain", "--domaindir", domains.toString(), "domain1");
     }
 
     private static int freePort() {

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.adminit;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Resources, Connectors, Admin Object Resources, New, in Payara's admin console. */
+record NewAdminObjectScreen(Browser browser, int adminPort, Path screenshots) {
+
+    /** Fills in properties that the page offers for the type, leaves the others as offered, and saves. */
+    void create(String jndiName, String type, Map<String, String> properties) throws Exception {
+        String console = "http://127.0.0.1:" + adminPort;
+        browser.visit(console + "/common/index.jsf");
+        browser.awaitTrue("the console's first page", "return document.getElementById('treeForm') !== null");
+        browser.visit(console + "/jca/adminObjectNew.jsf");
+        try {
+            choose("resAdaptorProp", "backstop");
+            choose("resTypeProp", type);
+            for (Map.Entry<String, String> property : properties.entrySet()) {
+                browser.awaitTrue("the property " + property.getKey(), """
+                        const name = [...document.querySelectorAll('input[type=text]')]
+                            .find(e => e.value.toLowerCase() === arguments[0].toLowerCase());
+                        name.closest('tr').querySelectorAll('input[type=text]')[1].value = arguments[1];
+                        return true;""", property.getKey(), property.getValue());
+            }
+            browser.run("document.querySelector('input[id*=nameNew]').value = arguments[0];"
+                    + "document.querySelector('input[id$=newButton]').click();", jndiName);
+            browser.awaitTrue(jndiName + " in the list", "return document.title === 'Admin Object Resources'"
+                    + " && document.getElementById('propertyForm').innerText.includes(arguments[0])", jndiName);
+            enable(console + "/jca/adminObjectEdit.jsf?name=" + jndiName);
+        } finally {
+            browser.photograph(screenshots.resolve("new-admin-object.png"));
+        }
+    }
+
+    /** Payara creates the object disabled if a choice has reloaded the form. */
+    private void enable(String editPage) throws Exception {
+        browser.visit(editPage);
+        browser.awaitTrue("the object's page", """
+                document.querySelector('input[type=checkbox][id$=enabled]').checked = true;
+                document.querySelector('input[id$=saveButton]').click();
+                return true;""");
+        browser.awaitTrue("the object to be saved", "return /successfully saved/i.test(document.body.innerText)");
+    }
+
+    /** A new choice submits the form, so this waits for the list that replaces the changed one. */
+    private void choose(String list, String option) {
+        browser.awaitTrue(option + " to be chosen", """
+                const list = document.querySelector('select[id*=' + arguments[0] + ']');
+                if (list.submitted || document.readyState !== 'complete') return false;
+                if (list.value === arguments[1]) return true;
+                list.submitted = true;
+                list.value = arguments[1];
+                list.dispatchEvent(new Event('change', {bubbles: true}));
+                return false;""", list, option);
+    }
+}
