@@ -32,6 +32,7 @@ public class OrderBean implements MessageDrivenBean, MessageListener {
     private transient Queue replies;
     private transient DataSource database;
 
+    @SuppressWarnings("BanJNDI") // the names are constants in the bean's own environment
     public void ejbCreate() {
         try {
             InitialContext names = new InitialContext();
