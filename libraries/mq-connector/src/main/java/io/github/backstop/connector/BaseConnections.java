@@ -46,6 +46,7 @@ final class BaseConnections {
         String name = config.get(ConnectionProperties.QUEUE_MANAGER);
         MQException failure = null;
         for (Route route : Route.of(config, !wanted.isEmpty())) {
+            ChannelTableCheck.requireCiphers(config, route);
             try {
                 MQQueueManager manager = route instanceof Route.Table table
                         ? new MQQueueManager(name, properties(route), table.url())

@@ -20,7 +20,7 @@ public final class ConnectFailure extends MQException {
 
     private final String explanation;
 
-    private ConnectFailure(int reason, String explanation) {
+    ConnectFailure(int reason, String explanation) {
         super(CMQC.MQCC_FAILED, reason, MqConnector.class.getSimpleName());
         this.explanation = explanation;
     }
@@ -44,17 +44,27 @@ public final class ConnectFailure extends MQException {
                     + "library mqjbnd, which cannot be loaded; add its directory to java.library.path, or set "
                     + "transportType=CLIENT"));
         }
-        String root = causes.get(causes.size() - 1).toString().lines().findFirst().orElse("");
         if (route instanceof Route.Table table) {
             String url = table.url().toString();
-            String masked = ConnectionProperties.CCDT_URL.show(url);
-            if (!masked.equals(url)) {
-                return Optional.of(new ConnectFailure(reason, "cannot connect with channel table " + masked + ": "
-                        + hide(hide(root.replace(url, masked), table.url().getUserInfo()), table.url().getQuery())));
+            if (!ConnectionProperties.CCDT_URL.show(url).equals(url)) {
+                return Optional.of(ofTable(reason, table, thrown));
             }
         }
         return MQConstants.lookupReasonCode(reason).matches(".*(JSSE|SSL|CIPHER).*")
-                ? Optional.of(new ConnectFailure(reason, "the TLS connection failed: " + root)) : Optional.empty();
+                ? Optional.of(new ConnectFailure(reason, "the TLS connection failed: " + root(thrown)))
+                : Optional.empty();
+    }
+
+    static ConnectFailure ofTable(int reason, Route.Table table, Throwable thrown) {
+        String url = table.url().toString();
+        String masked = ConnectionProperties.CCDT_URL.show(url);
+        return new ConnectFailure(reason, "cannot connect with channel table " + masked + ": "
+                + hide(hide(root(thrown).replace(url, masked), table.url().getUserInfo()), table.url().getQuery()));
+    }
+
+    private static String root(Throwable thrown) {
+        List<Throwable> causes = causes(thrown);
+        return causes.get(causes.size() - 1).toString().lines().findFirst().orElse("");
     }
 
     /** A refusal by one queue manager tells more than the silence of its standby. The earlier one may be null. */

@@ -58,6 +58,11 @@ public final class ConnectionConfig {
         return password;
     }
 
+    /** Returns the names of the security properties that are set. With a channel table, all of them concern TLS. */
+    List<String> securityProperties() {
+        return SecurityProperties.inUse(values).stream().map(PropertyDefinition::name).toList();
+    }
+
     Transport transport() {
         Transport configured = Transport.valueOf(get(ConnectionProperties.TRANSPORT_TYPE).toUpperCase(Locale.ROOT));
         boolean needsChannel = channelTable().isPresent() || !SecurityProperties.inUse(values).isEmpty();

@@ -51,6 +51,7 @@ final class JmsConnections {
         for (Route route : Route.of(config, !wanted.isEmpty())) {
             JMSException attempt;
             try {
+                ChannelTableCheck.requireCiphers(config, route);
                 C connection = opener.open(factory(route));
                 String reached = queueManagerId(connection);
                 if (wanted.isEmpty() || wanted.equals(reached)) {
@@ -58,6 +59,8 @@ final class JmsConnections {
                 }
                 connection.close();
                 attempt = wrap(ConnectFailure.wrongQueueManager(wanted, reached), null);
+            } catch (ConnectFailure e) {
+                throw wrap(e, null);
             } catch (InvalidPropertyException e) {
                 throw wrap(ConnectFailure.invalid(e), null);
             } catch (JMSException e) {

@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -91,9 +92,11 @@ class RouteTest {
         empty.start();
         try {
             String host = "127.0.0.1:" + empty.getAddress().getPort();
-            assertThat(api.failure(Map.of("queueManager", "QM1",
-                    "ccdtURL", "http://u:sesame@" + host + "/t.json?token=sesame")))
-                    .contains("http://***@" + host + "/t.json?***").doesNotContain("sesame");
+            for (String tls : List.of("false", "true")) { // with a TLS property, Backstop reads the table first
+                assertThat(api.failure(Map.of("queueManager", "QM1", "sslFipsRequired", tls,
+                        "ccdtURL", "http://u:sesame@" + host + "/t.json?token=sesame")))
+                        .contains("http://***@" + host + "/t.json?***").doesNotContain("sesame");
+            }
         } finally {
             empty.stop(0);
         }

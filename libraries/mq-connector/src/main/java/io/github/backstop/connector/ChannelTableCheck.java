@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.connector;
+
+import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.exits.MQCD;
+import com.ibm.mq.internal.MQCommonServices;
+import com.ibm.mq.jmqi.JmqiException;
+import com.ibm.mq.jmqi.system.internal.CCDT;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Refuses a channel table that would ignore the TLS properties and send the password in clear text.
+ *
+ * <p>IBM's client has no option that requires TLS of a table, and the binary format is not published. So this uses the
+ * client's own parser, which is not a documented API. If that fails, the connection is refused.
+ */
+final class ChannelTableCheck {
+    private ChannelTableCheck() { }
+
+    /** Checks every entry of the queue manager or group, because the client may fail over to any of them. */
+    static void requireCiphers(ConnectionConfig config, Route route) throws ConnectFailure {
+        if (!(route instanceof Route.Table table) || config.securityProperties().isEmpty()) {
+            return;
+        }
+        String name = config.get(ConnectionProperties.QUEUE_MANAGER).replaceFirst("^\\*", "");
+        for (MQCD entry : entries(table)) {
+            if ((name.isEmpty() || name.equalsIgnoreCase(text(entry.getQMgrName())))
+                    && text(entry.getSslCipherSpec()).isEmpty()) {
+                throw new ConnectFailure(CMQC.MQRC_SSL_CONFIG_ERROR, "channel " + text(entry.getChannelName())
+                        + " in table " + ConnectionProperties.CCDT_URL.show(table.url().toString())
+                        + " has no cipher and would connect in clear text; give it one, or remove "
+                        + String.join(", ", config.securityProperties()));
+            }
+        }
+    }
+
+    private static List<MQCD> entries(Route.Table table) throws ConnectFailure {
+        try {
+            List<MQCD> entries = new ArrayList<>();
+            new CCDT(MQCommonServices.jmqiEnv, table.url()).getChannelDefinitions().forEachRemaining(entries::add);
+            return entries;
+        } catch (JmqiException | RuntimeException | LinkageError e) {
+            throw ConnectFailure.ofTable(CMQC.MQRC_CLIENT_CONN_ERROR, table, e);
+        }
+    }
+
+    private static String text(String padded) {
+        return Objects.requireNonNullElse(padded, "").trim().replaceAll("\\p{Cc}", "?");
+    }
+}
