@@ -219,8 +219,9 @@ public final class DeliveryLoop {
 
     /** Delivers on this thread. While the server cannot begin, it keeps trying, so the message keeps its turn. */
     public void deliver(PooledSession session, Fetch fetch) {
-        DeliveryAttempt attempt = new DeliveryAttempt(this, session, fetch);
+        DeliveryAttempt attempt = null;
         try {
+            attempt = new DeliveryAttempt(this, session, fetch);
             for (long wait = FIRST_RETRY_MILLIS; !attempt.run() && isAdmitting();
                     wait = Math.min(2 * wait, LONGEST_RETRY_MILLIS)) {
                 pause(Duration.ofMillis(wait));
@@ -236,9 +237,16 @@ public final class DeliveryLoop {
         }
     }
 
+    /** Reports an Error too, because a server may swallow what a Work throws. The attempt is null if none was made. */
     private void finish(PooledSession session, Fetch fetch, DeliveryAttempt attempt) {
-        fetch.finished(attempt.wentBack());
-        if (attempt.isSessionReusable()) {
+        boolean reusable = false;
+        try {
+            fetch.finished(attempt == null || attempt.wentBack());
+            reusable = attempt != null && attempt.isSessionReusable();
+        } catch (RuntimeException | Error e) {
+            reports.sessionFailed(e);
+        }
+        if (reusable) {
             giveBack(session);
             return;
         }
@@ -249,6 +257,8 @@ public final class DeliveryLoop {
             }
         } catch (JMSException | RuntimeException e) {
             reports.sessionNotReplaced(e);
+        } catch (Error e) {
+            reports.sessionFailed(e);
         } finally {
             closeIf(pool.drop());
         }

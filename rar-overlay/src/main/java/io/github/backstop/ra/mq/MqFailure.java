@@ -89,7 +89,8 @@ public record MqFailure(Kind kind, int reason, String text) {
 
     /** The client's messages go on for a page; the first line says what happened. */
     private static String first(Throwable thrown) {
-        String message = thrown.getMessage();
+        // the message of a LinkageError is only the name of a class or member
+        String message = thrown instanceof LinkageError ? thrown.toString() : thrown.getMessage();
         if (message == null) {
             return thrown.getClass().getName();
         }
