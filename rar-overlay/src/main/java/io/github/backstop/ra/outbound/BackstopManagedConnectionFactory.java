@@ -16,6 +16,8 @@ import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.ResourceAdapterAssociation;
 import jakarta.resource.spi.ValidatingManagedConnectionFactory;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.Map;
@@ -30,6 +32,8 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
         implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
     private static final long serialVersionUID = 1L;
 
+    /** The adapter's properties in a deserialized copy, which has no adapter and would otherwise lose even TLS. */
+    private ConnectionBean adapterProperties;
     private transient ResourceAdapter adapter;
     private transient PrintWriter logWriter;
     private transient volatile Configuration configuration;
@@ -100,7 +104,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     }
 
     private ConnectionSettings configured() throws ResourceException {
-        ConnectionBean parent = adapter instanceof ConnectionBean bean ? bean : null;
+        ConnectionBean parent = adapter instanceof ConnectionBean bean ? bean : adapterProperties;
         Map<String, String> own = given();
         Map<String, String> inherited = parent == null ? Map.of() : parent.given();
         Configuration known = configuration;
@@ -147,6 +151,15 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     @Override
     public void setResourceAdapter(ResourceAdapter resourceAdapter) {
         adapter = resourceAdapter;
+    }
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+        if (adapter instanceof ConnectionBean bean) {
+            ConnectionBean copy = new BackstopManagedConnectionFactory();
+            copy.giveAll(bean.given());
+            adapterProperties = copy;
+        }
+        out.defaultWriteObject();
     }
 
     @Override

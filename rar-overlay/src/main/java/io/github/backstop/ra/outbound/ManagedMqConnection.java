@@ -39,6 +39,7 @@ final class ManagedMqConnection implements ManagedConnection {
             throws ResourceException {
         this.factory = factory;
         this.settings = settings;
+        logWriter = factory.getLogWriter();
         try {
             physical = new PhysicalConnection(settings, factory::transaction, this::lost, this::retire);
         } catch (JMSException e) {
