@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** docs/queued-publish-subscribe.md has the rules about its commands, and the tests that it names cite them. */
+/**
+ * docs/conformance/queued-publish-subscribe.md has the rules about its commands, and the tests that it names cite
+ * them.
+ */
 class BrokerRulesTableTest {
 
     private final RuleTable broker;
     private final RuleTable reports;
 
     BrokerRulesTableTest() throws Exception {
-        broker = new RuleTable("docs/queued-publish-subscribe.md", 'D');
-        reports = new RuleTable("docs/queued-publish-subscribe.md", 'A');
+        broker = new RuleTable("docs/conformance/queued-publish-subscribe.md", 'D');
+        reports = new RuleTable("docs/conformance/queued-publish-subscribe.md", 'A');
     }
 
     @Test

@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** docs/channels.md has the rules about channels between queue managers, and the tests that it names cite them. */
+/**
+ * docs/conformance/channels.md has the rules about channels between queue managers, and the tests that it names cite
+ * them.
+ */
 class ChannelRulesTableTest {
 
     private final RuleTable channels;
     private final RuleTable reports;
 
     ChannelRulesTableTest() throws Exception {
-        channels = new RuleTable("docs/channels.md", 'C');
-        reports = new RuleTable("docs/channels.md", 'A');
+        channels = new RuleTable("docs/conformance/channels.md", 'C');
+        reports = new RuleTable("docs/conformance/channels.md", 'A');
     }
 
     @Test

@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** docs/connecting.md has the rules about tables, certificates' names and bindings, and the tests cite them. */
+/**
+ * docs/conformance/connecting.md has the rules about tables, certificates' names and bindings, and the tests cite
+ * them.
+ */
 class ConnectingRulesTableTest {
 
     private final RuleTable connecting;
     private final RuleTable queues;
 
     ConnectingRulesTableTest() throws Exception {
-        connecting = new RuleTable("docs/connecting.md", 'C');
-        queues = new RuleTable("docs/connecting.md", 'E');
+        connecting = new RuleTable("docs/conformance/connecting.md", 'C');
+        queues = new RuleTable("docs/conformance/connecting.md", 'E');
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The MQSC of docs/security.md runs, and what it says is refused is tested. */
+/** The MQSC of docs/security.md runs, and each refusal in docs/conformance/security.md is tested. */
 class SecurityChapterTest {
 
     private static final Pattern BLOCK = Pattern.compile("```mqsc\n(.*?)```", Pattern.DOTALL);
@@ -52,7 +52,8 @@ class SecurityChapterTest {
 
     /** The cells of the table of what is refused, the first being empty. */
     private static List<String[]> refusals() throws IOException, URISyntaxException {
-        String section = chapter().split("## What is refused\n")[1].split("\n## ")[0];
+        String section = Files.readString(root().resolve("docs/conformance/security.md"))
+                .split("## What is refused\n")[1].split("\n## ")[0];
         return section.lines().filter(line -> line.startsWith("| ") && !line.startsWith("| refused"))
                 .map(line -> line.split("\\|")).toList();
     }

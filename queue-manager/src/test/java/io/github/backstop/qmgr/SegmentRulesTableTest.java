@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** docs/segments.md has the rules B-4 to B-39 but for those about reports, and the tests that it names cite them. */
+/**
+ * docs/conformance/segments.md has the rules B-4 to B-39 but for those about reports, and the tests that it names
+ * cite them.
+ */
 class SegmentRulesTableTest {
 
     private final RuleTable table;
 
     SegmentRulesTableTest() throws Exception {
-        table = new RuleTable("docs/segments.md", 'B');
+        table = new RuleTable("docs/conformance/segments.md", 'B');
     }
 
     @Test

@@ -16,16 +16,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/queue-manager.md names a test for what it says is supported, and the tests exist and use the real client. */
+/**
+ * docs/conformance/queue-manager.md names a test for what it says is supported, and the tests exist and use the real
+ * client.
+ */
 class SupportTableTest {
 
     private static final Pattern TEST = Pattern.compile("[A-Z][A-Za-z]+Test\\b");
-    private static final Set<String> EXAMPLES = Set.of("QueueManagerTest", "OrdersTest");
+    private static final String TABLES = "docs/conformance/queue-manager.md";
 
     /** Rows of tables without a column for it say what is supported, too. */
     @Test
     void eachSupportedLineNamesATestThroughTheRealClient() throws Exception {
-        List<String> rows = Files.readAllLines(root().resolve("docs/queue-manager.md")).stream()
+        List<String> rows = Files.readAllLines(root().resolve(TABLES)).stream()
                 .filter(line -> line.matches("\\|.*\\| (yes|partly) \\|.*")
                         || line.matches("\\|.*Test[ ,].*\\|") && !line.matches("\\|.*\\| no \\|.*"))
                 .toList();
@@ -38,9 +41,8 @@ class SupportTableTest {
 
     @Test
     void theTestsExist() throws Exception {
-        Set<String> named = TEST.matcher(Files.readString(root().resolve("docs/queue-manager.md"))).results()
+        Set<String> named = TEST.matcher(Files.readString(root().resolve(TABLES))).results()
                 .map(MatchResult::group).collect(Collectors.toSet());
-        named.removeAll(EXAMPLES);
 
         assertThat(tests("")).containsAll(named);
     }

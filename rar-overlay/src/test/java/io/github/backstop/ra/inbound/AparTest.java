@@ -27,7 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What IBM had to mend in its client and its adapter, once for each APAR: here it must be right. docs/cases.md. */
+/**
+ * What IBM had to mend in its client and its adapter, once for each APAR: here it must be right.
+ * docs/conformance/cases.md.
+ */
 @Tag("client")
 class AparTest {
     private static final String PORT = "apar";

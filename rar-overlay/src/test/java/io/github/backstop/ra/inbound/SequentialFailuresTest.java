@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** maxSequentialDeliveryFailures (B23 to B28) with IBM's client, and the APARs about it. docs/cases.md. */
+/** maxSequentialDeliveryFailures (B23 to B28) with IBM's client, and the APARs about it. docs/conformance/cases.md. */
 @Tag("client")
 class SequentialFailuresTest {
     private static final String PORT = "sequential";
