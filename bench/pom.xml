@@ -16,6 +16,8 @@
     mvn -Pbench -pl bench -am.</description>
 
   <properties>
+    <!-- the allocation test counts bytes after escape analysis -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
     <!-- short: under 15 minutes; full: some hours -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->

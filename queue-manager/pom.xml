@@ -14,6 +14,8 @@
   <name>Backstop :: Queue manager</name>
 
   <properties>
+    <!-- password hashing is many times slower without the optimizing compiler -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
     <!-- More arguments for the JVM of the tests. -->
     <test.arguments/>
   </properties>

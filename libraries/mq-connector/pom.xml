@@ -15,6 +15,11 @@
   <name>Backstop :: MQ connector</name>
   <description>Connections to IBM MQ from named properties, with TLS, exits and credentials.</description>
 
+  <properties>
+    <!-- password hashing is many times slower without the optimizing compiler -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>

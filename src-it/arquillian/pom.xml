@@ -395,6 +395,40 @@
 
   <profiles>
     <profile>
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[22,)</jdk>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>embedded-payara</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipITs}</skip>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[17,22)</version>
+                      <message>Embedded Payara 6 does not run on JDK ${java.specification.version}. Set JAVA_HOME to JDK 17 or 21, or leave these tests out with -DskipITs.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- the provider contract on IBM's own adapter, which tools/rar-builder has fetched and extended -->
       <id>ibm-adapter</id>
       <properties>

@@ -17,6 +17,8 @@
     deployed there. Only with -Pbrowser: it needs /usr/bin/chromium and /usr/bin/chromedriver.</description>
 
   <properties>
+    <!-- password hashing is many times slower without the optimizing compiler -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
     <payara.version>6.2025.9</payara.version>
     <!-- the profile leaves the tests of all other modules out -->
     <maven.test.skip>false</maven.test.skip>

@@ -16,6 +16,11 @@
   <description>Tests only: the queue manager with IBM's client for javax.jms. A module of its own, because both clients
     have the classes for Java (com.ibm.mq) under the same names.</description>
 
+  <properties>
+    <!-- password hashing is many times slower without the optimizing compiler -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>
