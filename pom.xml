@@ -37,8 +37,11 @@
     <module>console</module>
     <module>tools/cli</module>
     <module>ear</module>
-    <module>examples/demo</module>
+    <module>tools/command</module>
+    <module>examples/sample-bean</module>
     <module>examples/orders</module>
+    <module>tools/distribution</module>
+    <module>examples/demo</module>
     <module>bench</module>
   </modules>
 
@@ -100,6 +103,7 @@
     <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
     <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
     <maven-antrun-plugin.version>3.1.0</maven-antrun-plugin.version>
+    <maven-assembly-plugin.version>3.7.1</maven-assembly-plugin.version>
     <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
   </properties>
 

@@ -17,6 +17,8 @@
     sources are the beans, orders.jar, the same file on every server.</description>
 
   <properties>
+    <!-- password hashing is many times slower without the optimizing compiler -->
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
     <!-- the profile skips the tests of the other modules only -->
     <maven.test.skip>false</maven.test.skip>
     <archives.directory>${project.build.directory}/archives</archives.directory>
@@ -161,6 +163,19 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -393,6 +408,8 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
           </execution>
         </executions>
         <configuration>
+          <!-- one JVM starts all the servers in turn -->
+          <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
           <!-- the beans are in the servers only -->
           <classesDirectory>${project.build.directory}/beans-come-from-archives-only</classesDirectory>
           <classpathDependencyExcludes>
@@ -402,6 +419,7 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
           </classpathDependencyExcludes>
           <systemPropertyVariables>
             <servers.target>${project.build.directory}</servers.target>
+            <servers.version>${project.version}</servers.version>
             <servers.client>${ibm-mq-client.version}</servers.client>
             <servers.next.client>${ibm-mq-client.next.version}</servers.next.client>
           </systemPropertyVariables>

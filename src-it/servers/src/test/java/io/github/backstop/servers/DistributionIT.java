@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Command;
+
+/** Unpacks the distribution outside the checkout, and runs the README's quick start on each server. */
+class DistributionIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final String PASSWORD = UUID.randomUUID().toString();
+
+    private final int mqPort = FreePorts.one();
+    private final Map<String, String> environment = new HashMap<>();
+    private Site site;
+    private ServerProcess queueManager;
+
+    @BeforeEach
+    void unpack(@TempDir Path temporary) throws IOException {
+        String name = "backstop-" + System.getProperty("servers.version");
+        new Command(temporary, "unzip", "unzip", "-q", "-d", "my downloads",
+                Path.of("../../tools/distribution/target", name + "-dist.zip").toAbsolutePath()).run();
+        site = new Site(temporary.resolve("my downloads").resolve(name), mqPort, List.of());
+        environment.putAll(Map.of("MQSERVER", "SYSTEM.DEF.SVRCONN/TCP/127.0.0.1(" + mqPort + ")",
+                "BACKSTOP_PASSWORD_FILE", site.write(PASSWORD, "password").toString(),
+                // a runtime without the compiler
+                "BACKSTOP_OPTS", "--limit-modules java.se,jdk.unsupported,jdk.charsets,jdk.crypto.ec"));
+        queueManager = shell("qmgr", readme("bin/backstop qmgr")).start().awaitOutput("listening on");
+    }
+
+    @AfterEach
+    void stopQueueManager() {
+        queueManager.close();
+    }
+
+    @Test
+    void payara() throws IOException {
+        Payara payara = new Payara();
+        setup("payara.asadmin");
+        try (ServerProcess server = payara.launch(Site.prepare("quick-start", "", mqPort, List.of()))) {
+            site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "asadmin-password");
+            environment.put("ASADMIN", Site.server("payara").resolve("bin/asadmin").toString());
+            shell("asadmin", "asadmin() { bash \"$ASADMIN\" --host 127.0.0.1 --port " + payara.adminPort()
+                    + " --passwordfile asadmin-password \"$@\"; }\n" + readme("asadmin ")).run();
+            stopAndRestartThePort(payara.httpPort());
+        }
+    }
+
+    @Test
+    void wildFly() throws IOException {
+        WildFly wildFly = new WildFly();
+        Site home = Site.prepare("quick-start", "", mqPort, List.of());
+        home.copy(Site.server("wildfly").resolve("standalone"), "standalone");
+        wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
+        try (ServerProcess server = wildFly.launch(home)) {
+            wildFly.configure(site, setup("wildfly.cli"));
+            stopAndRestartThePort(wildFly.httpPort());
+        }
+    }
+
+    @Test
+    void liberty() throws IOException {
+        int httpPort = FreePorts.one();
+        Site home = Site.prepare("quick-start", "", mqPort, List.of());
+        home.write(Files.readString(setup("liberty.xml")).replace("\"9080\"", "\"" + httpPort + "\""),
+                Liberty.SERVER + "server.xml");
+        home.write("BACKSTOP_HOME=" + site.directory() + "\nOPERATOR_PASSWORD=" + PASSWORD + "\n",
+                Liberty.SERVER + "server.env");
+        try (ServerProcess server = new Liberty().launch(home)) {
+            stopAndRestartThePort(httpPort);
+        }
+    }
+
+    private void stopAndRestartThePort(int httpPort) throws IOException {
+        environment.put("BACKSTOP_URL", "http://127.0.0.1:" + httpPort + "/backstop");
+        String poison = run(readme("bin/backstop put")).lines().filter(line -> line.startsWith("ID:")).findFirst()
+                .orElseThrow();
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(run(readme("bin/backstop ports")))
+                .contains("LP.ORDERS", "STOPPED", "POISON", poison));
+
+        assertThat(run(readme("bin/backstop move").replace("ID:414d51...", poison))).contains("ORDERS.BOQ");
+        run(readme("bin/backstop start"));
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(run("bin/backstop show LP.ORDERS --json"))
+                .contains("\"state\":\"STARTED\"", "\"committed\":1", "\"rolledBack\":3"));
+    }
+
+    private Path setup(String name) throws IOException {
+        return site.write(read("setup/" + name), "setup/" + name);
+    }
+
+    private String readme(String prefix) throws IOException {
+        List<String> lines = read("README.md").lines().filter(line -> line.startsWith(prefix)).toList();
+        assertThat(lines).as("README commands that start with " + prefix).isNotEmpty();
+        return String.join("\n", lines);
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(site.directory().resolve(file)).replace("1414", String.valueOf(mqPort));
+    }
+
+    private String run(String line) throws IOException {
+        Command command = shell("backstop", readme("export ") + "\n" + line);
+        command.run();
+        return command.text();
+    }
+
+    private Command shell(String name, String script) {
+        return new Command(site.directory(), name, "bash", "-ec", script).with(environment);
+    }
+}

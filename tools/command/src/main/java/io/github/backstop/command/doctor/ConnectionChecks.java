@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.ConnectFailure;
+import io.github.backstop.dlq.Reasons;
+import java.util.List;
+import java.util.Map;
+
+/** Judges how the connection is secured, and explains why it failed. */
+final class ConnectionChecks {
+
+    private ConnectionChecks() {
+    }
+
+    /** The connector enforces each TLS property, so a successful connection proves them. */
+    static Finding tls(Map<String, String> properties, Mqsc mqsc) {
+        if (properties.containsKey("ccdtURL")) {
+            return Finding.warning("TLS", "not checked, because the channel table decides",
+                    mqsc.onChannel("DISPLAY", "SSLCIPH SSLCAUTH"));
+        }
+        String cipher = properties.getOrDefault("sslCipherSuite", "");
+        if (cipher.isBlank()) {
+            return Finding.warning("TLS", "a client connection is not encrypted; set sslCipherSuite",
+                    mqsc.onChannel("ALTER", "CHLTYPE(SVRCONN) SSLCIPH(ANY_TLS12_OR_HIGHER)"));
+        }
+        return properties.getOrDefault("sslPeerName", "").isBlank()
+                ? Finding.warning("TLS", cipher + ", but any trusted certificate is accepted; set sslPeerName")
+                : Finding.ok("TLS", cipher + ", and the certificate matches sslPeerName");
+    }
+
+    static Finding failure(String address, MQException failure, Mqsc mqsc) {
+        String text = address + ": " + Reasons.describe(failure.getReason())
+                + (failure instanceof ConnectFailure ? "; " + failure.getMessage() : "");
+        List<String> commands = switch (failure.getReason()) {
+            case CMQC.MQRC_NOT_AUTHORIZED -> {
+                text += "; check the password and the channel rules before you grant authority";
+                yield List.of("DISPLAY CHLAUTH(" + Mqsc.quote(mqsc.channel()) + ") MATCH(ALL)", mqsc.grantConnect());
+            }
+            case CMQC.MQRC_UNKNOWN_CHANNEL_NAME -> List.of(mqsc.onChannel("DEFINE", "CHLTYPE(SVRCONN)"));
+            case CMQC.MQRC_CHANNEL_NOT_AVAILABLE -> List.of(mqsc.onChannel("START", ""));
+            case CMQC.MQRC_HOST_NOT_AVAILABLE -> List.of("DISPLAY LSSTATUS(*) PORT");
+            case CMQC.MQRC_Q_MGR_NAME_ERROR -> List.of("DISPLAY QMGR QMNAME");
+            default -> List.of(mqsc.onChannel("DISPLAY", "ALL"));
+        };
+        return new Finding(Finding.Status.ERROR, "connection", text, commands);
+    }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import java.io.PrintWriter;
+import java.util.List;
+import org.json.JSONObject;
+
+/**
+ * The result of one check.
+ *
+ * @param mqsc the commands that fix it; empty if nothing is wrong or the fix is not on the queue manager
+ */
+record Finding(Status status, String subject, String text, List<String> mqsc) {
+
+    /** Only an error changes the exit code. */
+    enum Status { OK, WARNING, ERROR }
+
+    static Finding ok(String subject, String text) {
+        return new Finding(Status.OK, subject, text, List.of());
+    }
+
+    static Finding warning(String subject, String text, String... mqsc) {
+        return new Finding(Status.WARNING, subject, text, List.of(mqsc));
+    }
+
+    static Finding error(String subject, String text, String... mqsc) {
+        return new Finding(Status.ERROR, subject, text, List.of(mqsc));
+    }
+
+    void print(PrintWriter out) {
+        out.printf("%-8s%s%n", status, printable(subject + ": " + text));
+        mqsc.forEach(command -> out.println("          " + printable(command)));
+    }
+
+    JSONObject toJson() {
+        return new JSONObject().put("status", status.name()).put("subject", subject).put("text", text)
+                .put("mqsc", mqsc);
+    }
+
+    private static String printable(String line) {
+        return line.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+    }
+}

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.Reasons;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Checks input, backout and dead-letter queues. It opens and inquires, and never gets or puts a message. */
+final class QueueChecks {
+    private static final int INPUT = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_BROWSE | CMQC.MQOO_INQUIRE;
+    private static final int OUTPUT = CMQC.MQOO_OUTPUT | CMQC.MQOO_PASS_ALL_CONTEXT;
+    private static final String INPUT_AUTHORITIES = "GET,BROWSE,INQ";
+    private static final String OUTPUT_AUTHORITIES = "PUT,PASSALL,INQ";
+    private static final int DEAD_LETTER_HEADER_LENGTH = 172;
+    private static final int LARGEST_MAXMSGL = 104_857_600;
+    private static final long LARGEST_MAXDEPTH = 999_999_999;
+
+    private final MQQueueManager manager;
+    private final Mqsc mqsc;
+    private final Consumer<Finding> report;
+    private int longestInput;
+
+    QueueChecks(MQQueueManager manager, Mqsc mqsc, Consumer<Finding> report) {
+        this.manager = manager;
+        this.mqsc = mqsc;
+        this.report = report;
+    }
+
+    void run(List<String> inputQueues, int maximumRetries) throws MQException {
+        String deadLetterQueue = manager.getAttributeString(CMQC.MQCA_DEAD_LETTER_Q_NAME, CMQC.MQ_Q_NAME_LENGTH)
+                .strip();
+        for (String name : inputQueues) {
+            String subject = "queue " + name;
+            open(subject, name, INPUT, 0).ifPresent(queue -> {
+                longestInput = Math.max(longestInput, queue.maxLength());
+                if (!queue.shared()) {
+                    report.accept(Finding.warning(subject, "it is opened exclusively, and a port needs several handles",
+                            queue.alter("SHARE DEFSOPT(SHARED)")));
+                }
+                report.accept(threshold(subject, queue, maximumRetries));
+                backoutQueue(subject, queue, deadLetterQueue);
+            });
+        }
+        int needed = Math.min(longestInput + DEAD_LETTER_HEADER_LENGTH, LARGEST_MAXMSGL);
+        if (manager.getMaximumMessageLength() < needed) {
+            report.accept(Finding.warning("message size", "this connection takes " + manager.getMaximumMessageLength()
+                    + " bytes; the longest input message needs " + needed + " as a dead letter",
+                    "ALTER QMGR MAXMSGL(" + needed + ")",
+                    mqsc.onChannel("ALTER", "CHLTYPE(SVRCONN) MAXMSGL(" + needed + ")")));
+        }
+        if (deadLetterQueue.isEmpty()) {
+            report.accept(Finding.warning("dead-letter queue", "DEADQ is blank, so a message that its backout queue "
+                    + "refuses has nowhere to go", "ALTER QMGR DEADQ('SYSTEM.DEAD.LETTER.QUEUE')"));
+        } else {
+            target("dead-letter queue " + deadLetterQueue, deadLetterQueue, longestInput == 0 ? 0 : needed);
+        }
+    }
+
+    private static Finding threshold(String subject, QueueAttributes queue, int maximumRetries) {
+        int threshold = queue.threshold();
+        if (threshold > 0 && (maximumRetries < 0 || threshold < maximumRetries)) {
+            return Finding.ok(subject, "BOTHRESH(" + threshold + ") moves a poison message and the port keeps running");
+        }
+        if (maximumRetries < 0) {
+            return Finding.error(subject, "with BOTHRESH(0) and maximumRetries=-1 a poison message is redelivered "
+                    + "forever", queue.alter("BOTHRESH(3)"));
+        }
+        String text = "with BOTHRESH(" + threshold + ") and maximumRetries=" + maximumRetries
+                + " a poison message stops the port; to move it instead, set 0 < BOTHRESH < maximumRetries";
+        if (maximumRetries > 1) {
+            return Finding.warning(subject, text, queue.alter("BOTHRESH(" + (maximumRetries - 1) + ")"));
+        }
+        return threshold == 0 ? Finding.warning(subject, text, queue.alter("BOTHRESH(3)"))
+                : Finding.warning(subject, text);
+    }
+
+    private void backoutQueue(String subject, QueueAttributes queue, String deadLetterQueue) {
+        String name = queue.backoutQueue();
+        String suggested = queue.name().substring(0, Math.min(queue.name().length(), CMQC.MQ_Q_NAME_LENGTH - 4))
+                + ".BOQ";
+        String[] fix = {Mqsc.define(suggested, queue.maxLength()),
+            queue.alter("BOQNAME(" + Mqsc.quote(suggested) + ")")};
+        if (name.isEmpty()) {
+            report.accept(deadLetterQueue.isEmpty() && queue.threshold() > 0
+                    ? Finding.error(subject, "BOQNAME and DEADQ are blank, so a poison message cannot be moved", fix)
+                    : Finding.warning(subject, "BOQNAME is blank, so only a dead-letter queue can take poison", fix));
+        } else if (name.equals(deadLetterQueue)) {
+            report.accept(Finding.warning(subject, "BOQNAME is the dead-letter queue, where its messages arrive "
+                    + "without an MQDLH", fix));
+        } else if (target("backout queue " + name, name, queue.maxLength())
+                .filter(target -> target.name().equals(queue.name())).isPresent()) {
+            report.accept(Finding.error(subject, "BOQNAME leads back to the queue itself", fix));
+        }
+    }
+
+    private Optional<QueueAttributes> target(String subject, String name, int needed) {
+        Optional<QueueAttributes> target = open(subject, name, OUTPUT, needed);
+        target.ifPresent(queue -> {
+            if (queue.depth() >= queue.maxDepth()) {
+                report.accept(Finding.error(subject, "it is full, with " + queue.depth() + " messages", queue.alter(
+                        "MAXDEPTH(" + Math.min(LARGEST_MAXDEPTH, Math.max(5000, 2L * queue.depth())) + ")")));
+            }
+            if (queue.maxLength() < needed) {
+                report.accept(Finding.warning(subject, "it takes messages of " + queue.maxLength()
+                        + " bytes; the longest input message needs " + needed, queue.alter("MAXMSGL(" + needed + ")")));
+            }
+        });
+        return target;
+    }
+
+    /** Opens a queue as a port does, and returns the local queue that it resolves to. */
+    private Optional<QueueAttributes> open(String subject, String name, int options, int maxLength) {
+        String authorities = options == INPUT ? INPUT_AUTHORITIES : OUTPUT_AUTHORITIES;
+        try {
+            manager.accessQueue(name, options | CMQC.MQOO_FAIL_IF_QUIESCING).close();
+            report.accept(Finding.ok(subject, options == INPUT ? "the user may get, browse and inquire"
+                    : "the user may put and pass all context"));
+        } catch (MQException failure) {
+            String text = "it cannot be opened: " + Reasons.describe(failure.getReason());
+            report.accept(switch (failure.getReason()) {
+                case CMQC.MQRC_NOT_AUTHORIZED -> Finding.error(subject, text, mqsc.grant(name, authorities));
+                case CMQC.MQRC_UNKNOWN_OBJECT_NAME -> Finding.error(subject, text, Mqsc.define(name, maxLength));
+                case CMQC.MQRC_OBJECT_IN_USE -> Finding.error(subject, text,
+                        "DISPLAY QSTATUS(" + Mqsc.quote(name) + ") TYPE(HANDLE) ALL");
+                default -> Finding.error(subject, text, "DISPLAY QUEUE(" + Mqsc.quote(name) + ") ALL");
+            });
+            return Optional.empty();
+        }
+        return resolve(subject, name, options == INPUT);
+    }
+
+    private Optional<QueueAttributes> resolve(String subject, String name, boolean input) {
+        QueueAttributes queue;
+        try {
+            queue = QueueAttributes.read(manager, name);
+        } catch (MQException failure) {
+            // IBM's client reads BOTHRESH from the queue behind an input alias; a target only has to take the put
+            report.accept(new Finding(input ? Finding.Status.ERROR : Finding.Status.WARNING, subject,
+                    "the attributes of " + name + " cannot be read: " + Reasons.describe(failure.getReason()),
+                    failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED ? List.of(mqsc.grant(name, "INQ")) : List.of()));
+            return Optional.empty();
+        }
+        if (input ? queue.getInhibited() : queue.putInhibited()) {
+            String verb = input ? "GET" : "PUT";
+            report.accept(Finding.error(subject, name + " has " + verb + "(DISABLED)",
+                    queue.alter(verb + "(ENABLED)")));
+        }
+        if (!queue.baseQueue().isEmpty()) {
+            return resolve(subject, queue.baseQueue(), input);
+        }
+        if (!queue.isLocal()) {
+            report.accept(Finding.warning(subject, name + " is on another queue manager; check its limits there"));
+            return Optional.empty();
+        }
+        return Optional.of(queue);
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.endpoint.MessageEndpoint;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+/**
+ * A message-driven bean with container-managed XA transactions. It commits one message, and rolls back every other, so
+ * that it cannot consume a message that the doctor did not send.
+ */
+final class ScenarioBean implements MessageEndpointFactory {
+    private final String goodBody;
+    private final List<Integer> failedDeliveries = new CopyOnWriteArrayList<>();
+
+    ScenarioBean(String goodBody) {
+        this.goodBody = goodBody;
+    }
+
+    /** The JMSXDeliveryCount of each delivery that was rolled back. */
+    List<Integer> failedDeliveries() {
+        return List.copyOf(failedDeliveries);
+    }
+
+    @Override
+    public MessageEndpoint createEndpoint(XAResource resource) {
+        return new Endpoint(resource);
+    }
+
+    @Override
+    public MessageEndpoint createEndpoint(XAResource resource, long timeout) {
+        return createEndpoint(resource);
+    }
+
+    @Override
+    public boolean isDeliveryTransacted(Method method) {
+        return true;
+    }
+
+    @Override
+    public String getActivationName() {
+        return "doctor";
+    }
+
+    @Override
+    public Class<?> getEndpointClass() {
+        return ScenarioBean.class;
+    }
+
+    private final class Endpoint implements MessageEndpoint, MessageListener {
+        private final XAResource resource;
+        private Xid xid;
+        private boolean rollbackOnly;
+
+        Endpoint(XAResource resource) {
+            this.resource = resource;
+        }
+
+        @Override
+        public void beforeDelivery(Method method) throws ResourceException {
+            xid = new RandomXid(UUID.randomUUID());
+            rollbackOnly = false;
+            try {
+                resource.start(xid, XAResource.TMNOFLAGS);
+            } catch (XAException failure) {
+                throw new ResourceException("xa_start failed with " + failure.errorCode, failure);
+            }
+        }
+
+        @Override
+        public void onMessage(Message message) {
+            rollbackOnly = true;
+            try {
+                if (goodBody.equals(message.getBody(String.class))) {
+                    rollbackOnly = false;
+                } else {
+                    failedDeliveries.add(message.getIntProperty("JMSXDeliveryCount"));
+                }
+            } catch (JMSException failure) {
+                throw new IllegalStateException(failure);
+            }
+        }
+
+        @Override
+        public void afterDelivery() throws ResourceException {
+            try {
+                resource.end(xid, XAResource.TMSUCCESS);
+                if (rollbackOnly) {
+                    resource.rollback(xid);
+                } else {
+                    // one phase: an interrupted doctor must not leave a transaction in doubt
+                    resource.commit(xid, true);
+                }
+            } catch (XAException failure) {
+                throw new ResourceException("the XA transaction failed with " + failure.errorCode, failure);
+            }
+        }
+
+        @Override
+        public void release() {
+            // endpoints are not pooled
+        }
+    }
+
+    private record RandomXid(UUID id) implements Xid {
+        @Override
+        public int getFormatId() {
+            return 1;
+        }
+
+        @Override
+        public byte[] getGlobalTransactionId() {
+            return id.toString().getBytes(StandardCharsets.US_ASCII);
+        }
+
+        @Override
+        public byte[] getBranchQualifier() {
+            return new byte[] {1};
+        }
+    }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.connector.TlsQueueManager;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.json.JSONObject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DoctorTest {
+    private static final String QUEUES = """
+            DEFINE QLOCAL(IN) BOTHRESH(2) BOQNAME(BOQ) MAXMSGL(10000)
+            DEFINE QLOCAL(BOQ)
+            DEFINE QLOCAL(DLQ)
+            DEFINE QALIAS(ALIAS) TARGET(IN)
+            ALTER QMGR DEADQ(DLQ)
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER QL(IN) BOTHRESH(0)", "ALTER QL(IN) BOTHRESH(5)", "ALTER QL(IN) BOQNAME(' ')",
+        "ALTER QL(IN) BOQNAME('lower.case')", "ALTER QL(IN) BOQNAME(ALIAS)", "ALTER QL(IN) BOQNAME(DLQ)",
+        "ALTER QL(IN) NOSHARE", "ALTER QALIAS(ALIAS) GET(DISABLED)", "ALTER QL(BOQ) PUT(DISABLED)",
+        "ALTER QL(BOQ) MAXDEPTH(0)", "ALTER QL(BOQ) MAXMSGL(9999)", "ALTER QL(DLQ) MAXMSGL(10000)",
+        "ALTER QMGR DEADQ(' ')"})
+    void thePrintedMqscFixesTheFinding(String fault) {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(QUEUES + fault).start()) {
+            CommandRun first = CommandRun.on(mq, "doctor ALIAS --maximum-retries 5");
+            assertThat(first.mqsc()).as(first.toString()).isNotBlank();
+
+            mq.mqsc(first.mqsc());
+
+            assertThat(CommandRun.on(mq, "doctor ALIAS --maximum-retries 5").out())
+                    .contains("WARNING TLS", "Errors: 0, warnings: 1");
+        }
+    }
+
+    @Test
+    void playsTheScenariosAndLeavesNothingBehind() {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).start()) {
+            CommandRun run = CommandRun.on(mq, "doctor --scratch IN,BOQ");
+
+            assertThat(run.exitCode()).as(run.toString()).isZero();
+            assertThat(run.out().lines().filter(line -> line.contains("after 2 XA rollbacks"))).hasSize(6);
+            assertThat(List.of("IN", "BOQ", "DLQ")).allMatch(name -> mq.queue(name).depth() == 0);
+        }
+    }
+
+    @Test
+    void refusesAScratchQueueThatHoldsAMessage() {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).start()) {
+            CommandRun.on(mq, "put IN order");
+
+            CommandRun run = CommandRun.on(mq, "doctor IN --scratch IN,BOQ --json");
+
+            assertThat(run.exitCode()).isEqualTo(1);
+            assertThat(new JSONObject(run.out()).getJSONArray("findings").toString()).contains("must be an empty");
+            assertThat(mq.queue("IN").depth()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void checksMutualTls(@TempDir Path directory) throws Exception {
+        try (TlsQueueManager mq = TlsQueueManager.start(directory, QUEUES)) {
+            String file = Files.write(directory.resolve("connection"),
+                    mq.properties().entrySet().stream().map(Object::toString).toList()).toString();
+
+            assertThat(CommandRun.of("doctor", "--connection", file).out()).contains("OK      TLS")
+                    .doesNotContain(TlsQueueManager.SECRET);
+            assertThat(CommandRun.of("doctor", "--connection", file, "--property", "sslPeerName=CN=OTHER").out())
+                    .contains("ERROR   connection");
+        }
+    }
+
+    @Test
+    void thePrintedMqscGrantsTheMissingAuthorities(@TempDir Path directory) throws IOException {
+        String password = Files.writeString(directory.resolve("password"), "secret").toString();
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").user("app", "secret").mqsc(QUEUES + """
+                DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
+                SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
+                SET AUTHREC PROFILE(BOQ) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,PASSALL,INQ)
+                """).start()) {
+            String[] doctor = {"doctor", "IN", "--channel=APP", "--user=app", "--password-file", password,
+                "--address=127.0.0.1(" + mq.port() + ")"};
+            CommandRun first = CommandRun.of(doctor);
+            assertThat(first.out()).contains("2035", "Errors: 2");
+
+            mq.mqsc(first.mqsc());
+
+            assertThat(CommandRun.of(doctor).out()).contains("Errors: 0");
+        }
+    }
+}
