@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.junit5;
 
-// The README shows what follows: ReadmeExampleTest.
+// docs/testing.md shows what follows: ReadmeExampleTest.
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.junit5.*;
@@ -22,7 +22,7 @@ class OrdersTest {
                 consumer.receive(5_000);
                 context.rollback();
             }
-            consumer.receiveNoWait();       // IBM's client moves it now, not at the rollback (A5)
+            consumer.receiveNoWait();       // IBM's client moves it now, not at the rollback
             backout.awaitDepth(1);
         }
     }

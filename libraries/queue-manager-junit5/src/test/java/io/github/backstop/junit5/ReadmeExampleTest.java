@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The example in the README is the test that runs here, line by line. */
+/** The example in the testing guide is the test that runs here, line by line. */
 class ReadmeExampleTest {
 
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -21,7 +21,7 @@ class ReadmeExampleTest {
                 "libraries/queue-manager-junit5/src/test/java/io/github/backstop/junit5/OrdersTest.java"));
         String runs = source.substring(source.indexOf(MARK) + MARK.length());
 
-        String readme = Files.readString(root().resolve("README.md"));
+        String readme = Files.readString(root().resolve("docs/testing.md"));
         List<String> printed = JAVA.matcher(readme).results().map(block -> block.group(1))
                 .filter(block -> block.contains("class OrdersTest")).toList();
 
