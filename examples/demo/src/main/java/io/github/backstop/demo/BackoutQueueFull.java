@@ -14,7 +14,7 @@ final class BackoutQueueFull implements Story {
     @Override
     public String expectation() {
         return "2 deliveries, then the message is on the dead-letter queue; its dead-letter header says 2053, queue "
-                + "full (A28, A41, A42); the port stays up";
+                + "full; the port stays up";
     }
 
     @Override
@@ -26,14 +26,14 @@ final class BackoutQueueFull implements Story {
                 && stage.deliveries().of("ShipmentBean", "good shipment") == 1
                 && stage.queues().depth("SHIPMENTS") == 0);
 
-        stage.compare("A5, A6", "deliveries of the poison shipment", 2,
+        stage.compare("deliveries of the poison shipment", 2,
                 () -> stage.deliveries().of("ShipmentBean", "poison shipment"));
-        stage.compare("A28", "on SHIPMENTS.BACKOUT", "[\"old shipment\" BackoutCount 0]",
+        stage.compare("on SHIPMENTS.BACKOUT", "[\"old shipment\" BackoutCount 0]",
                 () -> stage.queues().browse("SHIPMENTS.BACKOUT"));
-        stage.compare("A41, A42", "on DEAD.LETTERS", "[\"poison shipment\" BackoutCount 0, dead-letter reason 2053]",
+        stage.compare("on DEAD.LETTERS", "[\"poison shipment\" BackoutCount 0, dead-letter reason 2053]",
                 () -> stage.queues().browse("DEAD.LETTERS"));
-        stage.compare("C12", "deliveries of the good shipment", 1,
+        stage.compare("deliveries of the good shipment", 1,
                 () -> stage.deliveries().of("ShipmentBean", "good shipment"));
-        stage.compare("C12", "state of LP.SHIPMENTS", "STARTED", port::state);
+        stage.compare("state of LP.SHIPMENTS", "STARTED", port::state);
     }
 }

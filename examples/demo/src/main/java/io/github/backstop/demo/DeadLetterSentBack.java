@@ -20,8 +20,8 @@ final class DeadLetterSentBack implements Story {
     @Override
     public String expectation() {
         return "the channel puts both messages on the dead-letter queue, with a header that says where they should "
-                + "have gone and why not (C-9, C-13); while the queue takes nothing they stay there; once it does they "
-                + "go back to it without the header (C-6, C-37), and the bean gets them";
+                + "have gone and why not; while the queue takes nothing they stay there; once it does they "
+                + "go back to it without the header, and the bean gets them";
     }
 
     @Override
@@ -38,14 +38,14 @@ final class DeadLetterSentBack implements Story {
         List<Letter> dead = letters.browse(FILTER);
         explain(stage, dead.get(0));
         stage.tell("", "(the other one likewise)");
-        stage.compare("C-9, C-13", "why they are there", "[RETURNS at DEMO: MQRC_PUT_INHIBITED 2051]",
+        stage.compare("why they are there", "[RETURNS at DEMO: MQRC_PUT_INHIBITED 2051]",
                 () -> dead.stream().map(DeadLetterSentBack::why).distinct().toList());
-        stage.compare("C-1", "on DEAD.LETTERS for RETURNS", "[\"return 17\" BackoutCount 0, dead-letter reason 2051, "
+        stage.compare("on DEAD.LETTERS for RETURNS", "[\"return 17\" BackoutCount 0, dead-letter reason 2051, "
                 + "\"return 18\" BackoutCount 0, dead-letter reason 2051]", () -> onDeadLetters(stage));
 
         String refused = letters.retry(dead.get(0).messageId());
         stage.tell("operator", "retries \"return 17\" to its original queue: " + refused);
-        stage.compare("C-36", "too early", "it stays: queue RETURNS at DEMO: MQRC_PUT_INHIBITED 2051", () -> refused);
+        stage.compare("too early", "it stays: queue RETURNS at DEMO: MQRC_PUT_INHIBITED 2051", () -> refused);
 
         stage.tell("operator", "ALTER QLOCAL(RETURNS) PUT(ENABLED)");
         stage.queues().mqsc("ALTER QLOCAL(RETURNS) PUT(ENABLED)");
@@ -56,11 +56,11 @@ final class DeadLetterSentBack implements Story {
         Stage.await(() -> letters.progress().startsWith("DONE")
                 && stage.deliveries().of("ReturnBean", "return 18") == 1);
 
-        stage.compare("C-33", "a dry run", "2 of " + (others + 2) + " messages would be sent back", () -> dryRun);
-        stage.compare("C-37", "the retry", "DONE, 2 of 2 went back", letters::progress);
-        stage.compare("C-6", "what the bean has got", "[return 17, return 18]",
+        stage.compare("a dry run", "2 of " + (others + 2) + " messages would be sent back", () -> dryRun);
+        stage.compare("the retry", "DONE, 2 of 2 went back", letters::progress);
+        stage.compare("what the bean has got", "[return 17, return 18]",
                 () -> stage.deliveries().textsOf("ReturnBean"));
-        stage.compare("C-33", "other dead letters, which did not match", others, () -> letters.browse("").size());
+        stage.compare("other dead letters, which did not match", others, () -> letters.browse("").size());
     }
 
     private static String why(Letter letter) {

@@ -13,8 +13,8 @@ final class MessageMoves implements Story {
 
     @Override
     public String expectation() {
-        return "2 deliveries, then the message is on INVOICES.BACKOUT with BackoutCount 0 (A5, A33) and the port stays "
-                + "up for the good one (C12)";
+        return "2 deliveries, then the message is on INVOICES.BACKOUT with BackoutCount 0 and the port stays "
+                + "up for the good one";
     }
 
     @Override
@@ -24,13 +24,13 @@ final class MessageMoves implements Story {
         Stage.await(() -> stage.queues().depth("INVOICES.BACKOUT") == 1
                 && stage.deliveries().of("InvoiceBean", "good invoice") == 1 && stage.queues().depth("INVOICES") == 0);
 
-        stage.compare("A5, A6", "deliveries of the poison invoice", 2,
+        stage.compare("deliveries of the poison invoice", 2,
                 () -> stage.deliveries().of("InvoiceBean", "poison invoice"));
-        stage.compare("A28, A33", "on INVOICES.BACKOUT", "[\"poison invoice\" BackoutCount 0]",
+        stage.compare("on INVOICES.BACKOUT", "[\"poison invoice\" BackoutCount 0]",
                 () -> stage.queues().browse("INVOICES.BACKOUT"));
-        stage.compare("C12", "deliveries of the good invoice", 1,
+        stage.compare("deliveries of the good invoice", 1,
                 () -> stage.deliveries().of("InvoiceBean", "good invoice"));
-        stage.compare("C12", "on INVOICES", "[]", () -> stage.queues().browse("INVOICES"));
-        stage.compare("C12", "state of LP.INVOICES", "STARTED", port::state);
+        stage.compare("on INVOICES", "[]", () -> stage.queues().browse("INVOICES"));
+        stage.compare("state of LP.INVOICES", "STARTED", port::state);
     }
 }

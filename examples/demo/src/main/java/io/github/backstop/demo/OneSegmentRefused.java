@@ -18,9 +18,9 @@ final class OneSegmentRefused implements Story {
 
     @Override
     public String expectation() {
-        return "one message is got as a whole, and all is delivered (B-33); of the other an application takes the first "
-                + "segment and refuses the second: its report says which (B-3), and the tracker tells from the reports "
-                + "alone what became of each, and what lies there as orphans (B-36, B-37)";
+        return "one message is got as a whole, and all is delivered; of the other an application takes the first "
+                + "segment and refuses the second: its report says which, and the tracker tells from the reports "
+                + "alone what became of each, and what lies there as orphans";
     }
 
     @Override
@@ -36,13 +36,13 @@ final class OneSegmentRefused implements Story {
                     + ", with an exception report of its own: " + NOT_A_PICTURE);
             LargeMessages.Fate parts = told(stage, messages);
 
-            stage.compare("B-33", "the first message", "ALL_DELIVERED", whole::outcome);
-            stage.compare("B-36", "the second message", "DELIVERED_IN_PART", parts::outcome);
-            stage.compare("B-3, B-36", "its segments", List.of("0-65535 DELIVERED",
+            stage.compare("the first message", "ALL_DELIVERED", whole::outcome);
+            stage.compare("the second message", "DELIVERED_IN_PART", parts::outcome);
+            stage.compare("its segments", List.of("0-65535 DELIVERED",
                     "65536-131071 REFUSED MQFB_APPL_70001", "131072-196607 ARRIVED", "196608-199999 ARRIVED"),
                     parts::pieces);
-            stage.compare("B-37", "orphans, by their offsets", List.of(131_072, 196_608), parts::orphans);
-            stage.compare("B-37", "on " + QUEUE, 2, () -> stage.queues().depth(QUEUE));
+            stage.compare("orphans, by their offsets", List.of(131_072, 196_608), parts::orphans);
+            stage.compare("on " + QUEUE, 2, () -> stage.queues().depth(QUEUE));
         }
     }
 

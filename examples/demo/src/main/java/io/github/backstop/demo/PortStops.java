@@ -14,8 +14,8 @@ final class PortStops implements Story {
 
     @Override
     public String expectation() {
-        return "3 deliveries, then the port stops (C5, C7) and good messages wait (C21); started again, it stops after "
-                + "1 more (C4), and they still wait";
+        return "3 deliveries, then the port stops and good messages wait; started again, it stops after "
+                + "1 more, and they still wait";
     }
 
     @Override
@@ -25,21 +25,21 @@ final class PortStops implements Story {
         stage.put("ORDERS", "good order 1", "poison order");
         Stage.await(() -> stops.getAsInt() == 1 && port.state().equals("STOPPED"));
 
-        stage.compare("C5, C7", "deliveries of the poison order", 3,
+        stage.compare("deliveries of the poison order", 3,
                 () -> stage.deliveries().of("OrderBean", "poison order"));
-        stage.compare("C18", "state of LP.ORDERS", "STOPPED by POISON", () -> port.state() + " by " + port.stoppedBy());
+        stage.compare("state of LP.ORDERS", "STOPPED by POISON", () -> port.state() + " by " + port.stoppedBy());
 
         stage.put("ORDERS", "good order 2", "good order 3");
-        stage.compare("C21", "on ORDERS", waiting(3), () -> stage.queues().browse("ORDERS"));
+        stage.compare("on ORDERS", waiting(3), () -> stage.queues().browse("ORDERS"));
 
         stage.start(port);
         Stage.await(() -> stops.getAsInt() == 2 && port.state().equals("STOPPED"));
 
-        stage.compare("C4", "deliveries of the poison order after the restart", 4,
+        stage.compare("deliveries of the poison order after the restart", 4,
                 () -> stage.deliveries().of("OrderBean", "poison order"));
-        stage.compare("C4", "state of LP.ORDERS", "STOPPED by POISON", () -> port.state() + " by " + port.stoppedBy());
-        stage.compare("C4, C21", "on ORDERS", waiting(4), () -> stage.queues().browse("ORDERS"));
-        stage.compare("C21", "all that the bean has seen", "[good order 1, poison order, poison order, poison order, "
+        stage.compare("state of LP.ORDERS", "STOPPED by POISON", () -> port.state() + " by " + port.stoppedBy());
+        stage.compare("on ORDERS", waiting(4), () -> stage.queues().browse("ORDERS"));
+        stage.compare("all that the bean has seen", "[good order 1, poison order, poison order, poison order, "
                 + "poison order]", () -> stage.deliveries().textsOf("OrderBean"));
     }
 

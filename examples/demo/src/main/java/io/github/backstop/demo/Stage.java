@@ -72,14 +72,14 @@ final class Stage {
         return stops::get;
     }
 
-    void compare(String rule, String what, Object expected, Supplier<Object> actual) {
+    void compare(String what, Object expected, Supplier<Object> actual) {
         Object found = actual.get();
         boolean same = String.valueOf(expected).equals(String.valueOf(found));
         if (!same) {
             surprises++;
         }
-        comparisons.add(same ? "  ok   " + what + ": " + found + "  [" + rule + "]"
-                : "  NOT  " + what + ": expected " + expected + ", found " + found + "  [" + rule + "]");
+        comparisons.add(same ? "  ok   " + what + ": " + found
+                : "  NOT  " + what + ": expected " + expected + ", found " + found);
     }
 
     void failed(RuntimeException failure) {

@@ -6,7 +6,7 @@ interface Story {
 
     String title();
 
-    /** What should happen, and by which rule. */
+    /** What should happen. */
     String expectation();
 
     void play(Stage stage);

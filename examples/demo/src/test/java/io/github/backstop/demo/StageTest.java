@@ -16,18 +16,18 @@ class StageTest {
 
     @Test
     void isAsExpectedWhenEverythingFoundIs() {
-        stage.compare("C3", "deliveries", 1, () -> 1L);
+        stage.compare("deliveries", 1, () -> 1L);
 
         assertThat(stage.asExpected()).isTrue();
-        assertThat(text()).contains("ok   deliveries: 1  [C3]", "=> as expected");
+        assertThat(text()).contains("ok   deliveries: 1", "=> as expected");
     }
 
     @Test
     void saysWhatWasExpectedAndWhatWasFoundOtherwise() {
-        stage.compare("C3", "deliveries", 1, () -> 2);
+        stage.compare("deliveries", 1, () -> 2);
 
         assertThat(stage.asExpected()).isFalse();
-        assertThat(text()).contains("NOT  deliveries: expected 1, found 2  [C3]", "=> NOT as expected (1)");
+        assertThat(text()).contains("NOT  deliveries: expected 1, found 2", "=> NOT as expected (1)");
     }
 
     @Test
