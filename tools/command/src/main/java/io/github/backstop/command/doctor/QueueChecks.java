@@ -70,10 +70,13 @@ final class QueueChecks {
                     + "forever", queue.alter("BOTHRESH(3)"));
         }
         String text = "with BOTHRESH(" + threshold + ") and maximumRetries=" + maximumRetries
-                + " a poison message stops the port; to move it instead, set 0 < BOTHRESH < maximumRetries";
+                + " a poison message stops the port; to move it instead, ";
         if (maximumRetries > 1) {
-            return Finding.warning(subject, text, queue.alter("BOTHRESH(" + (maximumRetries - 1) + ")"));
+            return Finding.warning(subject, text + "set BOTHRESH below that",
+                    queue.alter("BOTHRESH(" + (maximumRetries - 1) + ")"));
         }
+        text += "give the port maximumRetries=" + ((threshold == 0 ? 3 : threshold) + 1)
+                + " (pass its actual value as --maximum-retries)";
         return threshold == 0 ? Finding.warning(subject, text, queue.alter("BOTHRESH(3)"))
                 : Finding.warning(subject, text);
     }
