@@ -48,10 +48,13 @@ final class Getting {
         return settling;
     }
 
-    /** Only clients get their own uncommitted puts: the broker and the channels must not consume their output. */
+    /**
+     * Only clients get their own uncommitted puts: the broker and the channels must not consume their output. IBM MQ is
+     * known to do this for local units of work only.
+     */
     Outcome retrieve(QueueHandle handle, Retrieval wanted, Waiter waiter) {
         return handle.queue().retrieve(wanted, handle.cursor(), waiter,
-                client ? current.get().putsOn(handle.queue()) : List.of());
+                client && !current.get().isGlobal() ? current.get().putsOn(handle.queue()) : List.of());
     }
 
     static GetResult failed(int reason, MessageDescriptor selection) {
