@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +36,7 @@ class ChaosIT {
 
     @ParameterizedTest(name = "{0}, {1} faults")
     @MethodSource("runs")
+    @Timeout(value = 40, unit = TimeUnit.MINUTES) // for the long form; each step has a limit of its own
     void eachInputIsBookedAndAnsweredOnceOrMovedOnce(String name, int faults) throws Exception {
         Random random = new Random(SEED);
         List<ChaosFault> plan = ChaosFault.plan(faults, random);
