@@ -67,7 +67,7 @@ final class Deliveries {
 
     /** The deliveries that have reached their bean. */
     Stream<Delivery> running() {
-        return inFlight.stream().filter(delivery -> delivery.startedAt != null);
+        return inFlight.stream().filter(Delivery::hasReachedBean);
     }
 
     /** The port stops at a message without delivering it. */

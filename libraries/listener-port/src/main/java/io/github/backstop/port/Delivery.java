@@ -5,7 +5,6 @@ import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Rejection;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -19,6 +18,8 @@ public final class Delivery implements Admission {
      */
     private static final ThreadLocal<Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
 
+    private static final long NOT_STARTED = Long.MIN_VALUE;
+
     private final ListenerPort port;
     private final Object[] slot = CURRENT.get(); // of the thread that entered
     final Thread thread = Thread.currentThread();
@@ -31,7 +32,7 @@ public final class Delivery implements Admission {
     volatile Rejection rejection; // null unless the bean has asked; read without the lock, by the thread that delivers
     String rejectionRefused = ""; // why it may not
     volatile FailureCause diagnosis = FailureCause.NONE;
-    Instant startedAt; // null until the bean is called
+    long startedAtMillis = NOT_STARTED;
     Activation activation;
     boolean acknowledged;
     boolean hung;
@@ -130,7 +131,12 @@ public final class Delivery implements Admission {
         return id.equals(messageId) && (own == null || !id.equals(own.messageId) || isOnCurrentThread());
     }
 
-    boolean isOnCurrentThread() {
+    boolean hasReachedBean() {
+        return startedAtMillis != NOT_STARTED;
+    }
+
+    /** Returns whether the calling thread is the one that entered. */
+    public boolean isOnCurrentThread() {
         return slot == CURRENT.get();
     }
 }

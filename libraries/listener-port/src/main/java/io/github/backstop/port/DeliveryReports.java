@@ -41,7 +41,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         Optional<FailedDelivery> failure;
         guarded.lock();
         try {
-            if (delivery.judged || delivery.startedAt == null) {
+            if (delivery.judged || !delivery.hasReachedBean()) {
                 return;
             }
             delivery.diagnosis = cause;

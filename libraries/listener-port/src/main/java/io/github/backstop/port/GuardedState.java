@@ -105,6 +105,10 @@ final class GuardedState {
         return clock.instant();
     }
 
+    long millis() {
+        return clock.millis();
+    }
+
     /** One transition, one event. Call it under the lock. */
     void transition(PortState to, Optional<FailedDelivery> failure) {
         transition(to, failure, EventText.of(identity, state, to, settings, deliveries.active()));

@@ -77,12 +77,12 @@ public final class PortHealth {
     }
 
     private Duration age(Delivery delivery) {
-        return Duration.between(delivery.startedAt, guarded.now());
+        return Duration.ofMillis(guarded.millis() - delivery.startedAtMillis);
     }
 
     /** The bean is about to be called. Call it under the port's lock. */
     void watch(Delivery delivery) {
-        delivery.startedAt = guarded.now();
+        delivery.startedAtMillis = guarded.millis();
         delivery.activation = consumer.current();
         if (timer == null) {
             scheduleCheck();

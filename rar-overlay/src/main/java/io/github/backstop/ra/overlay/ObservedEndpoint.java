@@ -184,13 +184,7 @@ final class ObservedEndpoint implements GatedEndpoint {
             ((MessageListener) endpoint).onMessage(message);
             return;
         }
-        Delivery running = delivery;
-        Thread own = Thread.currentThread();
-        resource.beforeRollback(() -> {
-            if (Thread.currentThread() != own) { // only the transaction manager's timer does that
-                running.timedOut(RollbackDiagnosis.timeout(resource.secondsSinceStart()));
-            }
-        });
+        resource.watchForTimeout(delivery);
         try {
             ((MessageListener) endpoint).onMessage(message);
         } catch (RuntimeException | Error e) {
@@ -203,7 +197,7 @@ final class ObservedEndpoint implements GatedEndpoint {
             }
             throw e;
         } finally {
-            resource.beforeRollback(null);
+            resource.watchForTimeout(null);
         }
         if (isInTransaction()) {
             diagnosis = RollbackDiagnosis.begin(bean.registry(), resource.secondsSinceStart());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.port.Delivery;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -16,7 +17,7 @@ import javax.transaction.xa.Xid;
 final class ObservedXaResource extends TransactionTrace implements XAResource {
     private final XAResource resource;
     private volatile boolean vetoed;
-    private volatile Runnable beforeRollback;
+    private volatile Delivery running;
 
     private ObservedXaResource(XAResource resource) {
         this.resource = resource;
@@ -32,15 +33,15 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         vetoed = true;
     }
 
-    /** The action runs before the message is available again, perhaps twice. Null removes it. */
-    void beforeRollback(Runnable action) {
-        beforeRollback = action;
+    /** The delivery hears of a timeout before its message is available again, perhaps twice. Null ends the watch. */
+    void watchForTimeout(Delivery delivery) {
+        running = delivery;
     }
 
     private void announceRollback() {
-        Runnable action = beforeRollback;
-        if (action != null) {
-            action.run();
+        Delivery delivery = running;
+        if (delivery != null && !delivery.isOnCurrentThread()) { // only the transaction manager's timer does that
+            delivery.timedOut(RollbackDiagnosis.timeout(secondsSinceStart()));
         }
     }
 

@@ -14,6 +14,9 @@ final class RollbackDiagnosis implements Synchronization {
 
     private enum Progress { UNKNOWN, MARKED_FOR_ROLLBACK, RETURNED, FLUSHED }
 
+    /** Without a registry nothing changes after the start, so quick deliveries can share one. */
+    private static final RollbackDiagnosis QUICK_WITHOUT_REGISTRY = new RollbackDiagnosis(null, 0);
+
     private final TransactionSynchronizationRegistry registry;
     private final long seconds;
     private volatile Progress progress = Progress.UNKNOWN;
@@ -31,6 +34,9 @@ final class RollbackDiagnosis implements Synchronization {
      * @param seconds  since the transaction began
      */
     static RollbackDiagnosis begin(TransactionSynchronizationRegistry registry, long seconds) {
+        if (registry == null && seconds == 0) {
+            return QUICK_WITHOUT_REGISTRY;
+        }
         RollbackDiagnosis diagnosis = new RollbackDiagnosis(registry, seconds);
         if (registry != null) {
             diagnosis.register();

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.policy;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,10 +15,14 @@ import java.util.Map;
  * for the provider but not for the ledger. Use {@link #none()} where the provider's count is durable (IBM MQ).
  */
 public final class DeliveryLedger {
+    private static final int MAX_FIRST_DELIVERIES = 32;
+
     private final int capacity;
     private final boolean believesProvider;
     // guarded by this
     private final Map<String, Integer> failures = new LinkedHashMap<>();
+    // Running first deliveries. Most commit, and a short list records them without allocating a map entry.
+    private final List<String> firstDeliveries = new ArrayList<>();
 
     /** @param capacity number of message ids to remember, 0 or more */
     public DeliveryLedger(int capacity) {
@@ -43,7 +49,7 @@ public final class DeliveryLedger {
 
     /** The number of the delivery that is about to happen: the provider's or our own, whichever is higher. */
     public synchronized int deliveryCount(String messageId, int providerCount) {
-        int own = failures.getOrDefault(messageId, 0) + 1;
+        int own = failures.getOrDefault(messageId, firstDeliveries.contains(messageId) ? 1 : 0) + 1;
         return believesProvider || messageId == null ? Math.max(providerCount, own) : own;
     }
 
@@ -53,7 +59,11 @@ public final class DeliveryLedger {
      */
     public synchronized int begun(String messageId, int providerCount) {
         int count = deliveryCount(messageId, providerCount);
-        failed(messageId, count);
+        if (count == 1 && messageId != null && firstDeliveries.size() < Math.min(capacity, MAX_FIRST_DELIVERIES)) {
+            firstDeliveries.add(messageId);
+        } else {
+            failed(messageId, count);
+        }
         return count;
     }
 
@@ -62,6 +72,7 @@ public final class DeliveryLedger {
         if (deliveryCount > 1) {
             failures.replace(messageId, deliveryCount, deliveryCount - 1);
         } else {
+            firstDeliveries.remove(messageId);
             failures.remove(messageId, deliveryCount);
         }
     }
@@ -70,6 +81,7 @@ public final class DeliveryLedger {
         if (messageId == null || capacity == 0) {
             return;
         }
+        firstDeliveries.remove(messageId);
         Integer known = failures.remove(messageId);
         failures.put(messageId, known == null ? deliveryCount : Math.max(known, deliveryCount));
         if (failures.size() > capacity) {
@@ -78,6 +90,7 @@ public final class DeliveryLedger {
     }
 
     public synchronized void forget(String messageId) {
+        firstDeliveries.remove(messageId);
         failures.remove(messageId);
     }
 }
