@@ -25,8 +25,7 @@ final class PoisonScenarios {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(20);
     private static final List<PortKind> PORTS = List.of(new PortKind("default port", Map.of()),
-            // by default this engine moves at the failure itself, even the one that stops the port
-            new PortKind("engine=BACKSTOP", Map.of("engine", "BACKSTOP", "requeueAt", "NEXT_DELIVERY")),
+            new PortKind("engine=BACKSTOP", Map.of("engine", "BACKSTOP")),
             new PortKind("non-ASF port", Map.of("nonASFTimeout", "500")));
 
     private final MQQueueManager manager;

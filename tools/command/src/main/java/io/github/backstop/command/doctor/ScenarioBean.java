@@ -5,6 +5,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;
+import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
@@ -23,6 +24,7 @@ import javax.transaction.xa.Xid;
 final class ScenarioBean implements MessageEndpointFactory {
     private final String goodBody;
     private final List<Integer> failedDeliveries = new CopyOnWriteArrayList<>();
+    private volatile boolean undeployed;
 
     ScenarioBean(String goodBody) {
         this.goodBody = goodBody;
@@ -33,13 +35,21 @@ final class ScenarioBean implements MessageEndpointFactory {
         return List.copyOf(failedDeliveries);
     }
 
+    /** A new adapter in this JVM restores the port of each bean that still creates endpoints. */
+    void undeploy() {
+        undeployed = true;
+    }
+
     @Override
-    public MessageEndpoint createEndpoint(XAResource resource) {
+    public MessageEndpoint createEndpoint(XAResource resource) throws UnavailableException {
+        if (undeployed) {
+            throw new UnavailableException("the scenario has ended");
+        }
         return new Endpoint(resource);
     }
 
     @Override
-    public MessageEndpoint createEndpoint(XAResource resource, long timeout) {
+    public MessageEndpoint createEndpoint(XAResource resource, long timeout) throws UnavailableException {
         return createEndpoint(resource);
     }
 

@@ -6,7 +6,6 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.BootstrapContext;
-import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkManager;
 import java.lang.management.ManagementFactory;
@@ -25,10 +24,10 @@ final class StandalonePort implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
     private final BackstopActivationSpec spec = new BackstopActivationSpec();
-    private final MessageEndpointFactory bean;
+    private final ScenarioBean bean;
     private boolean active;
 
-    StandalonePort(MessageEndpointFactory bean) {
+    StandalonePort(ScenarioBean bean) {
         this.bean = bean;
     }
 
@@ -54,6 +53,7 @@ final class StandalonePort implements AutoCloseable {
         if (active) {
             adapter.endpointDeactivation(bean, spec);
         }
+        bean.undeploy();
         adapter.stop();
         threads.shutdown();
     }
