@@ -14,6 +14,7 @@ import jakarta.jms.Session;
 final class AsfFinder implements Finder, ServerSessionPool {
 
     private final DeliveryLoop loop;
+    private final DispatchThread thread = new DispatchThread();
     private ConnectionConsumer consumer;
 
     AsfFinder(DeliveryLoop loop) {
@@ -23,10 +24,12 @@ final class AsfFinder implements Finder, ServerSessionPool {
     @Override
     public void start() throws JMSException {
         consumer = loop.source().connectionConsumer(loop.connection(), this);
+        loop.recoverWhen(thread::hasEnded, "IBM's connection consumer ended without reporting an error");
     }
 
     @Override
     public ServerSession getServerSession() throws JMSException {
+        thread.noteCurrent();
         PooledSession session = loop.takeSession();
         return new ServerSession() {
             @Override

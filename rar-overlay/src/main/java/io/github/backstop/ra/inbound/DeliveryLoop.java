@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Delivers what its finders find, from one start of a port to the next stop: it owns the connection and the session
@@ -26,6 +27,7 @@ public final class DeliveryLoop {
 
     private static final long FIRST_RETRY_MILLIS = 250;
     private static final long LONGEST_RETRY_MILLIS = 10_000;
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
     /** What a finder does on a thread of its own, again and again. */
     @FunctionalInterface
@@ -152,6 +154,21 @@ public final class DeliveryLoop {
             Thread.currentThread().interrupt();
             reports.connectionLost(e); // the server wants its thread back, so start afresh
         }
+    }
+
+    /** Reconnects the port if a condition holds twice in a row. The gap lets a report with the real cause win. */
+    public void recoverWhen(BooleanSupplier broken, String reason) {
+        BackgroundThreads.start("watch", source.port(), () -> {
+            int times = 0;
+            while (isOpen() && !Thread.currentThread().isInterrupted()) {
+                times = broken.getAsBoolean() && isAdmitting() ? times + 1 : 0;
+                if (times == 2) {
+                    reports.connectionLost(new JMSException(reason));
+                    return;
+                }
+                pause(WATCH_INTERVAL);
+            }
+        });
     }
 
     /** Repeats a search on a thread of the server until the loop closes or the search fails, then cleans up. */

@@ -6,8 +6,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The network between a client and a queue manager, which can be cut: whoever connects again gets through. */
 public final class Wire implements AutoCloseable {
@@ -15,6 +17,7 @@ public final class Wire implements AutoCloseable {
     private final int target;
     private volatile boolean silent;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final List<Socket> clients = new CopyOnWriteArrayList<>();
 
     /** @param target TCP port on the loopback address */
     public Wire(int target) {
@@ -36,6 +39,15 @@ public final class Wire implements AutoCloseable {
         open.forEach(this::end);
     }
 
+    /** Ends one of the open connections. The oldest is 0. */
+    public void cut(int connection) {
+        end(clients.get(connection));
+    }
+
+    public int connections() {
+        return clients.size();
+    }
+
     /** Swallows all bytes, of new connections too, or stops doing so. Nobody sees a connection end. */
     public void silent(boolean value) {
         silent = value;
@@ -46,6 +58,7 @@ public final class Wire implements AutoCloseable {
             while (true) {
                 Socket client = listener.accept();
                 open.add(client);
+                clients.add(client);
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
                 open.add(server);
                 client.setTcpNoDelay(true);
@@ -76,6 +89,7 @@ public final class Wire implements AutoCloseable {
 
     private void end(Socket socket) {
         open.remove(socket);
+        clients.remove(socket);
         try {
             socket.close();
         } catch (IOException e) {

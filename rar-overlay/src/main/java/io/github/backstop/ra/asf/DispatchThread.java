@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.asf;
+
+/**
+ * The thread on which IBM's client runs a connection consumer. If the connection's socket breaks while that thread
+ * waits for a session, it can end without telling the exception listener.
+ *
+ * <p>The client takes the thread from a pool and names it after the connection for as long as it serves that. Watching
+ * the name costs no MQ call and no conversation. A thread that is named in another way is not watched.
+ */
+final class DispatchThread {
+
+    private record Seen(Thread thread, String name) { }
+
+    private volatile Seen last;
+
+    /** Call it from the client's callback. */
+    void noteCurrent() {
+        Thread thread = Thread.currentThread();
+        String name = thread.getName();
+        last = name.startsWith("DispatchThread") ? new Seen(thread, name) : null;
+    }
+
+    boolean hasEnded() {
+        Seen seen = last;
+        return seen != null && !(seen.thread().isAlive() && seen.thread().getName().equals(seen.name()));
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.Wire;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One socket breaks after a commit, so that no delivery fails, while IBM's consumer waits for the session. */
+@Tag("client")
+class OneSocketCutTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @ParameterizedTest(name = "the socket of the {0}")
+    @CsvSource({"session, 1", "connection, 0"})
+    void thePortDeliversAgain(String owner, int socket) throws Exception {
+        try (Site site = new Site("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1)\nDEFINE QLOCAL(Q1)");
+                Wire wire = new Wire(site.queueManager().port())) {
+            site.adapter().setPort(String.valueOf(wire.port()));
+            CompletableFuture<Boolean> committed = new CompletableFuture<>();
+            CompletableFuture<Void> cut = new CompletableFuture<>();
+            TestBean bean = TestBean.transacted("bean", (message, transaction) -> transaction.whenOver(outcome -> {
+                committed.complete(outcome);
+                cut.join();
+            }));
+            site.start(owner, bean, spec -> {
+                spec.setEngine("IBM");
+                spec.setMaximumSessions("1");
+                spec.setMaximumRetries("-1");
+            });
+            try {
+                site.send("1", "2", "3");
+                await().atMost(PATIENCE).until(() -> committed.isDone() && wire.connections() == 2);
+                wire.cut(socket);
+                await().atMost(PATIENCE).until(() -> receivers(wire) < 2);
+            } finally {
+                cut.complete(null);
+            }
+
+            await().atMost(PATIENCE).until(() -> bean.bodies().size() >= 3 && site.depth("Q1") == 0);
+            assertThat(bean.bodies()).containsExactlyInAnyOrder("1", "2", "3");
+        }
+    }
+
+    /** The client has a thread for each socket that it believes to be open. */
+    private static long receivers(Wire wire) {
+        return Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
+                .filter(name -> name.startsWith("RcvThread") && name.contains("(" + wire.port() + ")")).count();
+    }
+}
