@@ -118,6 +118,7 @@ class MigrationIT {
 
         deployer.undeploy("application");
         Asadmin.run("delete-admin-object", "lp/Migrated__a_b");
+        Asadmin.run("delete-admin-object", "jms/Q");
         Asadmin.run("delete-connector-resource", "jms/CF");
         Asadmin.run("delete-connector-connection-pool", "jms_CF_pool");
         deployer.undeploy("adapter");
