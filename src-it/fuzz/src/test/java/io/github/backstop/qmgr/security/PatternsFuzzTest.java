@@ -4,6 +4,7 @@ package io.github.backstop.qmgr.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.github.backstop.formats.text.TextFileException;
 import io.github.backstop.fuzz.SavedInputs;
 import io.github.backstop.qmgr.command.NamePattern;
 import io.github.backstop.qmgr.pubsub.TopicFilter;
@@ -96,7 +97,7 @@ class PatternsFuzzTest {
         Users users = new Users();
         try {
             users.addFile(USERS);
-        } catch (IllegalArgumentException refused) {
+        } catch (IllegalArgumentException | TextFileException refused) {
             assertThat(refused.getMessage()).contains("line");
         }
     }
