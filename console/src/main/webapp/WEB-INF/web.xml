@@ -7,11 +7,11 @@
 
   <filter>
     <filter-name>security-headers</filter-name>
-    <filter-class>io.github.backstop.console.SecurityHeaders</filter-class>
+    <filter-class>io.github.backstop.console.security.SecurityHeaders</filter-class>
   </filter>
   <filter>
     <filter-name>login</filter-name>
-    <filter-class>io.github.backstop.console.LoginFilter</filter-class>
+    <filter-class>io.github.backstop.console.security.LoginFilter</filter-class>
   </filter>
   <!-- in this order -->
   <filter-mapping>

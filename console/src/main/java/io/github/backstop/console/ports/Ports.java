@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.ports;
+
+import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.jmx.PortCall;
+import io.github.backstop.console.log.ConsoleMessage;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.lang.management.ManagementFactory;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.function.Function;
+import javax.management.AttributeList;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MalformedObjectNameException;
+import javax.management.ObjectName;
+import javax.management.openmbean.CompositeData;
+
+/**
+ * The listener ports of this server, read from their MXBeans. No class is shared with the resource adapter. All methods
+ * with a port's name throw NoSuchElementException when there is no such port, and {@code PortRefusedException}, with
+ * the port's words, when it refuses.
+ */
+@Dependent
+public final class Ports {
+
+    private static final String DOMAIN_AND_TYPE = "io.github.backstop:type=ListenerPort,";
+    private static final String TEXT = String.class.getName();
+
+    private final MBeanServer server;
+
+    @Inject
+    public Ports(MBeanServer server) {
+        this.server = server;
+    }
+
+    public static Ports ofThisServer() {
+        return new Ports(ManagementFactory.getPlatformMBeanServer());
+    }
+
+    /** The dead-letter queues that these ports know. */
+    public DeadLetters deadLetters() {
+        return new DeadLetters(server);
+    }
+
+    public PendingTransactions transactions() {
+        return PendingTransactions.of(server);
+    }
+
+    /** Every port: those that need an operator first, then by name. */
+    public List<PortView> list() {
+        return read(PortAttributes::view, Function.identity());
+    }
+
+    /** The same, for who watches them. */
+    public List<PortSignals> signals() {
+        return read(attributes -> {
+            PortView view = attributes.view();
+            Instant since = view.hasMessageInItsWay() ? failingSince(view) : null;
+            return new PortSignals(view, attributes.counts("Stops"), attributes.counts("Dispositions"), since,
+                    attributes.queues());
+        }, PortSignals::view);
+    }
+
+    private Instant failingSince(PortView view) {
+        Object times = failure(view.name(), view.lastFailedMessageId()).map(known -> known.get("times")).orElse(null);
+        return times instanceof String[] all && all.length > 0 ? Instant.parse(all[0]) : null;
+    }
+
+    private <T> List<T> read(Function<PortAttributes, T> reading, Function<T, PortView> view) {
+        List<T> views = new ArrayList<>();
+        for (ObjectName name : server.queryNames(name("*"), null)) {
+            try {
+                AttributeList attributes = server.getAttributes(name, PortAttributes.NAMES);
+                views.add(reading.apply(new PortAttributes(attributes)));
+            } catch (InstanceNotFoundException undeployedMeanwhile) {
+                // it is no port of this server any more
+            } catch (JMException | RuntimeException unreadable) {
+                ConsoleMessage.PORT_UNREADABLE.log(name, unreadable);
+            }
+        }
+        views.sort(Comparator.comparing(view, Comparator.comparing(PortStory::urgency)
+                .thenComparing(PortView::name)));
+        return views;
+    }
+
+    public PortView view(String portName) {
+        return list().stream().filter(port -> port.name().equals(portName)).findFirst()
+                .orElseThrow(() -> new NoSuchElementException(portName));
+    }
+
+    public void start(String portName, String operator) {
+        invoke(portName, "start", new Object[] {operator}, TEXT);
+    }
+
+    public void stop(String portName, String operator) {
+        invoke(portName, "stop", new Object[] {operator}, TEXT);
+    }
+
+    /** On each server that was stopped with this one. */
+    public void startEverywhere(String portName, String operator) {
+        invoke(portName, "startEverywhere", new Object[] {operator}, TEXT);
+    }
+
+    /** On each server that stops with this one. */
+    public void stopEverywhere(String portName, String operator) {
+        invoke(portName, "stopEverywhere", new Object[] {operator}, TEXT);
+    }
+
+    /** Why a message failed; empty if the port does not know that it has. */
+    public Optional<CompositeData> failure(String portName, String messageId) {
+        return Optional.ofNullable((CompositeData) invoke(portName, "getFailure", new Object[] {messageId}, TEXT));
+    }
+
+    /** Name, value, source and meaning of each; those of the connection too. */
+    public CompositeData[] settings(String portName) {
+        return (CompositeData[]) attribute(portName, "SettingsInForce");
+    }
+
+    /** The latest first. */
+    public CompositeData[] history(String portName) {
+        return (CompositeData[]) attribute(portName, "History");
+    }
+
+    public CompositeData[] messages(String portName, String place, int most) {
+        return (CompositeData[]) invoke(portName, "browseMessages", new Object[] {place, most}, TEXT, "int");
+    }
+
+    /** Empty if it is not there, or somebody works on it. */
+    public Optional<CompositeData> message(String portName, String place, String messageId, int longestBody) {
+        return Optional.ofNullable((CompositeData) invoke(portName, "readMessage",
+                new Object[] {place, messageId, longestBody}, TEXT, TEXT, "int"));
+    }
+
+    /** What was done, as a sentence. */
+    public String handle(String portName, String verb, String place, String messageId, String operator) {
+        return (String) invoke(portName, "handleMessage", new Object[] {verb, place, messageId, operator}, TEXT, TEXT,
+                TEXT, TEXT);
+    }
+
+    private Object attribute(String portName, String attribute) {
+        return PortCall.on("ListenerPort", portName, name -> server.getAttribute(name, attribute));
+    }
+
+    private Object invoke(String portName, String operation, Object[] arguments, String... signature) {
+        return PortCall.on("ListenerPort", portName, name -> server.invoke(name, operation, arguments, signature));
+    }
+
+    private static ObjectName name(String keys) {
+        try {
+            return new ObjectName(DOMAIN_AND_TYPE + keys);
+        } catch (MalformedObjectNameException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

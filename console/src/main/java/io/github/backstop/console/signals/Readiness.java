@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.signals;
+
+import io.github.backstop.console.ports.PortView;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Whether this server is ready, as far as its listener ports are concerned. */
+final class Readiness {
+
+    /**
+     * A system property of the server: which stops make it not ready, separated by commas, or NONE. Default
+     * {@value #DEFAULT}: a message, or messages, stopped the port, it has lost its adapter, or it is stalled.
+     */
+    static final String PROPERTY = "backstop.health.down";
+
+    static final String DEFAULT = "POISON,SEQUENTIAL_FAILURES,NO_PLACE_FOR_MESSAGE,ADAPTER_STOPPED,STALLED";
+    static final String STALLED = "STALLED";
+    private static final String NONE = "NONE";
+    private static final Set<String> ALLOWED = Set.of("POISON", "SEQUENTIAL_FAILURES", "NO_PLACE_FOR_MESSAGE",
+            "RECOVERY_EXHAUSTED", "CONSUMER_FAILED", "CONFIGURATION", "BEAN", "MEMBER", "OPERATOR", "INITIAL_STATE",
+            "ADAPTER_STOPPED", STALLED);
+
+    private final Set<String> down;
+
+    private Readiness(Set<String> down) {
+        this.down = down;
+    }
+
+    static Readiness ofThisServer() {
+        return of(System.getProperty(PROPERTY, DEFAULT));
+    }
+
+    /** @throws IllegalArgumentException for a name that is none; it tells property, value and what is allowed */
+    static Readiness of(String names) {
+        Set<String> down = new TreeSet<>();
+        for (String name : names.split(",")) {
+            if (!name.isBlank() && !name.strip().equals(NONE)) {
+                down.add(name.strip());
+            }
+        }
+        if (!ALLOWED.containsAll(down)) {
+            throw new IllegalArgumentException(PROPERTY + "=" + names + " is not allowed: NONE, or some of "
+                    + new TreeSet<>(ALLOWED) + " separated by commas");
+        }
+        return new Readiness(down);
+    }
+
+    /** Those that are in the way. */
+    List<PortView> down(List<PortView> ports) {
+        return ports.stream().filter(this::isDown).toList();
+    }
+
+    private boolean isDown(PortView port) {
+        boolean stopped = port.state().equals("STOPPED") || port.state().equals("STOPPING");
+        return stopped ? down.contains(port.stoppedBy()) : port.stalled() && down.contains(STALLED);
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.signals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.testing.Http;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PendingTransactionsTest {
+    public record Branch(String xid, String outcome, String queueManager, String owner, long ageSeconds,
+                         String lastFailure) { }
+
+    public interface AdapterMXBean {
+        default List<Branch> getPendingBranches() {
+            return List.of(new Branch("1:0a:01", "COMMIT", "queue manager QM1", "port orders", 90, "reason 2538"));
+        }
+
+        default long getCompletedBranchCount() {
+            return 2;
+        }
+    }
+
+    private final MBeanServer server = MBeanServerFactory.newMBeanServer();
+
+    @BeforeEach
+    void twoAdaptersListTheSameBranch() throws JMException {
+        for (String id : List.of("a", "b")) {
+            server.registerMBean(new AdapterMXBean() { },
+                    new ObjectName("io.github.backstop:type=Transactions,id=" + id));
+        }
+    }
+
+    private String health(Http http) throws Exception {
+        HealthServlet health = new HealthServlet(new Ports(server));
+        health.init();
+        health.doGet(http.request(), http.response());
+        assertThat(http.status).isEqualTo(200);
+        return http.body.toString();
+    }
+
+    @Test
+    void healthNamesTheBranchToViewersOnlyAndStaysUp() throws Exception {
+        Http viewer = Http.get("/health", null);
+        viewer.header("Authorization",
+                "Basic " + Base64.getEncoder().encodeToString("viewer:right".getBytes(StandardCharsets.UTF_8)));
+        assertThat(health(viewer)).contains("backstop-transactions",
+                "\"1:0a:01\":\"COMMIT pending for 90 s; port orders; queue manager QM1; reason 2538\"");
+        assertThat(health(Http.get("/health", null))).doesNotContain("1:0a:01", "orders");
+    }
+
+    @Test
+    void metricsCountEachBranchOnce() throws Exception {
+        Http http = Http.get("/metrics", null);
+        new MetricsServlet(new Ports(server)).doGet(http.request(), http.response());
+        assertThat(http.body.toString().lines()).contains("backstop_xa_pending_branches{outcome=\"commit\"} 1",
+                "backstop_xa_pending_branches{outcome=\"rollback\"} 0",
+                "backstop_xa_oldest_pending_branch_age_seconds{} 90", "backstop_xa_completed_branches_total{} 4");
+    }
+}
