@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.util.Locale;
 
@@ -27,6 +28,6 @@ enum ConfigurationMessage {
     }
 
     void log(Object... facts) {
-        LOG.log(Logger.Level.WARNING, id + " " + String.format(Locale.ROOT, pattern, facts));
+        LOG.log(Logger.Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

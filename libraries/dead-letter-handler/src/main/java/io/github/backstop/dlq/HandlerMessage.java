@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
+import io.github.backstop.port.text.SafeText;
+
 /** Everything the handler says, subject first. */
 public enum HandlerMessage {
     /** The number is that of runmqdlq's own start message (C-38). */
@@ -30,6 +32,6 @@ public enum HandlerMessage {
 
     /** On one line, whatever names of queues and users hold. */
     public String line(Object... values) {
-        return id + ' ' + String.format(text, values).replaceAll("\\p{Cntrl}", " ");
+        return id + ' ' + SafeText.line(String.format(text, values));
     }
 }

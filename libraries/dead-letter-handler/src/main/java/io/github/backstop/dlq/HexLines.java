@@ -3,6 +3,7 @@ package io.github.backstop.dlq;
 
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.FormatException;
+import io.github.backstop.port.text.SafeText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -32,7 +33,7 @@ final class HexLines {
             out.clear();
             decoder.decode(in, out, to == bytes.length);
             lines.add("  %08x  %-47s  %s".formatted(from, SPACED.formatHex(bytes, from, to),
-                    out.flip().toString().replaceAll("[\\p{Cntrl}\ufffd]", ".")));
+                    SafeText.dotted(out.flip().toString()).replace('\ufffd', '.')));
         }
         return lines;
     }

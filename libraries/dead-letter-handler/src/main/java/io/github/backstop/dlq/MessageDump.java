@@ -14,6 +14,7 @@ import io.github.backstop.formats.MessageType;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.ReportOption;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.text.SafeText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -48,8 +49,7 @@ final class MessageDump {
     }
 
     private void field(String structure, String name, Object value) {
-        lines.add("  " + (structure.isEmpty() ? "" : structure + '.') + name + ": "
-                + String.valueOf(value).replaceAll("\\p{Cntrl}", "."));
+        lines.add(SafeText.line("  " + (structure.isEmpty() ? "" : structure + '.') + name + ": " + value));
     }
 
     private void descriptor(MQMessage md) {
@@ -114,8 +114,8 @@ final class MessageDump {
 
     private void body(HeaderWalk walk, int most) {
         int total = Math.max(letter.descriptor().getTotalMessageLength(), letter.data().length);
-        lines.add("  body: " + (total - walk.bodyOffset()) + " bytes, " + Format.nameOf(walk.format()) + ", CCSID "
-                + walk.representation().codedCharSetId());
+        lines.add("  body: " + (total - walk.bodyOffset()) + " bytes, " + SafeText.line(Format.nameOf(walk.format()))
+                + ", CCSID " + walk.representation().codedCharSetId());
         byte[] body = Arrays.copyOfRange(letter.data(), walk.bodyOffset(),
                 Math.min(letter.data().length, walk.bodyOffset() + Math.min(most, total)));
         lines.addAll(HexLines.of(body, walk.representation()));

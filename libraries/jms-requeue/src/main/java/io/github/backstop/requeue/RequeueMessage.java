@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.requeue;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -21,6 +22,6 @@ enum RequeueMessage {
     }
 
     void log(Object... facts) {
-        LOG.log(Level.WARNING, () -> id + " " + String.format(pattern, facts));
+        LOG.log(Level.WARNING, () -> id + " " + SafeText.line(String.format(pattern, facts)));
     }
 }

@@ -11,6 +11,7 @@ import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
+import io.github.backstop.port.text.SafeText;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +88,6 @@ public final class MessageOperations {
 
     /** It must not be able to write log lines of its own. */
     private static String oneLine(String text) {
-        return text == null ? "" : text.replaceAll("\\p{Cntrl}", "?");
+        return text == null ? "" : SafeText.line(text);
     }
 }

@@ -84,7 +84,7 @@ class MessageOperationsTest {
     void namesCannotWriteLinesOfTheirOwn() {
         operations.asked("start", "alice\nBSTP0012W port x: forged");
         assertThat(fixture.port.history().get(0).text())
-                .isEqualTo("start asked by alice?BSTP0012W port x: forged");
+                .isEqualTo("start asked by alice\\nBSTP0012W port x: forged");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.ibm.mq.exits.MQCD;
 import com.ibm.mq.internal.MQCommonServices;
 import com.ibm.mq.jmqi.JmqiException;
 import com.ibm.mq.jmqi.system.internal.CCDT;
+import io.github.backstop.port.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +48,6 @@ final class ChannelTableCheck {
     }
 
     private static String text(String padded) {
-        return Objects.requireNonNullElse(padded, "").trim().replaceAll("\\p{Cc}", "?");
+        return SafeText.line(Objects.requireNonNullElse(padded, "").trim());
     }
 }

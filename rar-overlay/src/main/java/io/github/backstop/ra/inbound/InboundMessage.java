@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.port.text.SafeText;
 import java.util.Locale;
 
 /** The warnings of the delivery loop. The ids are stable. */
@@ -24,7 +25,7 @@ enum InboundMessage {
 
     /** A cause may quote a damaged message, which must not write log lines of its own. */
     void log(String port, Object... facts) {
-        LOG.log(System.Logger.Level.WARNING, id + " port " + port + ": "
-                + String.format(Locale.ROOT, pattern, facts).replaceAll("\\p{Cc}", "?"));
+        LOG.log(System.Logger.Level.WARNING, id + " port " + SafeText.line(port) + ": "
+                + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.log;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -87,7 +88,7 @@ public enum AdapterMessage {
     }
 
     public String text(Object... facts) {
-        return id + " " + String.format(pattern, facts);
+        return id + " " + SafeText.line(String.format(pattern, facts));
     }
 
     public void log(Object... facts) {

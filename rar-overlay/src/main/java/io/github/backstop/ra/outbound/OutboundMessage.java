@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -23,6 +24,6 @@ enum OutboundMessage {
     }
 
     void log(Object... arguments) {
-        LOG.log(Level.WARNING, id + " " + String.format(Locale.ROOT, pattern, arguments));
+        LOG.log(Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.requeue;
 
+import io.github.backstop.port.text.SafeText;
 import java.util.Locale;
 
 /** The log messages about moving messages on IBM MQ. */
@@ -22,6 +23,6 @@ enum MoverMessage {
 
     void log(Object... facts) {
         LOG.log(System.Logger.Level.WARNING,
-                id + " " + String.format(Locale.ROOT, pattern, facts).replaceAll("[\\p{Cc}\\p{Cf}]", "?"));
+                id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -48,6 +49,6 @@ enum XaMessage {
             case 'W' -> Level.WARNING;
             default -> Level.INFO;
         };
-        LOG.log(level, id + " " + String.format(Locale.ROOT, pattern, facts).replaceAll("\\p{Cc}", " "));
+        LOG.log(level, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

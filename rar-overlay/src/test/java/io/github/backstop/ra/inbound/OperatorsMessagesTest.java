@@ -280,7 +280,7 @@ class OperatorsMessagesTest {
         List<OpenHistoryEntry> history = port.getHistory();
         assertThat(history).extracting(OpenHistoryEntry::getId).containsExactly("BSTP0001I", "BSTP0040I", "BSTP0041I",
                 "BSTP0012W", "BSTP0010I", "BSTP0001I");
-        assertThat(history.get(1).getOperator()).isEqualTo("alice?BSTP0000I forged");
+        assertThat(history.get(1).getOperator()).isEqualTo("alice\\nBSTP0000I forged");
         assertThat(history.get(2).getText()).isEqualTo("message " + POISON_ID
                 + " was moved to backout queue BOQ; asked by alice");
         assertThat(history.get(2).getMessageId()).isEqualTo(POISON_ID);

@@ -3,6 +3,7 @@ package io.github.backstop.dlq.file;
 
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
+import io.github.backstop.port.text.SafeText;
 import java.io.IOException;
 
 /** The lines of a message file, without blank lines and comments, with one line of lookahead. */
@@ -57,6 +58,6 @@ final class MessageLines {
     }
 
     private static String excerpt(String line) {
-        return line.substring(0, Math.min(line.length(), LONGEST_EXCERPT)).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        return SafeText.line(line.substring(0, Math.min(line.length(), LONGEST_EXCERPT)));
     }
 }

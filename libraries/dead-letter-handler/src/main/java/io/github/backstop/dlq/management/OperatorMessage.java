@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.management;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -28,11 +29,11 @@ enum OperatorMessage {
 
     void log(Object... values) {
         LOG.log(id.endsWith("W") ? Level.WARNING : Level.INFO,
-                id + ' ' + String.format(text, values).replaceAll("\\p{Cntrl}", " "));
+                id + ' ' + SafeText.line(String.format(text, values)));
     }
 
     /** What the handler says, with its own id. */
     static void log(String line) {
-        LOG.log(line.startsWith("W", "BSTP0000".length()) ? Level.WARNING : Level.INFO, line);
+        LOG.log(line.startsWith("W", "BSTP0000".length()) ? Level.WARNING : Level.INFO, SafeText.line(line));
     }
 }

@@ -46,8 +46,7 @@ record OperatorsWork(String port, QueueWork work, String input, String operator)
                     throw new IllegalStateException("there is more than can be shown here; ask for fewer messages");
                 }
                 shown.append(part);
-            }, line -> OperatorMessage.log((line + " on port " + port + " by " + operator)
-                    .replaceAll("\\p{Cntrl}", " ")));
+            }, line -> OperatorMessage.log(line + " on port " + port + " by " + operator));
             OperatorMessage.WORKED_ON.log(port, operator, work.verb(), work.queue(),
                     work.target().isEmpty() ? "" : " to " + work.target(), count);
             return shown.isEmpty() ? work.verb() + " of queue " + work.queue() + ": " + count + " messages"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger.Level;
 
 /** Writes the module's messages, and each event as one line. */
@@ -9,7 +10,7 @@ public final class PortLog implements PortEventListener {
 
     @Override
     public void onEvent(PortEvent event) {
-        LOG.log(event.message().level(), event.text());
+        LOG.log(event.message().level(), SafeText.line(event.text()));
     }
 
     public void write(PortMessage message, String port, Object... facts) {
@@ -25,6 +26,6 @@ public final class PortLog implements PortEventListener {
 
     /** For the unexpected only: with a stack trace. */
     public void unexpected(PortMessage message, String port, Throwable cause, Object... facts) {
-        LOG.log(message.level(), message.text(port, facts), cause);
+        LOG.log(message.level(), message.text(port, facts), SafeText.trace(cause));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger.Level;
 
 /** Every line that this module logs. The ids are stable: operators' rules are built on them. */
@@ -86,11 +87,11 @@ public enum PortMessage {
 
     /** The line: id, port, what happened, what to do next. */
     public String text(String port, Object... facts) {
-        return prefix(port) + String.format(pattern, facts);
+        return prefix(port) + SafeText.line(String.format(pattern, facts));
     }
 
     /** What each line of a port begins with. */
     String prefix(String port) {
-        return id + " port " + port + ": ";
+        return id + " port " + SafeText.line(port) + ": ";
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.doctor;
 
+import io.github.backstop.port.text.SafeText;
 import java.io.PrintWriter;
 import java.util.List;
 import org.json.JSONObject;
@@ -28,16 +29,12 @@ record Finding(Status status, String subject, String text, List<String> mqsc) {
     }
 
     void print(PrintWriter out) {
-        out.printf("%-8s%s%n", status, printable(subject + ": " + text));
-        mqsc.forEach(command -> out.println("          " + printable(command)));
+        out.printf("%-8s%s%n", status, SafeText.line(subject + ": " + text));
+        mqsc.forEach(command -> out.println("          " + SafeText.line(command)));
     }
 
     JSONObject toJson() {
         return new JSONObject().put("status", status.name()).put("subject", subject).put("text", text)
                 .put("mqsc", mqsc);
-    }
-
-    private static String printable(String line) {
-        return line.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
     }
 }

@@ -4,6 +4,7 @@ package io.github.backstop.ra.builder;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.port.text.SafeText;
 import io.github.backstop.ra.config.AdapterProperties;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class OverlayBuild {
 
     /** The reason can quote the archive, which must not control the terminal. */
     static String refused(Path provider, Exception reason) {
-        return ("BSTP0532E RAR " + provider + ": " + reason.getMessage()).replaceAll("[\\p{Cc}&&[^\\n\\t]]", "?");
+        return SafeText.lines("BSTP0532E RAR " + provider + ": " + reason.getMessage());
     }
 
     /** @throws RefusedRarException if the provider's adapter cannot be extended; nothing is written then */

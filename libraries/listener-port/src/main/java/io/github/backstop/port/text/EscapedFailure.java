@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.text;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+
+/** Stands in for an exception in a log, because loggers print the messages in a stack trace as they are. */
+final class EscapedFailure extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    private EscapedFailure(Throwable original, Set<Throwable> seen) {
+        super(SafeText.line(original));
+        seen.add(original);
+        setStackTrace(original.getStackTrace());
+        if (original.getCause() != null && !seen.contains(original.getCause())) {
+            initCause(new EscapedFailure(original.getCause(), seen));
+        }
+        for (Throwable suppressed : original.getSuppressed()) {
+            if (!seen.contains(suppressed)) {
+                addSuppressed(new EscapedFailure(suppressed, seen));
+            }
+        }
+    }
+
+    static Throwable of(Throwable failure) {
+        if (failure == null) {
+            return null;
+        }
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Throwable copy = new EscapedFailure(failure, seen);
+        return seen.stream().map(Throwable::toString).allMatch(text -> SafeText.line(text).equals(text))
+                ? failure : copy;
+    }
+}
