@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+/** Counts, groups, lists and searches failed messages. Thread safe. */
+public interface FailedMessages {
+    int MAX_PAGE_SIZE = 1000;
+
+    FailureOverview overview();
+
+    /** Returns the groups of one port or, for an empty name, of all. The largest comes first. */
+    FailureGroups groups(String port);
+
+    /**
+     * Returns one page, oldest first. A query for text, a property or the body reads the queues in the background:
+     * repeat the call while {@link MessagePage#search()} is running.
+     *
+     * @param cursor empty for the first page, else a page's {@code next} or {@code previous}
+     */
+    MessagePage page(MessageQuery query, String cursor, int size, Requester requester);
+
+    /** Stops a search. Its matches so far remain. */
+    void cancelSearch(String searchId, Requester requester);
+
+    /** Reads what has changed on the queues, and waits for that. */
+    void refresh();
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts by port and by queue. Each message is counted for one queue, and for at most one port. */
+public record FailureOverview(Map<String, PortCounts> ports, List<QueueCounts> queues, Freshness freshness) {
+    /**
+     * The failed messages of a port. A port whose queues have not been read has no entry.
+     *
+     * @param unattributed messages on its backout queue that cannot be traced to any port
+     */
+    public record PortCounts(long backedOut, long deadLettered, long unattributed, Optional<Instant> oldest) {
+    }
+
+    /** A backout or dead-letter queue, and the ports that use it. */
+    public record QueueCounts(String queueManager, String queue, boolean deadLetter, long count, List<String> ports) {
+    }
+
+    public long total() {
+        return queues.stream().mapToLong(QueueCounts::count).sum();
+    }
+}

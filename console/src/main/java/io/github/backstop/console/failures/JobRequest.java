@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+/**
+ * What a bulk job is to do.
+ *
+ * @param target    of a move; for a resend, where messages go whose origin is unknown
+ * @param most      0 for all
+ * @param perSecond 0 for no limit
+ * @param dryRun    finds each message and opens its target, but changes nothing
+ * @param confirmed required to start a delete that is no dry run
+ */
+public record JobRequest(Action action, Selection selection, String target, int most, double perSecond, boolean dryRun,
+        boolean confirmed) {
+    private static final int MAX_PER_SECOND = 1_000_000;
+
+    /** A resend removes the dead-letter header; a move keeps it. */
+    public enum Action { RESEND, MOVE, DELETE }
+
+    public JobRequest {
+        target = target == null ? "" : target.strip();
+        if (!target.matches("[\\w./%]{0,48}")) {
+            throw new IllegalArgumentException("target must be a queue name: up to 48 letters, digits and . _ / %");
+        }
+        if (action == Action.DELETE && !target.isEmpty()) {
+            throw new IllegalArgumentException("target has no effect on a delete.");
+        }
+        if (most < 0) {
+            throw new IllegalArgumentException("most must be 0 or more.");
+        }
+        if (!(perSecond >= 0 && perSecond <= MAX_PER_SECOND)) {
+            throw new IllegalArgumentException("perSecond must be from 0 (no limit) to " + MAX_PER_SECOND + ".");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The progress of a bulk job.
+ *
+ * @param done    messages resent, moved or deleted; in a dry run, those that would be
+ * @param gone    messages that had already left their queue
+ * @param refused messages that stay where they were
+ * @param targets planned message count by target queue
+ * @param note    why the job waits, stopped or failed, or the last refusal
+ */
+public record JobStatus(String id, JobRequest.Action action, boolean dryRun, String operator, JobState state,
+        int total, int done, int gone, int refused, Map<String, Integer> targets, String note, Instant started,
+        Optional<Instant> ended) {
+}

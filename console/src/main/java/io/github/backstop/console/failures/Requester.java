@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+/**
+ * Who calls a service.
+ *
+ * @param name for the audit, such as {@code alice at 10.0.0.7}
+ */
+public record Requester(String name, boolean operator) {
+    /** Throws SecurityException for a viewer. */
+    public void requireOperator(String action) {
+        if (!operator) {
+            throw new SecurityException("Only operators may " + action + ".");
+        }
+    }
+}

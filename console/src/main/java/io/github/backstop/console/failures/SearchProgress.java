@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+/**
+ * How far a search has read.
+ *
+ * @param problem why it failed
+ */
+public record SearchProgress(String id, JobState state, long scanned, long total, String problem) {
+}
