@@ -16,6 +16,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-listener-port</artifactId>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>

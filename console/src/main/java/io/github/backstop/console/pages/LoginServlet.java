@@ -6,6 +6,7 @@ import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
 import io.github.backstop.console.security.Login;
 import io.github.backstop.console.security.LoginFilter;
+import io.github.backstop.console.security.ReturnAddress;
 import io.github.backstop.console.security.SameOrigin;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -50,8 +51,9 @@ public class LoginServlet extends HttpServlet {
             return;
         }
         ConsoleMessage.LOGIN.log(caller.get().at(request), caller.get().role());
+        String destination = ReturnAddress.of(request);
         ConsoleSession.begin(request, caller.get());
-        response.sendRedirect(request.getContextPath() + "/");
+        response.sendRedirect(destination);
     }
 
     private static String text(HttpServletRequest request, String name) {

@@ -21,6 +21,8 @@ public class LoginFilter extends HttpFilter {
     public static final String LOGIN = "/login";
     public static final String LOGOUT = "/logout";
     private static final Set<String> HEALTH = Set.of("/health", "/health/live", "/health/ready", "/health/started");
+    private static final Set<String> PAGES = Set.of("", "/port", "/explain", "/dead-letters", "/failures", "/messages",
+            "/message", "/jobs", "/job", "/history");
     private static final long serialVersionUID = 1L;
 
     @Override
@@ -54,7 +56,8 @@ public class LoginFilter extends HttpFilter {
         }
         String what = request.getMethod() + " " + path + (request.getPathInfo() == null ? "" : request.getPathInfo());
         boolean logout = path.equals(LOGOUT);
-        if (!caller.operator() && !logout) {
+        boolean cancelsSearch = what.matches("POST /api/searches/[\\w-]+/cancel");
+        if (!caller.operator() && !logout && !cancelsSearch) {
             ConsoleMessage.NOT_ALLOWED.log(caller.at(request), what, Caller.OPERATOR_ROLE, Caller.OPERATOR_ROLE);
             return Optional.of(new Refusal("the role " + Caller.OPERATOR_ROLE + " is needed for it, and "
                     + caller.user() + " has it not"));
@@ -70,9 +73,8 @@ public class LoginFilter extends HttpFilter {
 
     private static void turnAway(HttpServletRequest request, HttpServletResponse response, String path)
             throws IOException {
-        boolean page = request.getMethod().equals("GET") && (path.isEmpty() || path.equals("/port")
-                || path.equals("/explain") || path.equals("/dead-letters"));
-        if (page) {
+        if (request.getMethod().equals("GET") && PAGES.contains(path)) {
+            ReturnAddress.remember(request);
             response.sendRedirect(request.getContextPath() + LOGIN);
             return;
         }

@@ -43,6 +43,28 @@ class LoginFilterTest {
     }
 
     @Test
+    void theLoginReturnsToThePageThatWasAskedFor() throws Exception {
+        Http form = Http.get("/login", null).inSessionOf(pass(Http.get("/port", null).parameter("name", "lp/a&b")));
+        new LoginServlet().doGet(form.request(), form.response());
+        Http login = Http.post("/login", null).inSessionOf(form).parameter("user", "operator")
+                .parameter("password", "right").parameter("token", token(form));
+
+        new LoginServlet().doPost(login.request(), login.response());
+
+        assertThat(login.answered).containsEntry("Location", "/backstop/port?name=lp%2Fa%26b");
+    }
+
+    @Test
+    void aViewerMayCancelASearchButNotAJob() throws Exception {
+        Http login = loggedIn(Http.VIEWER);
+
+        pass(Http.post("/api", "/searches/7/cancel").inSessionOf(login).header(ConsoleSession.HEADER, token(login)));
+        assertThat(passed).isTrue();
+        pass(Http.post("/api", "/jobs/7/cancel").inSessionOf(login).header(ConsoleSession.HEADER, token(login)));
+        assertThat(passed).isFalse();
+    }
+
+    @Test
     void aViewerReadsAndDoesNotChangeAnythingEvenWithAToken() throws Exception {
         Http login = loggedIn(Http.VIEWER);
 

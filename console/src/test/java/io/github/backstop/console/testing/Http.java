@@ -11,8 +11,12 @@ import jakarta.servlet.http.HttpSession;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One request and what was answered, without a servlet container. */
 public final class Http {
@@ -82,6 +86,7 @@ public final class Http {
                     case "getParameter" -> parameters.getOrDefault((String) arguments[0], new String[1])[0];
                     case "getParameterMap" -> parameters;
                     case "getInputStream" -> new RequestBody(content);
+                    case "getQueryString" -> query();
                     case "getServletPath" -> servletPath;
                     case "getPathInfo" -> pathInfo;
                     case "getContextPath" -> "/backstop";
@@ -95,6 +100,13 @@ public final class Http {
                     case "isUserInRole" -> ("backstop-" + loggedIn).equals(arguments[0]);
                     default -> throw new UnsupportedOperationException(called.getName());
                 });
+    }
+
+    private String query() {
+        return parameters.isEmpty() ? null : parameters.entrySet().stream()
+                .flatMap(parameter -> Stream.of(parameter.getValue())
+                        .map(value -> parameter.getKey() + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)))
+                .collect(Collectors.joining("&"));
     }
 
     /** The server knows users who are called as their roles, each with the password "right". */
