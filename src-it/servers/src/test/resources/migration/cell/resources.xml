@@ -1,5 +1,6 @@
 <xmi:XMI xmi:version="2.0" xmlns:xmi="http://www.omg.org/XMI"
     xmlns:resources.jms="http://www.ibm.com/websphere/appserver/schemas/5.0/resources.jms.xmi"
+    xmlns:resources.jdbc="http://www.ibm.com/websphere/appserver/schemas/5.0/resources.jdbc.xmi"
     xmlns:resources.j2c="http://www.ibm.com/websphere/appserver/schemas/5.0/resources.j2c.xmi">
   <resources.jms:JMSProvider xmi:id="builtin_mqprovider" name="WebSphere MQ JMS Provider">
     <factories xmi:type="resources.jms.mqseries:MQQueueConnectionFactory" name="OrdersQCF" jndiName="jms/OrdersQCF"
@@ -30,4 +31,24 @@
           value='was_stopEndpointIfDeliveryFails="true",was_failureDeliveryCount="1",sslType="CENTRAL"'/>
     </j2cActivationSpec>
   </resources.j2c:J2CResourceAdapter>
+  <resources.jdbc:JDBCProvider name="H2 (XA)" implementationClassName="org.h2.jdbcx.JdbcDataSource" xa="true">
+    <classpath>${DRIVER_PATH}/h2.jar</classpath>
+    <factories xmi:type="resources.jdbc:DataSource" jndiName="jdbc/Orders" authDataAlias="database">
+      <propertySet>
+        <resourceProperties name="URL" value="jdbc:h2:tcp://127.0.0.1:${DATABASE_PORT}/./orders"/>
+        <resourceProperties name="loginTimeout" value="60"/>
+        <resourceProperties name="preTestSQLString" value="SELECT 1"/>
+      </propertySet>
+    </factories>
+  </resources.jdbc:JDBCProvider>
+  <resources.jdbc:JDBCProvider name="H2" implementationClassName="org.h2.jdbcx.JdbcDataSource" xa="false">
+    <classpath>${DRIVER_PATH}/h2.jar</classpath>
+    <factories xmi:type="resources.jdbc:DataSource" jndiName="jdbc/LocalOrders" authDataAlias="database">
+      <propertySet>
+        <resourceProperties name="URL" value="jdbc:h2:tcp://127.0.0.1:${DATABASE_PORT}/./orders"/>
+        <resourceProperties name="loginTimeout" value="60"/>
+        <resourceProperties name="preTestSQLString" value="SELECT 1"/>
+      </propertySet>
+    </factories>
+  </resources.jdbc:JDBCProvider>
 </xmi:XMI>

@@ -2,6 +2,7 @@
     xmlns:security="http://www.ibm.com/websphere/appserver/schemas/5.0/security.xmi">
   <authDataEntries alias="node1/orders" userId="orders" password="{xor}not-read"/>
   <authDataEntries alias="node1/returns" userId="returns" password="{xor}not-read"/>
+  <authDataEntries alias="database" userId="orders" password="{xor}not-read"/>
   <repertoire xmi:id="SSLConfig_1" alias="MQ">
     <setting enabledCiphers="TLS_AES_128_GCM_SHA256" keyStore="KeyStore_1" trustStore="KeyStore_2"
         clientKeyAlias="orders"/>

@@ -6,19 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.qmgr.QueuedMessage;
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import picocli.CommandLine;
 
-/** One command migrates a cell. Its output runs unedited, given the secrets and the application's data source. */
+/** One command migrates a cell. Its output runs unedited, given the secrets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class MigrationContract {
 
@@ -42,13 +40,16 @@ abstract class MigrationContract {
                 SET AUTHREC PROFILE('ORDERS.**') OBJTYPE(QUEUE) PRINCIPAL('returns') AUTHADD(PUT,INQ)
                 """);
         Site site = backend.site();
-        assertThat(new CommandLine(new MigrateCommand()).execute(WebSphereCell.create(site).toString(),
+        Path cell = WebSphereCell.create(site, backend.database().port());
+        assertThat(new CommandLine(new MigrateCommand()).execute(cell.toString(),
                 site.directory().resolve("out").toString())).isZero();
         site.write(Files.readString(site.directory().resolve(OUTPUT + "secrets.env"))
                 .replaceAll("MQ_NODE1_\\w+_PASSWORD=", "$0" + OrderBackend.PASSWORD)
                 .replaceAll("MQ_(KEYS|TRUST)_PASSWORD=", "$0" + OrderBackend.STORE_PASSWORD)
+                .replace("MQ_DATABASE_PASSWORD=", "MQ_DATABASE_PASSWORD=db-secret")
                 .replace("MQ_KEYS_FILE=", "MQ_KEYS_FILE=" + site.directory().resolve("orders.p12"))
                 .replace("MQ_TRUST_FILE=", "MQ_TRUST_FILE=" + site.directory().resolve("trust.p12")), "server.env");
+        site.move(OUTPUT + "drivers", "drivers"); // the scripts run in the site's directory
         install(site);
         ports = ServerPorts.of(server.java());
     }
@@ -58,12 +59,6 @@ abstract class MigrationContract {
         try (AutoCloseable last = backend; AutoCloseable second = server; AutoCloseable first = ports) {
             // closes whatever was started, also after a failed installation
         }
-    }
-
-    /** Returns the parts of the example's set-up file that create its data source. */
-    final String dataSource(String file, String parts) throws IOException {
-        return Pattern.compile(parts).matcher(backend.setup(file)).results().map(part -> part.group() + "\n")
-                .collect(Collectors.joining());
     }
 
     private ServerPort awaitState(String name, String state) {
@@ -114,6 +109,7 @@ abstract class MigrationContract {
         backend.send("ORDERS.LEGACY", "L1,NUT,1");
 
         awaitReply("ACCEPTED L1");
+        soon().untilAsserted(() -> assertThat(backend.database().orders()).contains("L1"));
         assertThat(backend.texts("ORDERS.LEGACY")).containsExactly("L0,NUT,1");
     }
 

@@ -7,8 +7,7 @@ class PayaraMigrationIT extends MigrationContract {
     void install(Site site) throws Exception {
         Payara payara = new Payara();
         server = payara.launch(site);
-        payara.configure(site, site.write(dataSource("payara.asadmin", "create-jdbc-.*")
-                + "deploy backstop.rar\n", "before.asadmin"));
+        payara.configure(site, site.write("deploy backstop.rar\n", "before.asadmin"));
         // the unpacked asadmin is not executable, so a function stands for it
         new Command(site.directory(), "migration", "bash", "-c", "asadmin() { bash \"$0\" --host 127.0.0.1 --port "
                 + payara.adminPort() + " \"$@\"; }; . " + OUTPUT + "payara.sh; asadmin deploy " + OUTPUT

@@ -25,10 +25,15 @@ final class WebSphereCell {
 
     private WebSphereCell() { }
 
-    static Path create(Site site) throws IOException {
+    static Path create(Site site, int databasePort) throws IOException {
         Path cell = site.copy(Path.of("src/test/resources/migration/cell"), "cell");
-        site.write("<VariableMap><entries symbolicName='MQ_PORT' value='" + site.mqPort() + "'/></VariableMap>",
-                "cell/nodes/node1/variables.xml");
+        site.write("""
+                <VariableMap>
+                  <entries symbolicName="MQ_PORT" value="%d"/>
+                  <entries symbolicName="DATABASE_PORT" value="%d"/>
+                  <entries symbolicName="DRIVER_PATH" value="%s"/>
+                </VariableMap>
+                """.formatted(site.mqPort(), databasePort, site.directory()), "cell/nodes/node1/variables.xml");
         Path application = cell.resolve("applications/shop.ear");
         Path ear = site.directory().resolve("jakarta.ear");
         try (FileSystem modules = FileSystems.newFileSystem(ear, Map.of("create", "true"))) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration;
 
+import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.PoolPlan;
@@ -33,6 +34,7 @@ final class Summary {
                 .put("ports", plan.ports().stream().map(PortPlan::name).toList())
                 .put("connectionFactories", plan.pools().stream().map(PoolPlan::jndiName).toList())
                 .put("destinations", plan.destinations().stream().map(DestinationPlan::jndiName).toList())
+                .put("dataSources", plan.dataSources().stream().map(DataSourcePlan::jndiName).toList())
                 .put("secrets", plan.placeholders().stream().map(Placeholder::variable).toList())
                 .put("findings", plan.findings().stream().map(finding -> message(finding.kind().id(), finding.text())
                         .put("file", finding.source().file().toString()).put("line", finding.source().line()))

@@ -9,12 +9,14 @@ import java.util.Optional;
  *
  * @param name    file name, such as {@code shop.ear}
  * @param targets servers ({@code node1/server1}) and clusters where it is installed; empty if unknown
+ * @param resources those defined for this application alone, as an enhanced EAR does
  */
-public record Application(String name, Optional<Archive> archive, List<ModuleConfig> modules, List<String> targets) {
+public record Application(String name, Optional<Archive> archive, List<ModuleConfig> modules, List<String> targets,
+                          List<Resource> resources) {
 
     /** Returns the application with only the modules that are mapped to the server. */
     Application on(ServerConfig server) {
         return new Application(name, archive, modules.stream().map(module -> server.isAmong(module.targets())
-                ? module : module.mappedElsewhere()).toList(), targets);
+                ? module : module.mappedElsewhere()).toList(), targets, resources);
     }
 }

@@ -23,6 +23,7 @@ final class ApplicationReader {
     private final Map<String, ModuleFiles> deployed = new TreeMap<>();
     private final List<String> targets = new ArrayList<>();
     private final Map<String, List<String>> moduleTargets = new HashMap<>();
+    private final List<Resource> resources = new ArrayList<>();
     private Map<String, ModuleFiles> packed = Map.of();
     private Archive archive;
     private boolean archiveWins;
@@ -38,6 +39,9 @@ final class ApplicationReader {
             Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(path);
             if (path.matches("(deployments/[^/]+/)?deployment\\.xml")) {
                 targets(XmlFile.read(cell, file));
+            } else if (path.matches("(deployments/[^/]+/)?resources\\.xml")) {
+                resources.addAll(ResourceReader.read(XmlFile.read(cell, file)));
+                resources.forEach(resource -> DataSourceReader.hideCredentials(resource.values()));
             } else if (descriptor.matches() && descriptor.group(1) != null && !descriptor.group(1).contains("-INF/")) {
                 deployed.computeIfAbsent(descriptor.group(1).replaceFirst("^deployments/([^/]+/)?", ""),
                         module -> new ModuleFiles(CellDirectory.relative(cell, file)))
@@ -89,6 +93,6 @@ final class ApplicationReader {
             modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own.isEmpty() ? targets : own)
                     .read());
         }
-        return new Application(name, Optional.ofNullable(archive), modules, targets);
+        return new Application(name, Optional.ofNullable(archive), modules, targets, resources);
     }
 }

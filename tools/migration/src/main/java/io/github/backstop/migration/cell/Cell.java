@@ -10,6 +10,7 @@ import java.nio.file.ProviderNotFoundException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A cell as its files say. Immutable. */
 public final class Cell {
@@ -71,7 +72,16 @@ public final class Cell {
 
     /** The messaging resources that the server sees, in the order of their JNDI names. */
     public List<Resource> resources(ServerConfig server) {
-        return List.copyOf(resources.getOrDefault(server.path(), Map.of()).values());
+        return visible(server).filter(resource -> !resource.isDataSource()).toList();
+    }
+
+    /** The data sources that the server sees, in the order of their JNDI names. */
+    public List<Resource> dataSources(ServerConfig server) {
+        return visible(server).filter(Resource::isDataSource).toList();
+    }
+
+    private Stream<Resource> visible(ServerConfig server) {
+        return resources.getOrDefault(server.path(), Map.of()).values().stream();
     }
 
     /** Connection factories of IBM MQ that the server sees, one for each JNDI name, in the order of their names. */

@@ -4,7 +4,7 @@ package io.github.backstop.migration.cell;
 import java.util.Map;
 
 /**
- * A connection factory, destination or activation specification of resources.xml.
+ * A connection factory, destination, activation specification or data source of resources.xml.
  *
  * @param kind       its class: MQQueueConnectionFactory, MQQueue, WASQueue, GenericJMSDestination ...
  * @param values     attributes, and resource properties, by name; variables are resolved
@@ -16,6 +16,8 @@ public record Resource(String jndiName, String kind, Map<String, String> values,
     /** Prefix of the kind of a resource that has no JNDI name, or repeats one within its scope. */
     static final String UNBOUND = "unbound ";
 
+    static final String DATA_SOURCE = "DataSource";
+
     static Resource of(String kind, Map<String, String> values, Source source) {
         return new Resource(values.getOrDefault("jndiName", ""), kind, values,
                 values.getOrDefault("connectionPool.maxConnections", ""), source);
@@ -24,6 +26,10 @@ public record Resource(String jndiName, String kind, Map<String, String> values,
     /** Whether a lookup can find it. */
     public boolean isBound() {
         return !kind.startsWith(UNBOUND);
+    }
+
+    public boolean isDataSource() {
+        return kind.endsWith(DATA_SOURCE);
     }
 
     public boolean isActivationSpec() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Takes the messaging resources out of a resources.xml. Variables are resolved later, for each server. */
+/** Takes messaging resources and data sources out of a resources.xml. Each server resolves the variables later. */
 final class ResourceReader {
     private static final Pattern JMS_KIND = Pattern.compile("(MQ|WASQueue|WASTopic|GenericJMS).*");
 
@@ -16,6 +16,9 @@ final class ResourceReader {
     static List<Resource> read(XmlElement root) {
         List<Resource> resources = new ArrayList<>();
         for (XmlElement provider : root.name().equals("XMI") ? root.children : List.of(root)) {
+            if (provider.is("JDBCProvider")) {
+                resources.addAll(DataSourceReader.read(provider));
+            }
             boolean mq = provider.get("name").matches(".*(WebSphere|IBM) MQ.*")
                     || provider.get("archivePath").contains("wmq.");
             boolean messaging = mq || provider.is("JMSProvider") || provider.get("name").startsWith("SIB JMS")

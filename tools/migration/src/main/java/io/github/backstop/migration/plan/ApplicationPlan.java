@@ -13,7 +13,7 @@ public record ApplicationPlan(String name, Optional<Archive> archive, List<Modul
     /** A module and its references. */
     public record ModulePlan(ModuleConfig module, List<BoundReference> references) { }
 
-    /** What a reference is bound to. The migration creates the first two kinds. */
+    /** What a reference is bound to. The migration creates the first two kinds. A data source is a factory. */
     public enum Target { FACTORY, DESTINATION, OTHER }
 
     /** A reference and its resource on the new server. */

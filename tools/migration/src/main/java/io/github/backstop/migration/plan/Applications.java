@@ -23,6 +23,8 @@ final class Applications {
     }
 
     ApplicationPlan plan(Application application) {
+        application.resources().forEach(resource -> resources.leave(resource, "it is defined within "
+                + application.name() + ", where it overrides any resource of the server with that name"));
         return new ApplicationPlan(application.name(), application.archive(), application.modules().stream()
                 .map(module -> module("module " + application.name() + "/" + module.path(), module)).toList());
     }
@@ -45,6 +47,9 @@ final class Applications {
         if (target.isPresent() && target.get().isMq() && target.get().isFactory()) {
             return Optional.of(new BoundReference(reference,
                     resources.factories.withAlias(target.get(), reference.alias()), Target.FACTORY));
+        } else if (target.filter(DataSources::canCreate).isPresent()) {
+            return Optional.of(new BoundReference(reference,
+                    resources.dataSources.withAlias(target.get(), reference.alias()), Target.FACTORY));
         } else if (resources.destinations.has(reference.jndiName())) {
             return Optional.of(new BoundReference(reference, reference.jndiName(), Target.DESTINATION));
         }
@@ -52,7 +57,7 @@ final class Applications {
         boolean bind = target.isPresent() || reference.declared() || reference.type() != Reference.Type.RESOURCE_ENV;
         findings.add(Kind.REFERENCE, reference.source(), subject + " binds reference " + reference.name() + " to "
                 + reference.jndiName() + (reference.alias().isEmpty() ? "" : " with alias " + reference.alias())
-                + ", which is not an IBM MQ resource of this server; "
+                + ", which is not an IBM MQ resource or a data source of this server; "
                 + (bind ? "create it under that name before you deploy" : "if it is a resource, create and bind it"));
         return bind ? Optional.of(new BoundReference(reference, reference.jndiName(), Target.OTHER)) : Optional.empty();
     }

@@ -38,6 +38,11 @@ final class Attributes {
         return subject;
     }
 
+    /** Returns the remaining names that have the prefix. */
+    List<String> names(String prefix) {
+        return remaining.keySet().stream().filter(name -> name.startsWith(prefix)).toList();
+    }
+
     /** Returns a value, or an empty string, without accounting for it. */
     String peek(String name) {
         return remaining.getOrDefault(name, "");
@@ -77,11 +82,15 @@ final class Attributes {
     }
 
     void reportRemaining() {
-        remaining.forEach((name, value) -> report(Kind.NO_EQUIVALENT, "has " + name + "=" + value
-                + ", which is not carried over; " + remedy(name)));
+        reportRemaining("look for an equivalent in docs/adapter-properties.md");
     }
 
-    private static String remedy(String name) {
+    void reportRemaining(String usualRemedy) {
+        remaining.forEach((name, value) -> report(Kind.NO_EQUIVALENT, "has " + name + "=" + value
+                + ", which is not carried over; " + remedy(name, usualRemedy)));
+    }
+
+    private static String remedy(String name, String usual) {
         if (name.matches("(connection|session|thread)Pool\\..*")) {
             return "tune the new server's pool if you need it";
         } else if (name.matches("sslCRL|sslCertStores")) {
@@ -91,6 +100,6 @@ final class Attributes {
         } else if (name.matches("(?i)(SERVER.SESSION.POOL|MQJMS.?POOLING|poolTimeout).*")) {
             return "a port keeps its sessions and its connection for as long as it runs";
         }
-        return "look for an equivalent in docs/adapter-properties.md";
+        return usual;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.Security;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.plan.Finding.Kind;
@@ -24,18 +25,37 @@ final class Credentials {
         this.server = server;
     }
 
-    Placeholder placeholder(String name, String description) {
+    static String alias(Resource resource) {
+        return resource.values().getOrDefault("mapping.authDataAlias", resource.get("authDataAlias"));
+    }
+
+    /** Makes placeholders of unknown values. Left out, a host would become localhost and a peer name go unchecked. */
+    void unresolved(String jndiName, Attributes from, Map<String, String> properties,
+                    Map<String, Placeholder> secrets) {
+        properties.forEach((name, value) -> {
+            if (value.contains("${") || value.equals(Resource.HIDDEN)) {
+                secrets.put(name, placeholder(jndiName + "_" + name, name + " of " + from.subject()));
+                from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which cannot be resolved; fill in "
+                        + secrets.get(name).variable() + " in secrets.env");
+            }
+        });
+        properties.keySet().removeAll(secrets.keySet());
+    }
+
+    private Placeholder placeholder(String name, String description) {
         return byDescription.computeIfAbsent(description, key -> new Placeholder(variables.claim(
                 "MQ_" + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_")), description));
     }
 
     /** The container-managed alias comes first, because listener ports sign on with it. */
-    void signOn(String name, Attributes from, Map<String, String> properties, Map<String, Placeholder> secrets) {
+    void signOn(String name, String userProperty, Attributes from, Map<String, String> properties,
+                Map<String, Placeholder> secrets) {
         String alias = from.take("authenticationAlias", "mapping.authDataAlias", "authDataAlias");
         from.takeIf("xaRecoveryAuthAlias", alias);
         if (!alias.isEmpty()) {
-            security.user(alias).ifPresentOrElse(user -> properties.put("userName", user), () ->
-                    secrets.put("userName", placeholder(alias + "_USER", "user id of authentication alias " + alias)));
+            security.user(alias).ifPresentOrElse(user -> properties.put(userProperty, user), () ->
+                    secrets.put(userProperty,
+                            placeholder(alias + "_USER", "user id of authentication alias " + alias)));
             secrets.put("password", placeholder(alias + "_PASSWORD", "password of authentication alias " + alias));
         } else {
             properties.putAll(Rule.apply(List.of(Rule.carry("userName", "username")), from));

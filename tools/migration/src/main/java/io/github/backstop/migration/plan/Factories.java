@@ -54,8 +54,7 @@ final class Factories {
 
     /** Returns the JNDI name of the factory, or of a copy if a reference signs on with another alias. */
     String withAlias(Resource factory, String alias) {
-        String own = factory.values().getOrDefault("mapping.authDataAlias", factory.get("authDataAlias"));
-        if (alias.isEmpty() || alias.equals(own)) {
+        if (alias.isEmpty() || alias.equals(Credentials.alias(factory))) {
             return factory.jndiName();
         }
         return copies.computeIfAbsent(List.of(factory.jndiName(), alias), key -> {
@@ -80,17 +79,9 @@ final class Factories {
         properties.putAll(Rule.apply(Rules.BROKER, from));
         portSettings.put(jndiName, Rule.apply(Rules.RETENTION, from));
         Map<String, Placeholder> secrets = new LinkedHashMap<>();
-        credentials.signOn(jndiName, from, properties, secrets);
+        credentials.signOn(jndiName, "userName", from, properties, secrets);
         credentials.tls(from, properties, secrets);
-        // Left out, a host would become localhost and a peer name would go unchecked.
-        properties.forEach((name, value) -> {
-            if (value.contains("${") || value.equals(Resource.HIDDEN)) {
-                secrets.put(name, credentials.placeholder(jndiName + "_" + name, name + " of " + from.subject()));
-                from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which cannot be resolved; fill in "
-                        + secrets.get(name).variable() + " in secrets.env");
-            }
-        });
-        properties.keySet().removeAll(secrets.keySet());
+        credentials.unresolved(jndiName, from, properties, secrets);
         Stream.of("securityExit", "sendExit", "receiveExit", "sslSocketFactory", "ccdtURL")
                 .filter(properties::containsKey).forEach(name -> from.report(Kind.EXTERNAL_FILE, "has " + name + "="
                         + properties.get(name) + "; make it available to the adapter on the new server"));

@@ -35,7 +35,8 @@ public record Finding(Kind kind, Source source, String text) {
         APPLICATION("BSTP0703W"),
         EXTERNAL_FILE("BSTP0704W"),
         TRANSACTIONS("BSTP0705I"),
-        EXPRESSION("BSTP0706W");
+        EXPRESSION("BSTP0706W"),
+        DATA_SOURCE("BSTP0707I");
 
         private final String id;
 

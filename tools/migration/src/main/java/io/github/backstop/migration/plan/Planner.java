@@ -60,10 +60,11 @@ public final class Planner {
         }
         List<ApplicationPlan> applications = cell.applications(server).stream()
                 .map(new Applications(resources)::plan).toList();
+        resources.reportUnusedDataSources();
         expressions(ports, applications);
         members();
         return new ServerPlan(server, ports, resources.factories.all(), findings.list(), resources.destinations.all(),
-                applications, findings.remarks());
+                applications, findings.remarks(), resources.dataSources.all());
     }
 
     private PortPlan port(ListenerPortConfig port, List<BeanBinding> beans) {

@@ -89,6 +89,16 @@ final class Rules {
             expect(pool + "stuckTime", "0"),
             expect(pool + "stuckThreshold", "0"))).toList();
 
+    static final List<Rule> DATA_SOURCE = List.of(
+            expect("provider.xa", "false"),
+            expect("provider.isolatedClassLoader", "false"),
+            expect("statementCacheSize", "10"),
+            expect("authMechanismPreference", "BASIC_PASSWORD"),
+            expect("mapping.mappingConfigAlias", "DefaultPrincipalMapping"),
+            expect("manageCachedHandles", "false"),
+            expect("logMissingTransactionContext", "true", "false"),
+            expect("diagnoseConnectionUsage", "false"));
+
     /** What WebSphere sets on the connection and Backstop on the port. */
     static final List<Rule> RETENTION = List.of(
             carry("messageRetention", "msgRetention").unless("true", "YES").map("NO", "false"));

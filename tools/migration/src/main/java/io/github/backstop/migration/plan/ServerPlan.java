@@ -3,6 +3,7 @@ package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.ServerConfig;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What one server of the cell becomes, and what does not fit.
@@ -10,15 +11,22 @@ import java.util.List;
  * @param remarks attributes that are left behind because they have no effect on messaging in WebSphere either
  */
 public record ServerPlan(ServerConfig server, List<PortPlan> ports, List<PoolPlan> pools, List<Finding> findings,
-                         List<DestinationPlan> destinations, List<ApplicationPlan> applications, List<String> remarks) {
+                         List<DestinationPlan> destinations, List<ApplicationPlan> applications, List<String> remarks,
+                         List<DataSourcePlan> dataSources) {
 
     /** A plan of ports and connection factories alone. */
     public ServerPlan(ServerConfig server, List<PortPlan> ports, List<PoolPlan> pools, List<Finding> findings) {
-        this(server, ports, pools, findings, List.of(), List.of(), List.of());
+        this(server, ports, pools, findings, List.of(), List.of(), List.of(), List.of());
     }
 
     /** The values that the user has to supply. */
     public List<Placeholder> placeholders() {
-        return pools.stream().flatMap(pool -> pool.secrets().values().stream()).distinct().toList();
+        return Stream.concat(pools.stream().map(PoolPlan::secrets), dataSources.stream().map(DataSourcePlan::secrets))
+                .flatMap(secrets -> secrets.values().stream()).distinct().toList();
+    }
+
+    /** The jars of all JDBC drivers. */
+    public List<DataSourcePlan.DriverJar> driverJars() {
+        return dataSources.stream().flatMap(dataSource -> dataSource.jars().stream()).distinct().toList();
     }
 }

@@ -13,19 +13,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The messaging resources that one server sees, and what they become. */
+/** The resources that one server sees, and what they become. */
 final class ServerResources {
     final Findings findings = new Findings();
     final UniqueNames jndiNames = new UniqueNames();
     final Destinations destinations = new Destinations(findings);
     final Factories factories;
+    final DataSources dataSources;
     private final Cell cell;
     private final ServerConfig server;
 
     ServerResources(Cell cell, ServerConfig server) {
         this.cell = cell;
         this.server = server;
-        factories = new Factories(findings, jndiNames, new Credentials(cell.security(), server));
+        Credentials credentials = new Credentials(cell.security(), server);
+        factories = new Factories(findings, jndiNames, credentials);
+        dataSources = new DataSources(findings, jndiNames, credentials);
+        cell.dataSources(server).forEach(resource -> jndiNames.claim(resource.jndiName()));
         Map<String, Long> ports = server.ports().stream()
                 .collect(Collectors.groupingBy(ListenerPortConfig::connectionFactory, Collectors.counting()));
         Set<String> specifications = cell.beans(server).stream()
@@ -47,10 +51,20 @@ final class ServerResources {
         }
     }
 
-    private void leave(Resource resource, String reason) {
+    /** Call it after all references are bound. */
+    void reportUnusedDataSources() {
+        cell.dataSources(server).stream().filter(resource -> !dataSources.has(resource)).forEach(resource ->
+                leave(resource, DataSources.canCreate(resource) ? "no resource reference is bound to it"
+                        : "its provider names no driver"));
+    }
+
+    void leave(Resource resource, String reason) {
         String subject = resource.kind() + " " + resource.jndiName();
-        findings.add(Kind.NOT_MIGRATED, resource.source(), subject + " is not migrated: " + reason
-                + "; report.txt lists its attributes, in case you need to create it");
+        // every profile has embedded Derby databases for WebSphere's own timers and samples
+        if (!resource.get("provider.implementationClassName").startsWith("org.apache.derby.jdbc.Embedded")) {
+            findings.add(Kind.NOT_MIGRATED, resource.source(), subject + " is not migrated: " + reason
+                    + "; report.txt lists its attributes, in case you need to create it");
+        }
         findings.remark(subject + ": " + resource.values() + " (not migrated)");
     }
 

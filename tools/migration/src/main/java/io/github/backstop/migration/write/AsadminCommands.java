@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.ArrayList;
@@ -25,7 +26,19 @@ public final class AsadminCommands {
                 Dialect.text(destination.properties()), destination.jndiName())));
         plan.ports().forEach(port -> commands.add(adminObject("io.github.backstop.ra.ListenerPortSettings",
                 Dialect.PAYARA.properties(port), port.jndiName())));
+        plan.driverJars().forEach(jar -> commands.add(List.of("add-library", jar.path())));
+        plan.dataSources().forEach(dataSource -> {
+            commands.add(jdbcPool(dataSource));
+            commands.add(command(List.of("create-jdbc-resource", "--connectionpoolid", dataSource.name()),
+                    dataSource.jndiName()));
+        });
         return commands;
+    }
+
+    private static List<String> jdbcPool(DataSourcePlan dataSource) {
+        return withProperties(new ArrayList<>(List.of("create-jdbc-connection-pool", "--restype", dataSource.type(),
+                "--datasourceclassname", dataSource.className(), "--steadypoolsize", "0", "--maxpoolsize",
+                String.valueOf(dataSource.maximum()))), Dialect.PAYARA.properties(dataSource), dataSource.name());
     }
 
     private static List<String> adminObject(String type, Map<String, String> properties, String jndiName) {
@@ -52,11 +65,14 @@ public final class AsadminCommands {
                 words.addAll(List.of("--steadypoolsize", "0")); // the server's own default would be more
             }
         }
-        Map<String, String> properties = Dialect.PAYARA.properties(pool);
+        return withProperties(words, Dialect.PAYARA.properties(pool), pool.name());
+    }
+
+    private static List<String> withProperties(List<String> words, Map<String, String> properties, String operand) {
         if (!properties.isEmpty()) {
             words.addAll(List.of("--property", Quoting.properties(properties)));
         }
-        return command(words, pool.name());
+        return command(words, operand);
     }
 
     /** For a POSIX shell; ends at the first command that fails. */

@@ -2,6 +2,8 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.plan.DataSourcePlan;
+import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import java.util.LinkedHashMap;
@@ -36,8 +38,16 @@ enum Dialect {
     }
 
     Map<String, String> properties(PoolPlan pool) {
-        Map<String, String> all = text(pool.properties());
-        pool.secrets().forEach((name, secret) -> all.put(name, environment + secret.variable() + "}"));
+        return properties(pool.properties(), pool.secrets());
+    }
+
+    Map<String, String> properties(DataSourcePlan dataSource) {
+        return properties(dataSource.properties(), dataSource.secrets());
+    }
+
+    private Map<String, String> properties(Map<String, String> known, Map<String, Placeholder> secrets) {
+        Map<String, String> all = text(known);
+        secrets.forEach((name, secret) -> all.put(name, environment + secret.variable() + "}"));
         return all;
     }
 

@@ -5,6 +5,7 @@ import static io.github.backstop.migration.write.Dialect.LIBERTY;
 
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
@@ -50,10 +51,20 @@ final class LibertyServer {
                 element("jmsActivationSpec", specificationId(bean), Map.of(), LIBERTY.activation(port, bean));
             }
         }
+        plan.dataSources().forEach(this::dataSource);
         plan.applications().stream().filter(application -> application.archive().isPresent())
                 .map(ApplicationPlan::fileName).forEach(file -> xml.empty(file.endsWith(".jar") ? "ejbApplication"
                         : "application", Map.of("location", Dialect.text(file))));
         return xml.finish();
+    }
+
+    private void dataSource(DataSourcePlan dataSource) {
+        xml.open("dataSource", sorted(Map.of("id", dataSource.name(), "jndiName", Dialect.text(dataSource.jndiName()),
+                "type", dataSource.type())));
+        xml.open("jdbcDriver", Map.of(dataSource.type(), dataSource.className())).open("library");
+        dataSource.jars().forEach(jar -> xml.empty("file", Map.of("name", "${server.config.dir}/" + jar.path())));
+        xml.close().close().empty("connectionManager", Map.of("maxPoolSize", String.valueOf(dataSource.maximum())));
+        xml.empty("properties", LIBERTY.properties(dataSource)).close();
     }
 
     private void features(ServerPlan plan) {
@@ -63,6 +74,9 @@ final class LibertyServer {
         if (plan.applications().stream().filter(application -> application.archive().isPresent())
                 .flatMap(application -> application.modules().stream()).anyMatch(one -> one.module().isWeb())) {
             xml.text("feature", "servlet-6.0");
+        }
+        if (!plan.dataSources().isEmpty()) {
+            xml.text("feature", "jdbc-4.3");
         }
         xml.close();
     }

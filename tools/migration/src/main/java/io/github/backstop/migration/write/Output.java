@@ -3,6 +3,7 @@ package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.Archive;
 import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +47,12 @@ public final class Output {
         file(server.resolve("liberty-server.xml"), LibertyServer.xml(plan));
         file(server.resolve("report.txt"), Report.text(plan));
         secrets(server.resolve("secrets.env"), plan);
+        for (DataSourcePlan.DriverJar jar : plan.driverJars()) {
+            Files.createDirectories(server.resolve(jar.path()).getParent());
+            if (jar.original().isPresent()) {
+                Files.copy(jar.original().get(), server.resolve(jar.path()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
         Map<String, Map<String, BeanDescriptors>> beans = new TreeMap<>();
         plan.applications().forEach(application -> beans.put(application.name(), new TreeMap<>()));
         plan.ports().forEach(port -> port.beans().forEach(bean -> beans

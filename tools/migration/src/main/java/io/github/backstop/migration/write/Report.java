@@ -24,6 +24,8 @@ final class Report {
         plan.pools().forEach(pool -> lines.add(pool.type() + " " + pool.jndiName() + ": " + pool.properties()
                 + (pool.secrets().isEmpty() ? "" : ", and from secrets.env " + pool.secrets().keySet())));
         plan.destinations().forEach(one -> lines.add(one.type() + " " + one.jndiName() + ": " + one.properties()));
+        plan.dataSources().forEach(one -> lines.add("DataSource " + one.jndiName() + ": " + one.className() + " "
+                + one.properties()));
         for (ApplicationPlan application : plan.applications()) {
             lines.add("application " + application.name() + ": " + (application.archive().isPresent()
                     ? "converted to apps/" + application.fileName()

@@ -36,6 +36,7 @@ final class WildFlyCommands {
         }
         script.append("run-batch\n");
         line(":activate");
+        plan.dataSources().stream().map(WildFlyDataSources::script).forEach(script::append);
         return script.toString();
     }
 

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.cell.Resource;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The data sources of one new server. Only those that a reference uses are created, since each needs its driver. */
+final class DataSources {
+    private static final String DRIVER = "driver.";
+    private static final String CLASS = "provider.implementationClassName";
+    private static final String POOL_SIZE = "connectionPool.maxConnections";
+    /** WebSphere keeps settings of its own among the driver's. WildFly refuses a property that the driver lacks. */
+    private static final Pattern WEBSPHERE_PROPERTY = Pattern.compile("webSphere.*|validate(New|After)Connection.*"
+            + "|beginTranFor.*|oracle(9i)?Log.*|connRetr.*|dbFailOverEnabled|enableMultithreadedAccessDetection"
+            + "|reauthentication|jmsOnePhaseOptimization|preTestSQLString|errorDetectionModel|userDefinedErrorMap"
+            + "|nonTransactionalDataSource|freeResourcesOnClose|connectionSharing|enableClientInformation|enable2Phase"
+            + "|.*TrustedContext.*|unbindClientRerouteListFromJndi|transactionBranchesLooselyCoupled|useRRASetEquals"
+            + "|syncQueryTimeoutWithTransactionTimeout|optimizeDB2ForGetUseClose|commitOrRollbackOnCleanup"
+            + "|JDBCTimingThreshold", Pattern.CASE_INSENSITIVE);
+
+    private final Findings findings;
+    private final UniqueNames names;
+    private final Credentials credentials;
+    private final DriverJars drivers = new DriverJars();
+    private final Map<List<String>, DataSourcePlan> byNameAndAlias = new LinkedHashMap<>();
+    private final Set<String> used = new HashSet<>();
+
+    DataSources(Findings findings, UniqueNames names, Credentials credentials) {
+        this.findings = findings;
+        this.names = names;
+        this.credentials = credentials;
+    }
+
+    static boolean canCreate(Resource resource) {
+        return resource.isDataSource() && resource.get(CLASS).matches("\\w[\\w.]*")
+                && !resource.get("provider.classpath.text").isEmpty();
+    }
+
+    List<DataSourcePlan> all() {
+        return List.copyOf(byNameAndAlias.values());
+    }
+
+    boolean has(Resource dataSource) {
+        return used.contains(dataSource.jndiName());
+    }
+
+    /** Returns the JNDI name of the data source, or of a copy if the reference signs on with another alias. */
+    String withAlias(Resource dataSource, String alias) {
+        String own = Credentials.alias(dataSource);
+        if (used.add(dataSource.jndiName())) {
+            // A pool without credentials could not be recovered, so it takes those of its first reference.
+            String first = own.isEmpty() && dataSource.get(DRIVER + "user").isEmpty() ? alias : own;
+            byNameAndAlias.put(List.of(dataSource.jndiName(), first), create(dataSource, dataSource.jndiName(), first));
+        }
+        return byNameAndAlias.computeIfAbsent(List.of(dataSource.jndiName(), alias.isEmpty() ? own : alias), key ->
+                create(dataSource, names.claim(dataSource.jndiName() + "_" + UniqueNames.plain(alias)), alias))
+                .jndiName();
+    }
+
+    private DataSourcePlan create(Resource dataSource, String jndiName, String alias) {
+        Attributes from = Attributes.of("data source", dataSource, findings);
+        from.withoutEffect("label", "provider.name", "provider.description", "provider.providerType",
+                DRIVER + "name", DRIVER + "description");
+        from.withoutEffect("internal to WebSphere", "relationalResourceAdapter", "datasourceHelperClassname");
+        if (!alias.equals(Credentials.alias(dataSource))) {
+            from.override("mapping.authDataAlias", alias, "a reference");
+            from.override("authDataAlias", alias, "a reference");
+        }
+        if (!alias.isEmpty()) {
+            from.withoutEffect("the alias wins", DRIVER + "user", DRIVER + "password");
+        }
+        Map<String, String> properties = driverProperties(from);
+        Map<String, Placeholder> secrets = new LinkedHashMap<>();
+        credentials.signOn(jndiName, "user", from, properties, secrets);
+        credentials.unresolved(jndiName, from, properties, secrets);
+        String className = from.take(CLASS);
+        boolean xa = from.takeIf("provider.xa", "true") || className.contains("XA");
+        int maximum = Numbers.isIn(from.peek(POOL_SIZE), 1, Integer.MAX_VALUE)
+                ? Integer.parseInt(from.take(POOL_SIZE)) : 10;
+        List<DataSourcePlan.DriverJar> jars = drivers.take(from);
+        Stream.of(Rules.DATA_SOURCE, Rules.POOLS).forEach(rules -> Rule.apply(rules, from));
+        from.reportRemaining("set it on the new server's data source if you need it");
+        from.report(Finding.Kind.DATA_SOURCE, "gets the new server's isolation level and connection validation; "
+                + "check them, because WebSphere chose both for each database");
+        return new DataSourcePlan(jndiName, names.claim(PoolPlan.nameOf(jndiName)), className, xa, maximum, jars,
+                properties, secrets);
+    }
+
+    private static Map<String, String> driverProperties(Attributes from) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        for (String attribute : from.names(DRIVER)) {
+            String name = attribute.substring(DRIVER.length());
+            if (WEBSPHERE_PROPERTY.matcher(name).matches()) {
+                from.takeIf(attribute, "false");
+            } else if (name.matches("[A-Za-z]\\w*")) {
+                properties.put(name, from.take(attribute));
+            }
+        }
+        return properties;
+    }
+}

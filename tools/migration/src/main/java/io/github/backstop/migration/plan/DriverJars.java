@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.plan;
+
+import io.github.backstop.migration.plan.DataSourcePlan.DriverJar;
+import io.github.backstop.migration.plan.Finding.Kind;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the jars of JDBC drivers at the paths that the cell has for them. */
+final class DriverJars {
+    private final UniqueNames names = new UniqueNames();
+    private final Map<String, DriverJar> byLocation = new HashMap<>();
+
+    /** Only the first jar is required: WebSphere's templates also list optional ones, and it skips missing files. */
+    List<DriverJar> take(Attributes from) {
+        List<DriverJar> jars = new ArrayList<>();
+        for (String attribute : from.names("provider.classpath.text")) {
+            String location = from.take(attribute);
+            DriverJar jar = byLocation.computeIfAbsent(location, this::find);
+            boolean required = jars.isEmpty();
+            if (jar.original().isEmpty()) {
+                from.report(Kind.EXTERNAL_FILE, "uses " + location + ", which is not a readable jar on this machine; "
+                        + (required ? "copy the driver to " + jar.path() : "install it too if the driver needs it"));
+            }
+            if (required || jar.original().isPresent()) {
+                jars.add(jar);
+            }
+        }
+        return jars.stream().distinct().toList();
+    }
+
+    private DriverJar find(String location) {
+        File file = new File(location);
+        boolean found = location.endsWith(".jar") && file.isAbsolute() && file.isFile() && file.canRead();
+        String name = UniqueNames.plain(location.replaceAll("^.*[/\\\\]|\\.jar$", ""));
+        return new DriverJar("drivers/" + names.claim(name) + ".jar",
+                found ? Optional.of(file.toPath()) : Optional.empty());
+    }
+}

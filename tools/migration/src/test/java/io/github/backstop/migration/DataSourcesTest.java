@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DataSourcesTest {
+    private static final String DB2 = "com.ibm.db2.jcc.DB2XADataSource";
+    private static final String REFERENCE = "<resource-ref name='jdbc/db' binding-name='jdbc/Claims'/>";
+
+    @TempDir
+    private Path directory;
+
+    private TestCell cell(String className, String references, String... properties) throws IOException {
+        String provider = """
+                <JDBCProvider name='DB2' implementationClassName='%s'>
+                  <classpath>${DRIVERS}/db2jcc4.jar</classpath><classpath>${DRIVERS}/pdq.jar</classpath>
+                  <factories xmi:type='resources.jdbc:DataSource' jndiName='jdbc/Claims' authDataAlias='db'>
+                    <propertySet>%s</propertySet><connectionPool maxConnections='25'/>
+                  </factories>
+                </JDBCProvider></xmi:XMI>
+                """.formatted(className, Stream.of(properties)
+                .map(pair -> "<resourceProperties name='" + pair.replaceFirst("=", "' value='") + "'/>")
+                .collect(Collectors.joining()));
+        return new TestCell(directory).replace("resources.xml", "</xmi:XMI>", provider)
+                .write("security.xml", "<Security><authDataEntries alias='db' userId='claims'/></Security>")
+                .replace(TestCell.BINDING, "</message-driven>", references + "</message-driven>");
+    }
+
+    @Test
+    void createsAReferencedDataSourceOnEveryServerAndCopiesItsDriver() throws Exception {
+        Files.writeString(directory.resolve("db2jcc4.jar"), "driver");
+        TestCell cell = cell(DB2, REFERENCE, "databaseName=CLAIMS").variables("", "DRIVERS=" + directory);
+
+        assertThat(cell.migrate()).contains("pdq.jar, which is not a readable jar", "BSTP0707I")
+                .doesNotContain("BSTP0701W", "BSTP0512W");
+        assertThat(cell.written("drivers/db2jcc4.jar")).isEqualTo("driver");
+        assertThat(cell.written("secrets.env")).contains("MQ_DB_PASSWORD=\n");
+        for (String file : List.of("payara.sh", "wildfly.cli", "liberty-server.xml")) {
+            assertThat(cell.written(file)).contains(DB2, "drivers/db2jcc4.jar", "databaseName", "MQ_DB_PASSWORD}", "25")
+                    .doesNotContain("pdq");
+        }
+    }
+
+    @Test
+    void saysWhereToPutAMissingDriver() throws Exception {
+        assertThat(cell(DB2, REFERENCE).migrate()).contains("copy the driver to drivers/db2jcc4.jar");
+    }
+
+    @Test
+    void reportsWhatIsNotADriverProperty() throws Exception {
+        TestCell cell = cell(DB2, REFERENCE, "portNumber=50000", "webSphereDefaultIsolationLevel=2",
+                "reauthentication=false", "a:remove()=1");
+
+        assertThat(cell.migrate()).contains("webSphereDefaultIsolationLevel=2, which is not", "a:remove()=1, which");
+        assertThat(cell.plan().dataSources().get(0).properties())
+                .isEqualTo(Map.of("portNumber", "50000", "user", "claims"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc:oracle:thin:app/sesame@db:1521:X", "jdbc:db2://db/X:password=sesame;",
+        "jdbc:mysql://app:sesame@db/x"})
+    void turnsAUrlWithAPasswordIntoAPlaceholder(String url) throws Exception {
+        TestCell cell = cell(DB2, REFERENCE, "URL=${DB}").variables("", "DB=" + url);
+
+        assertThat(cell.migrate() + cell.written("payara.sh")).contains("MQ_JDBC_CLAIMS_URL").doesNotContain("sesame");
+    }
+
+    @Test
+    void keepsAnOracleUrlWithoutAPassword() throws Exception {
+        assertThat(cell(DB2, REFERENCE, "URL=jdbc:oracle:thin:@db:1521:X").migrate()).contains("thin:@db:1521:X");
+    }
+
+    @Test
+    void givesAReferenceWithAnotherAliasItsOwnPool() throws Exception {
+        TestCell cell = cell(DB2, REFERENCE + "<resource-ref name='jdbc/audit' binding-name='jdbc/Claims'>"
+                + "<authentication-alias name='auditor'/></resource-ref>");
+
+        assertThat(cell.migrate()).contains("jdbc/db -> jdbc/Claims\n", "jdbc/audit -> jdbc/Claims_auditor");
+        assertThat(cell.plan().dataSources()).extracting(plan -> plan.secrets().get("password").variable())
+                .containsExactly("MQ_DB_PASSWORD", "MQ_AUDITOR_PASSWORD");
+        assertThat(cell.descriptor("ibm-ejb-jar-bnd.xml")).doesNotContain("authentication-alias");
+    }
+
+    @Test
+    void keepsALocalDataSourceLocal() throws Exception {
+        TestCell cell = cell("com.ibm.db2.jcc.DB2ConnectionPoolDataSource", REFERENCE, "databaseName=CLAIMS");
+        cell.migrate();
+
+        assertThat(cell.written("payara.sh")).contains("--restype javax.sql.ConnectionPoolDataSource");
+        assertThat(cell.written("wildfly.cli")).contains(" datasource-class=com.ibm.db2.jcc.DB2SimpleDataSource");
+    }
+
+    @Test
+    void reportsADataSourceThatNoReferenceUses() throws Exception {
+        TestCell cell = cell(DB2, "", "databaseName=CLAIMS");
+
+        assertThat(cell.migrate()).contains("jdbc/Claims is not migrated: no resource", "databaseName=CLAIMS");
+        assertThat(cell.written("payara.sh")).doesNotContain("jdbc");
+    }
+
+    @Test
+    void reportsResourcesDefinedWithinAnApplication() throws Exception {
+        TestCell cell = cell(DB2, REFERENCE, "URL=jdbc:db2://db/X:password=sesame;");
+        cell.write("applications/claims.ear/deployments/claims/resources.xml", cell.read("resources.xml"));
+
+        assertThat(cell.migrate()).contains("jms/ClaimsIn is not migrated: it is defined within claims.ear",
+                "jdbc/Claims is not migrated: it is defined within claims.ear").doesNotContain("sesame");
+    }
+}
