@@ -7,7 +7,6 @@ import io.github.backstop.port.ListenerPortBuilder;
 import io.github.backstop.port.cluster.ClusterMember;
 import io.github.backstop.port.management.LeftPort;
 import io.github.backstop.port.management.PortRegistration;
-import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.retention.LeftState;
@@ -18,10 +17,12 @@ import io.github.backstop.ra.asf.AsfConsumer;
 import io.github.backstop.ra.cluster.ControlTopic;
 import io.github.backstop.ra.cluster.MemberName;
 import io.github.backstop.ra.config.ActivationConfig;
+import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.consumer.MarkingConsumer;
 import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.delegate.JmsMessages;
+import io.github.backstop.ra.delegate.JmsQueueProbe;
 import io.github.backstop.ra.delegate.WrappedAdapter;
 import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.InboundEngine;
@@ -35,20 +36,20 @@ import io.github.backstop.ra.overlay.BackoutRequeue;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.requeue.MqMessages;
-import io.github.backstop.ra.requeue.QueueDepthWatch;
+import io.github.backstop.ra.requeue.MqQueueProbe;
 import io.github.backstop.ra.requeue.SourceQueue;
+import io.github.backstop.ra.watch.PortWatch;
+import io.github.backstop.ra.watch.QueueProbe;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.time.Clock;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /** A message-driven bean with its listener port, from activation to deactivation. */
 final class EndpointActivation implements AutoCloseable {
@@ -64,8 +65,8 @@ final class EndpointActivation implements AutoCloseable {
     private final boolean restored;
     private final ServerThreads threads;
     private final AtomicBoolean closed = new AtomicBoolean();
-    // null on a topic of IBM MQ, or where the port was there before
-    private QueueDepthWatch watch;
+    // does nothing on a topic of IBM MQ, or where the port was there before
+    private Runnable startWatch = () -> { };
     // null unless the bean consumes from a queue of IBM MQ
     private final MqMessages queueMessages;
 
@@ -116,9 +117,8 @@ final class EndpointActivation implements AutoCloseable {
             DeliveryLedger ledger = source.ledger();
             JmsMessages messages = new JmsMessages(identity.name(), beanClass(), source, ledger, threads.work(),
                     () -> port().snapshot().settings());
-            int most = config.queueWatch().most();
-            watch = watch(identity.name(), () -> messages.look(most), threads);
-            messages.watchedBy(watch::seen);
+            JmsQueueProbe probe = messages.probe(config.queueWatch().most());
+            messages.sampledBy(watch(identity.name(), probe, probe.factoryName()));
             builder.ledger(ledger).messages(messages);
         } else {
             builder.cluster(new ClusterMember(MemberName.get(), new ControlTopic(identity.name(),
@@ -126,8 +126,9 @@ final class EndpointActivation implements AutoCloseable {
                     Clock.systemUTC()));
         }
         if (config.delegate().isEmpty() && config.subscription().isEmpty()) {
-            watch = watch(identity.name(), queueMessages::look, threads);
-            queueMessages.watchedBy(watch);
+            ConnectionSettings connection = config.connection().withoutClientId();
+            queueMessages.watchedBy(watch(identity.name(), new MqQueueProbe(new MqConnections(connection), origin,
+                    () -> port().snapshot().settings()), connection));
             builder.messages(queueMessages);
         }
         PortNames.stateFile(factory, config, identity.name()).ifPresent(builder::memory);
@@ -136,9 +137,10 @@ final class EndpointActivation implements AutoCloseable {
                 .work(threads.work()).scheduler(threads.scheduler()).listener(sameQueue).build();
     }
 
-    private QueueDepthWatch watch(String name, Supplier<List<QueueDepth>> look, ServerThreads threads) {
-        return new QueueDepthWatch(name, config.queueWatch(), look, Clock.systemUTC(), threads.work(),
-                threads.scheduler());
+    private PortWatch watch(String name, QueueProbe probe, Object connection) {
+        PortWatch watch = new PortWatch(name, probe);
+        startWatch = () -> port().onClose(threads.queueWatches().start(watch, connection, config.queueWatch()));
+        return watch;
     }
 
     private Class<?> beanClass() {
@@ -213,10 +215,7 @@ final class EndpointActivation implements AutoCloseable {
     void open(Optional<LeftState> left) {
         PortRegistration.register(port());
         port().open(left);
-        if (watch != null) {
-            port().onClose(watch::close);
-            watch.start();
-        }
+        startWatch.run();
         if (config.delegate().isEmpty()) {
             PortDeadLetters.register(port(), config.connection(), origin, threads);
         }

@@ -3,11 +3,13 @@ package io.github.backstop.ra;
 
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
+import io.github.backstop.ra.watch.QueueWatches;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Clock;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
@@ -15,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 final class ServerThreads implements AutoCloseable {
     private final BootstrapContext context;
     private final WorkManager workManager;
+    private final QueueWatches queueWatches;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "backstop-timer");
         thread.setDaemon(true);
@@ -26,6 +29,12 @@ final class ServerThreads implements AutoCloseable {
         this.context = context;
         workManager = context.getWorkManager();
         timer.setRemoveOnCancelPolicy(true);
+        queueWatches = new QueueWatches(Clock.systemUTC(), work(), scheduler());
+    }
+
+    /** The polls that all ports share on these threads. */
+    QueueWatches queueWatches() {
+        return queueWatches;
     }
 
     WorkManager workManager() {

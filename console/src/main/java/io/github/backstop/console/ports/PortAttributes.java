@@ -19,7 +19,7 @@ final class PortAttributes {
         "Destination", "Delivered", "Committed", "RolledBack", "MaximumRetries", "MaximumSessions", "ActiveSessions",
         "LastFailedMessageId", "LastFailedDeliveryCount", "LastFailure", "LastFailureTime", "Engine",
         "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
-        "Stops", "Dispositions", "QueueDepths", "Cluster", "Problem", "Stalled", "Starting"};
+        "Stops", "Dispositions", "QueueDepths", "WatchedQueues", "Cluster", "Problem", "Stalled", "Starting"};
 
     private final Map<String, Object> values = new HashMap<>();
 
@@ -59,7 +59,7 @@ final class PortAttributes {
 
     /** Empty for a port that does not watch them. */
     List<QueueSignal> queues() {
-        return values.get("QueueDepths") instanceof CompositeData[] queues
+        return values.getOrDefault("WatchedQueues", values.get("QueueDepths")) instanceof CompositeData[] queues
                 ? Stream.of(queues).map(QueueSignal::of).toList() : List.of();
     }
 

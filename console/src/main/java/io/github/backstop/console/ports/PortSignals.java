@@ -4,6 +4,7 @@ package io.github.backstop.console.ports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A port as programs watch it.
@@ -13,4 +14,22 @@ import java.util.Map;
  * @param failingSince when the message in its way failed first, as far as that is remembered; null: there is none
  */
 public record PortSignals(PortView view, Map<String, Long> stops, Map<String, Long> dispositions, Instant failingSince,
-        List<QueueSignal> queues) { }
+        List<QueueSignal> queues) {
+
+    public Optional<QueueSignal> input() {
+        return queue("INPUT");
+    }
+
+    public Optional<QueueSignal> backout() {
+        return queue("BACKOUT");
+    }
+
+    public Optional<QueueSignal> deadLetter() {
+        return queue("DEAD_LETTER");
+    }
+
+    /** Empty if the port has no such queue or its depth is unknown. */
+    public Optional<QueueSignal> queue(String place) {
+        return queues.stream().filter(queue -> queue.place().equals(place)).findFirst();
+    }
+}

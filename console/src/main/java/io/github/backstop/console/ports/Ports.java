@@ -68,6 +68,12 @@ public final class Ports {
         }, PortSignals::view);
     }
 
+    /** As {@link #signals}, with current queue depths if the queue managers answer promptly. */
+    public List<PortSignals> withQueues() {
+        DepthRefresh.run(server, server.queryNames(name("*"), null));
+        return signals();
+    }
+
     private Instant failingSince(PortView view) {
         Object times = failure(view.name(), view.lastFailedMessageId()).map(known -> known.get("times")).orElse(null);
         return times instanceof String[] all && all.length > 0 ? Instant.parse(all[0]) : null;

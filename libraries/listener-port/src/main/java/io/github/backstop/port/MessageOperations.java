@@ -11,6 +11,7 @@ import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
+import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.text.SafeText;
 import java.time.Clock;
 import java.util.List;
@@ -55,6 +56,11 @@ public final class MessageOperations {
     /** As {@link QueuedMessages#depths}. */
     public List<QueueDepth> depths() {
         return messages.depths();
+    }
+
+    /** As {@link QueuedMessages#watchedQueues}. */
+    public Optional<WatchedQueues> watchedQueues() {
+        return messages.watchedQueues();
     }
 
     /**

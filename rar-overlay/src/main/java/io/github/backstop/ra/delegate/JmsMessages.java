@@ -9,6 +9,7 @@ import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
+import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortSettings;
@@ -20,13 +21,11 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
-import jakarta.jms.Session;
 import java.io.Serializable;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -43,6 +42,7 @@ public final class JmsMessages implements QueuedMessages {
     private final JmsFacts facts;
     private final DetachedCalls calls;
     private volatile Supplier<List<QueueDepth>> seen = List::of;
+    private volatile WatchedQueues watch;
 
     /**
      * @param port     for logs
@@ -110,21 +110,37 @@ public final class JmsMessages implements QueuedMessages {
         return seen.get();
     }
 
+    /** What {@link #watchedQueues} and {@link #depths} answer from then on. */
+    public void sampledBy(WatchedQueues queues) {
+        watch = queues;
+        watchedBy(queues::depths);
+    }
+
+    @Override
+    public Optional<WatchedQueues> watchedQueues() {
+        return Optional.ofNullable(watch);
+    }
+
+    /** Returns what reads the depths of the port's queues, counting up to {@code most} messages on each. */
+    public JmsQueueProbe probe(int most) {
+        return new JmsQueueProbe(this, source, places, most);
+    }
+
     /**
      * Backout and dead-letter queue now, as far as there are such.
      *
      * @param most messages that are counted: to browse them is Jakarta Messaging's only way to learn how many there are
      */
     public List<QueueDepth> look(int most) {
-        return places.watched().isEmpty() ? List.of() : on((factory, fate) -> {
-            List<QueueDepth> found = new ArrayList<>();
-            for (Map.Entry<MessagePlace, JmsPlace> place : places.watched().entrySet()) {
-                try (Connection connection = factory.createConnection()) {
-                    Session session = place.getValue().session(connection);
-                    found.add(place.getValue().depth(place.getKey(), session, most));
-                }
+        return places.watched().entrySet().stream().map(place -> depth(place.getKey(), place.getValue(), most))
+                .toList();
+    }
+
+    QueueDepth depth(MessagePlace kind, JmsPlace place, int most) {
+        return on((factory, fate) -> {
+            try (Connection connection = factory.createConnection()) {
+                return place.depth(kind, place.session(connection), most);
             }
-            return found;
         });
     }
 

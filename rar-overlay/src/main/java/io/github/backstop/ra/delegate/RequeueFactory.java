@@ -12,7 +12,7 @@ import java.util.Optional;
 final class RequeueFactory {
     private RequeueFactory() { }
 
-    private static String name(DelegateSettings settings) {
+    static String name(DelegateSettings settings) {
         return settings.requeueFactory().isBlank() ? settings.adapter().lookup() : settings.requeueFactory();
     }
 

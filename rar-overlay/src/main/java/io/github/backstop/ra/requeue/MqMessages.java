@@ -12,17 +12,14 @@ import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.MessageVerb;
-import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
+import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,16 +28,13 @@ import java.util.function.Supplier;
 
 /** What operators do with messages on IBM MQ, as the port's own user, on a connection that is made for each call. */
 public final class MqMessages implements QueuedMessages {
-    /** Messages that the age of the oldest is sought among. */
-    private static final int OLDEST_OF = 100;
-
     private final String port;
     private final MqConnections connections;
     private final SourceQueue source;
     private final String queue;
     private final Supplier<List<MqMessages>> ports;
     private final Supplier<PortSettings> settings;
-    private volatile QueueDepthWatch watch;
+    private volatile WatchedQueues watch;
 
     /**
      * @param port     for logs
@@ -123,54 +117,13 @@ public final class MqMessages implements QueuedMessages {
         }
     }
 
-    /** What {@link #depths} answers from then on. */
-    public void watchedBy(QueueDepthWatch one) {
-        watch = one;
+    public void watchedBy(WatchedQueues queues) {
+        watch = queues;
     }
 
     @Override
-    public List<QueueDepth> depths() {
-        QueueDepthWatch looking = watch;
-        return looking == null ? List.of() : looking.seen();
-    }
-
-    /** Backout and dead-letter queue now, as far as there are such. */
-    public List<QueueDepth> look() {
-        return on(manager -> {
-            List<QueueDepth> found = new ArrayList<>();
-            look(manager, MessagePlace.BACKOUT, backoutQueue(manager), found);
-            look(manager, MessagePlace.DEAD_LETTER, QueueInquiry.deadLetterQueue(manager), found);
-            return found;
-        });
-    }
-
-    private static void look(MQQueueManager manager, MessagePlace place, String name, List<QueueDepth> found)
-            throws MQException {
-        if (name.isEmpty()) {
-            return;
-        }
-        try {
-            int depth = QueueInquiry.depth(manager, QueueInquiry.baseName(manager, name));
-            found.add(new QueueDepth(place, name, depth, oldest(manager, name)));
-        } catch (MQException e) {
-            // a queue elsewhere has no depth here; one that is missing was warned of when the port started
-            if (e.getReason() != CMQC.MQRC_SELECTOR_NOT_FOR_TYPE && e.getReason() != CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
-                throw e;
-            }
-        }
-    }
-
-    /** Messages of higher priority come first: the very oldest may be behind those that are looked at. */
-    private static Instant oldest(MQQueueManager manager, String name) throws MQException {
-        try {
-            return QueueView.of(manager, name).browse(OLDEST_OF, message -> "").stream().map(QueuedMessage::putTime)
-                    .filter(time -> !time.isBlank()).map(Instant::parse).min(Comparator.naturalOrder()).orElse(null);
-        } catch (MQException e) {
-            if (e.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
-                return null;
-            }
-            throw e;
-        }
+    public Optional<WatchedQueues> watchedQueues() {
+        return Optional.ofNullable(watch);
     }
 
     private QueueView view(MQQueueManager manager, MessagePlace place) throws MQException {

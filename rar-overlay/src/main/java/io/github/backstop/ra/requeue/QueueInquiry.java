@@ -62,7 +62,7 @@ public final class QueueInquiry {
                 numbers[1] == CMQC.MQQT_ALIAS ? name(names, CMQC.MQ_Q_NAME_LENGTH) : "");
     }
 
-    private static String name(byte[] names, int offset) {
+    static String name(byte[] names, int offset) {
         return new String(names, offset, CMQC.MQ_Q_NAME_LENGTH, StandardCharsets.US_ASCII).strip();
     }
 

@@ -189,6 +189,18 @@ public interface ListenerPortMXBean {
     /** Backout and dead-letter queue as they were last looked at (queueWatchInterval); empty before the first look. */
     List<OpenQueueDepth> getQueueDepths();
 
+    /** The input, backout and dead-letter queues at the last poll, in any state. Unreadable queues are left out. */
+    default List<OpenQueueSample> getWatchedQueues() {
+        return List.of();
+    }
+
+    /**
+     * Polls the queues in the background, unless the last poll is recent enough or queueWatchInterval is 0.
+     *
+     * @param waitMillis for the result, counted from the start of the poll
+     */
+    default void refreshWatchedQueues(long maxAgeMillis, long waitMillis) { }
+
     /**
      * The first messages on one of the port's queues, in the order in which they will be got; those that somebody works
      * on are not among them.

@@ -221,6 +221,18 @@ final class ManagedPort implements ListenerPortMXBean {
     }
 
     @Override
+    public List<OpenQueueSample> getWatchedQueues() {
+        return port.messages().watchedQueues().stream().flatMap(queues -> queues.samples().stream())
+                .map(OpenQueueSample::new).toList();
+    }
+
+    @Override
+    public void refreshWatchedQueues(long maxAgeMillis, long waitMillis) {
+        port.messages().watchedQueues()
+                .ifPresent(queues -> queues.refresh(Duration.ofMillis(maxAgeMillis), Duration.ofMillis(waitMillis)));
+    }
+
+    @Override
     public List<OpenMessage> browseMessages(String place, int most) {
         return plainly(() -> port.messages().browse(MessagePlace.of(place), most).stream()
                 .map(OpenMessage::of).toList());

@@ -49,7 +49,12 @@ public interface QueuedMessages {
 
     /** Backout and dead-letter queue as they were last looked at; asks nobody. Empty if nobody looks. */
     default List<QueueDepth> depths() {
-        return List.of();
+        return watchedQueues().map(WatchedQueues::depths).orElse(List.of());
+    }
+
+    /** Empty if the port's queues are not polled. */
+    default Optional<WatchedQueues> watchedQueues() {
+        return Optional.empty();
     }
 
     /**

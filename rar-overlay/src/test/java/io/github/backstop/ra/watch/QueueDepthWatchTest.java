@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.requeue;
+package io.github.backstop.ra.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
+import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.ra.config.QueueWatchSettings;
 import io.github.backstop.ra.server.AdapterLog;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,20 +29,29 @@ class QueueDepthWatchTest {
     private List<QueueDepth> queues = List.of();
     private boolean refuses;
     private boolean noThread;
+    private boolean silent;
+    private final Deque<Runnable> hanging = new ArrayDeque<>();
+    private Instant now = NOW;
+    private Runnable stop;
+    private final QueueWatches watches = new QueueWatches(((InstantSource) () -> now).withZone(ZoneOffset.UTC),
+            this::work, (delay, task) -> {
+                waiting.add(task);
+                return () -> waiting.remove(task);
+            });
 
     @AfterEach
     void closeLog() {
         log.close();
     }
 
-    private QueueDepthWatch watch(int seconds) {
-        QueueDepthWatch watch = new QueueDepthWatch("orders",
-                new QueueWatchSettings(Duration.ofSeconds(seconds), 10, Duration.ofHours(1)), this::look,
-                Clock.fixed(NOW, ZoneOffset.UTC), this::work, (delay, task) -> {
-                    waiting.add(task);
-                    return () -> waiting.remove(task);
-                });
-        watch.start();
+    private PortWatch watch(int seconds) {
+        return watch("orders", "app", seconds, this::look);
+    }
+
+    private PortWatch watch(String port, String user, int seconds, Supplier<List<QueueDepth>> look) {
+        PortWatch watch = new PortWatch(port, (place, poll) -> look.get().stream().filter(one -> one.place() == place)
+                .findFirst().map(one -> new QueueSample(one, one.queue(), "QM1", "QM1_id", false, now)));
+        stop = watches.start(watch, user, new QueueWatchSettings(Duration.ofSeconds(seconds), 10, Duration.ofHours(1)));
         return watch;
     }
 
@@ -55,7 +66,11 @@ class QueueDepthWatchTest {
         if (noThread) {
             throw new RejectedExecutionException();
         }
-        task.run();
+        if (silent) {
+            hanging.add(task);
+        } else {
+            task.run();
+        }
     }
 
     private void intervalPasses() {
@@ -72,13 +87,13 @@ class QueueDepthWatchTest {
 
     @Test
     void looksOnceInEachIntervalAndKeepsWhatItSaw() {
-        QueueDepthWatch watch = watch(60);
-        assertThat(watch.seen()).isEmpty();
+        PortWatch watch = watch(60);
+        assertThat(watch.depths()).isEmpty();
         queues = backoutQueue(3, NOW);
 
         intervalPasses();
 
-        assertThat(watch.seen()).isEqualTo(queues);
+        assertThat(watch.depths()).isEqualTo(queues);
         assertThat(waiting).hasSize(1);
         assertThat(lines()).isEmpty();
     }
@@ -119,7 +134,7 @@ class QueueDepthWatchTest {
 
     @Test
     void saysOnceThatItMayNotLookAndLooksAgain() {
-        QueueDepthWatch watch = watch(60);
+        PortWatch watch = watch(60);
         queues = backoutQueue(1, NOW);
         refuses = true;
         intervalPasses();
@@ -129,12 +144,12 @@ class QueueDepthWatchTest {
         refuses = false;
         intervalPasses();
 
-        assertThat(watch.seen()).hasSize(1);
+        assertThat(watch.depths()).hasSize(1);
     }
 
     @Test
     void withoutAThreadItWaitsForTheNextInterval() {
-        QueueDepthWatch watch = watch(60);
+        PortWatch watch = watch(60);
         queues = backoutQueue(1, NOW);
         noThread = true;
         intervalPasses();
@@ -142,15 +157,75 @@ class QueueDepthWatchTest {
 
         intervalPasses();
 
-        assertThat(watch.seen()).hasSize(1);
+        assertThat(watch.depths()).hasSize(1);
     }
 
     @Test
     void looksNoMoreOnceItIsClosed() {
-        QueueDepthWatch watch = watch(60);
+        watch(60);
 
-        watch.close();
+        stop.run();
 
         assertThat(waiting).isEmpty();
+    }
+
+    @Test
+    void portsThatConnectAlikeShareATimerUntilTheLastOneLeaves() {
+        PortWatch first = watch(60);
+        watch("orders2", "app", 60, this::look);
+        assertThat(waiting).hasSize(1);
+        queues = backoutQueue(1, NOW);
+
+        stop.run();
+        intervalPasses();
+
+        assertThat(first.depths()).isEqualTo(queues);
+    }
+
+    @Test
+    void aSharedQueueIsReportedOnceEvenIfOneUserMayNotBrowseIt() {
+        watch(60);
+        watch("orders2", "other", 60, () -> backoutQueue(1, null));
+        watch("orders3", "third", 60, this::look);
+        queues = backoutQueue(1, NOW.minus(Duration.ofDays(1)));
+
+        for (int poll = 0; poll < 6; poll++) {
+            intervalPasses();
+        }
+
+        assertThat(lines()).singleElement().asString().contains("on queue manager QM1");
+    }
+
+    @Test
+    void aRefreshPollsOnlyIfTheLastPollIsOlderThanAsked() {
+        PortWatch watch = watch(60);
+        watch.refresh(Duration.ofSeconds(2), Duration.ZERO);
+        queues = backoutQueue(1, NOW);
+        watch.refresh(Duration.ofSeconds(2), Duration.ZERO);
+        assertThat(watch.depths()).isEmpty();
+
+        now = NOW.plusSeconds(2);
+        watch.refresh(Duration.ofSeconds(2), Duration.ZERO);
+
+        assertThat(watch.depths()).isEqualTo(queues);
+    }
+
+    @Test
+    void aSilentNetworkTakesOneThreadBlocksNoCallerAndMakesDepthsUnknown() {
+        PortWatch watch = watch(60);
+        queues = backoutQueue(1, NOW);
+        intervalPasses();
+        silent = true;
+        watch.refresh(Duration.ZERO, Duration.ofMillis(1));
+        assertThat(watch.depths()).isEqualTo(queues);
+
+        now = NOW.plus(Duration.ofHours(1));
+        intervalPasses();
+        watch.refresh(Duration.ZERO, Duration.ofHours(1));
+
+        assertThat(hanging).hasSize(1);
+        assertThat(watch.depths()).isEmpty();
+        hanging.remove().run();
+        assertThat(watch.depths()).isEqualTo(queues);
     }
 }

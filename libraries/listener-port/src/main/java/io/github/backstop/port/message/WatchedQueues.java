@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.message;
+
+import java.time.Duration;
+import java.util.List;
+
+/** A port's input, backout and dead-letter queues as last polled. No method uses the network on the caller's thread. */
+public interface WatchedQueues {
+
+    /** Returns the queues that could be read at the last poll. */
+    List<QueueSample> samples();
+
+    /**
+     * Starts a poll unless one is running or the last one is younger than {@code maxAge}.
+     *
+     * @param wait for its result, counted from the start of the poll: a poll that hangs delays no later caller
+     */
+    void refresh(Duration maxAge, Duration wait);
+
+    /** Returns the backout and dead-letter queues only. */
+    default List<QueueDepth> depths() {
+        return samples().stream().map(QueueSample::depth).filter(queue -> queue.place() != MessagePlace.INPUT).toList();
+    }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.watch;
+
+import io.github.backstop.port.message.MessagePlace;
+import io.github.backstop.port.message.QueueSample;
+import java.util.Optional;
+
+/** Reads the depths of one port's queues. */
+public interface QueueProbe {
+
+    /**
+     * May wait for the network.
+     *
+     * @return empty if the port has no such queue, or the queue is not local
+     * @throws RuntimeException if the queue cannot be read; its message is logged
+     */
+    Optional<QueueSample> sample(MessagePlace place, QueuePoll poll);
+}
