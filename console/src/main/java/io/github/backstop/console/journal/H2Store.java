@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.journal;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Properties;
+
+/** An embedded H2 file. It opens no socket, and a file lock that ends with the process keeps other servers out. */
+final class H2Store implements Store {
+
+    private static final int ALREADY_OPEN = 90_020;
+    private static final int MAX_SERVERS = 16;
+
+    /** H2's own shutdown hook would close the file before the last entries are written. */
+    private static final String OPTIONS = ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH"
+            + ";DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;LOCK_TIMEOUT=30000";
+
+    private final Path directory;
+    private volatile Path file;
+
+    // guarded by this
+    private boolean mayChooseFile;
+    private Connection keeper; // H2 closes the file with its last connection
+
+    /** In a shared directory, each server takes the first file that no other one has open. */
+    H2Store(Path directory, boolean shared) {
+        this.directory = directory;
+        mayChooseFile = shared;
+        file = directory.resolve("journal");
+    }
+
+    @Override
+    public String name() {
+        return file + ".mv.db";
+    }
+
+    @Override
+    public synchronized Connection connect() throws SQLException {
+        if (keeper == null) {
+            keeper = openFile();
+            mayChooseFile = false;
+        }
+        return newConnection();
+    }
+
+    private Connection openFile() throws SQLException {
+        if (directory.toString().contains(";")) {
+            throw new SQLException("H2 cannot use " + directory + ", because the path contains a semicolon");
+        }
+        try {
+            PrivateDirectory.create(directory);
+        } catch (IOException e) {
+            throw new SQLException("cannot create " + directory + " (" + e + "); set backstop.journal.directory", e);
+        }
+        for (int server = 1;; server++) {
+            try {
+                return newConnection();
+            } catch (SQLException e) {
+                if (e.getErrorCode() != ALREADY_OPEN) {
+                    throw e;
+                } else if (!mayChooseFile || server == MAX_SERVERS) {
+                    throw new SQLException(name() + " is in use by another process; give each server its own "
+                            + "backstop.journal.directory, or share a PostgreSQL database", e);
+                }
+                file = directory.resolve("journal-" + (server + 1));
+            }
+        }
+    }
+
+    private Connection newConnection() throws SQLException {
+        // Without "retry:", interrupting one thread would close the file for all of them.
+        return H2Loader.driver().connect("jdbc:h2:retry:" + file + OPTIONS, new Properties());
+    }
+
+    @Override
+    public void checkpoint() throws SQLException {
+        try (Connection connection = connect()) {
+            Sql.execute(connection, "checkpoint");
+        }
+    }
+
+    @Override
+    public synchronized void release() {
+        if (keeper == null) {
+            return;
+        }
+        try (Connection last = keeper) {
+            keeper = null;
+            Sql.execute(last, "shutdown");
+        } catch (SQLException closedByAnError) {
+            // H2 recovers the file when it is next opened.
+        }
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.journal;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import javax.management.MBeanServer;
+import javax.naming.InitialContext;
+
+/**
+ * The lasting history of failures, port events and operator actions. It holds no message bodies. Thread safe.
+ *
+ * <p>Queries throw {@link JournalUnavailableException} while the database is down.
+ */
+public final class Journal implements AutoCloseable {
+
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CATCH_UP = Duration.ofSeconds(2);
+    private static final int IDS_PER_ENTRY = 100;
+
+    private final JournalSettings settings;
+    private final JournalDatabase database;
+    private final EntryBuffer buffer;
+    private final Backlog backlog;
+    private final JournalWriter writer;
+    private final Clock clock;
+
+    Journal(JournalSettings settings, Store store, MBeanServer server, Clock clock) {
+        this.settings = settings;
+        this.clock = clock;
+        database = new JournalDatabase(store, Migrations.CURRENT);
+        buffer = new EntryBuffer(server);
+        backlog = new Backlog(buffer, new Spool(settings.directory()), clock);
+        writer = new JournalWriter(database, backlog, settings, clock);
+        writer.start();
+    }
+
+    /** Starts the journal that the system properties describe. Invalid ones leave it unavailable, with the reason. */
+    public static Journal start(Properties system, MBeanServer server) {
+        JournalSettings settings;
+        Store store;
+        try {
+            settings = JournalSettings.of(system);
+            store = settings.dataSource().isEmpty() ? new H2Store(settings.directory(), settings.shared())
+                    : new PostgresStore(settings.dataSource(), InitialContext::doLookup);
+        } catch (IllegalArgumentException invalid) {
+            // Running on the defaults could delete entries that were meant to be kept.
+            settings = JournalSettings.defaults(system);
+            store = Store.refusing(invalid.getMessage());
+        }
+        return new Journal(settings, store, server, Clock.systemUTC());
+    }
+
+    /** Starts an embedded journal with the default settings. */
+    public static Journal inDirectory(Path directory, MBeanServer server) {
+        Properties properties = new Properties();
+        properties.setProperty(JournalSettings.PREFIX + "directory", directory.toString());
+        return start(properties, server);
+    }
+
+    /** Never waits for the database. */
+    public JournalStatus status() {
+        String problem = writer.problem();
+        return new JournalStatus(settings.enabled(), problem.isEmpty(), database.name(), problem, backlog.size(),
+                buffer.dropped());
+    }
+
+    /** Returns one page, newest first, of all servers that share the database. */
+    public List<JournalEntry> history(HistoryQuery query) {
+        return read(connection -> EntryQueries.history(connection, query));
+    }
+
+    /** Returns the latest failure of each message. Messages without a known cause are absent. */
+    public Map<MessageKey, JournalEntry> causes(Collection<MessageKey> messages) {
+        return read(connection -> EntryQueries.causes(connection, messages));
+    }
+
+    /** Returns the failed deliveries of a message, newest first; at most {@value HistoryQuery#MAX_LIMIT}. */
+    public List<JournalEntry> failures(MessageKey message) {
+        return read(connection -> EntryQueries.failures(connection, message));
+    }
+
+    /** Logs and records the action with every message id. Never waits for the database. */
+    public void audit(OperatorAction action) {
+        List<String> ids = action.messageIds();
+        for (List<String> part : ids.isEmpty() ? List.of(ids) : Sql.partition(ids, IDS_PER_ENTRY)) {
+            JournalMessage.AUDIT.log(action.operator(), action.port(),
+                    action.text() + (part.isEmpty() ? "" : ": " + String.join(" ", part)));
+            if (settings.enabled()) {
+                buffer.offer(PendingEntry.action(clock.instant(), action, part));
+            }
+        }
+    }
+
+    /** Waits up to ten seconds for this server's entries to be written, and returns whether they were. */
+    public boolean flush() {
+        return writer.flush(WRITE_TIMEOUT);
+    }
+
+    /**
+     * Exempts the messages' causes from retention. Call it when a message is first seen on a queue, and at least hourly
+     * while it stays there.
+     */
+    public void retain(Collection<MessageKey> messages) {
+        read(connection -> Retention.mark(connection, messages, clock.instant()));
+    }
+
+    private <T> T read(JournalDatabase.Work<T> query) {
+        if (backlog.size() > 0 && writer.problem().isEmpty()) {
+            writer.flush(CATCH_UP); // operators expect to see what they have just done
+        }
+        return database.transaction(query);
+    }
+
+    @Override
+    public void close() {
+        close(WRITE_TIMEOUT);
+    }
+
+    void close(Duration timeout) {
+        writer.stop(timeout);
+    }
+}

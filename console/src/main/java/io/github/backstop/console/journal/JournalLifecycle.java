@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.journal;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.servlet.ServletContext;
+import java.lang.management.ManagementFactory;
+
+/** Runs the journal for as long as the console is deployed, and makes it injectable. */
+@ApplicationScoped
+public class JournalLifecycle {
+
+    private Journal journal;
+
+    /** Observing the event creates this bean, so that failures are recorded before anyone opens a page. */
+    void deployed(@Observes @Initialized(ApplicationScoped.class) ServletContext console) { }
+
+    @PostConstruct
+    void start() {
+        journal = Journal.start(System.getProperties(), ManagementFactory.getPlatformMBeanServer());
+    }
+
+    @Produces
+    Journal journal() {
+        return journal;
+    }
+
+    @PreDestroy
+    void stop() {
+        journal.close();
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.journal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Brings the schema to this release's version. Never change a released script: add a version. H2 commits each DDL
+ * statement by itself, so a script must be safe to repeat after a crash.
+ *
+ * @param versions the script of each version, starting with version 1
+ */
+record Migrations(List<String> versions) {
+
+    static final Migrations CURRENT = new Migrations(List.of("V1.sql"));
+
+    /** Call it under {@link Store#lock}. */
+    void apply(Connection connection) throws SQLException {
+        Sql.execute(connection, "create table if not exists backstop_schema "
+                + "(version integer primary key, applied_at timestamp with time zone not null)");
+        for (int version = supportedVersion(connection) + 1; version <= versions.size(); version++) {
+            Sql.execute(connection, read(versions.get(version - 1)));
+            Sql.update(connection, "insert into backstop_schema values (?, current_timestamp)", version);
+        }
+    }
+
+    /** Returns the database's version, or throws if a later release has migrated it. */
+    int supportedVersion(Connection connection) throws SQLException {
+        int found = Sql.query(connection, "select max(version) from backstop_schema", row -> row.getInt(1)).get(0);
+        if (found > versions.size()) {
+            throw new SQLException("its schema has version " + found + ", but this release supports up to version "
+                    + versions.size() + "; upgrade the console, or give it another database");
+        }
+        return found;
+    }
+
+    private static String read(String script) {
+        try (InputStream in = Objects.requireNonNull(Migrations.class.getResourceAsStream(script), script)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
