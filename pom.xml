@@ -52,7 +52,11 @@
     <project.build.outputTimestamp>2026-11-29T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Test JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</test.jvm>
+    <!-- For tests that need that compiler: it gets only the hottest loops. -->
+    <test.jvm.hot-loops>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:Tier4InvocationThreshold=200000
+      -XX:Tier4MinInvocationThreshold=50000 -XX:Tier4CompileThreshold=1000000
+      -XX:Tier4BackEdgeThreshold=2000000</test.jvm.hot-loops>
     <argLine>${test.jvm}</argLine>
     <next-client.phase>none</next-client.phase>
 
@@ -344,6 +348,9 @@
         <plugin>
           <artifactId>maven-war-plugin</artifactId>
           <version>${maven-war-plugin.version}</version>
+          <configuration>
+            <recompressZippedFiles>false</recompressZippedFiles>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-ejb-plugin</artifactId>
@@ -355,6 +362,12 @@
         <plugin>
           <artifactId>maven-ear-plugin</artifactId>
           <version>${maven-ear-plugin.version}</version>
+          <configuration>
+            <!-- its entries are compressed archives -->
+            <archive>
+              <compress>false</compress>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-rar-plugin</artifactId>

@@ -284,7 +284,8 @@
             </goals>
             <configuration>
               <target>
-                <jar destfile="${rar.file}" update="false" modificationtime="${project.build.outputTimestamp}">
+                <jar destfile="${rar.file}" update="false" compress="false"
+                     modificationtime="${project.build.outputTimestamp}">
                   <zipfileset file="${project.build.directory}/descriptor/ra.xml" fullpath="META-INF/ra.xml"/>
                   <zipfileset dir="${project.basedir}/src/main/rar"/>
                   <zipfileset dir="${project.basedir}/../" includes="LICENSE" prefix="META-INF"/>

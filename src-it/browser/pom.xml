@@ -18,7 +18,7 @@
 
   <properties>
     <!-- password hashing is many times slower without the optimizing compiler -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <payara.version>6.2025.9</payara.version>
     <!-- the profile leaves the tests of all other modules out -->
     <maven.test.skip>false</maven.test.skip>

@@ -18,7 +18,7 @@
 
   <properties>
     <!-- password hashing is many times slower without the optimizing compiler -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <test.jvm>${test.jvm.hot-loops}</test.jvm>
   </properties>
 
   <dependencies>
@@ -68,8 +68,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Hashing passwords takes many times longer without the optimizing compiler. -->
-          <argLine>-XX:+UseSerialGC</argLine>
           <!-- What the IBM client writes about itself stays below target. -->
           <workingDirectory>${project.build.directory}</workingDirectory>
           <systemPropertyVariables>

@@ -18,7 +18,7 @@
 
   <properties>
     <!-- password hashing is many times slower without the optimizing compiler -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <!-- the profile skips the tests of the other modules only -->
     <maven.test.skip>false</maven.test.skip>
     <archives.directory>${project.build.directory}/archives</archives.directory>
@@ -219,12 +219,12 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                 <delete file="${archives.directory}/next-client/backstop.rar"/>
                 <delete file="${archives.directory}/providers/artemis.rar"/>
                 <!-- the same adapter with the other version of IBM's client -->
-                <zip destfile="${archives.directory}/next-client/backstop.rar">
+                <zip compress="false" destfile="${archives.directory}/next-client/backstop.rar">
                   <zipfileset src="${archives.directory}/backstop.rar" excludes="com.ibm.mq.jakarta.client-*.jar"/>
                   <fileset dir="${archives.directory}/next-client" includes="com.ibm.mq.jakarta.client-*.jar"/>
                 </zip>
                 <!-- Artemis has an adapter, and no archive of it -->
-                <zip destfile="${archives.directory}/providers/artemis.rar">
+                <zip compress="false" destfile="${archives.directory}/providers/artemis.rar">
                   <fileset dir="${archives.directory}/artemis" includes="*.jar"/>
                   <fileset dir="${project.basedir}/src/test/resources/artemis" includes="META-INF/ra.xml"/>
                 </zip>

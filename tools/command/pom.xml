@@ -17,7 +17,7 @@
 
   <properties>
     <!-- password hashing is many times slower without the optimizing compiler -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <test.jvm>${test.jvm.hot-loops}</test.jvm>
   </properties>
 
   <dependencies>

@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 final class Command {
 
     private static final long MINUTES = 10;
+    /** These JVMs do little but start. Only Linux knows the last option. */
+    private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m"
+            + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages";
 
     private final Path directory;
     private final String name;
@@ -30,8 +33,8 @@ final class Command {
                 .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(output().toFile())
                 .redirectInput(new File("/dev/null"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        // these JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves
-        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("JAVA_TOOL_OPTIONS", QUICK_START);
+        builder.environment().put("JBOSS_JAVA_SIZING", "-Xms512m -Xmx512m");
     }
 
     Command with(Map<String, String> environment) {

@@ -31,10 +31,14 @@ final class ServerProcess implements AutoCloseable {
     /** Waits until its output contains the text. */
     ServerProcess awaitOutput(String text) {
         await().atMost(LONGEST_START).untilAsserted(() -> {
-            if (!command.text().contains(text)) {
-                assertThat(process.isAlive()).as("%s runs:\n%s", command, command.text()).isTrue();
-                throw new AssertionError("\"" + text + "\" is not in the output of " + command + ":\n"
-                        + command.text());
+            boolean ended = !process.isAlive();
+            String output = command.text();
+            if (!output.contains(text)) {
+                String problem = "\"" + text + "\" is not in the output of " + command + ":\n" + output;
+                if (ended) {
+                    throw new IllegalStateException("The process has ended, and " + problem);
+                }
+                throw new AssertionError(problem);
             }
         });
         return this;
