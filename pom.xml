@@ -59,6 +59,8 @@
       -XX:Tier4BackEdgeThreshold=2000000</test.jvm.hot-loops>
     <argLine>${test.jvm}</argLine>
     <next-client.phase>none</next-client.phase>
+    <!-- The profile "slow" runs these. -->
+    <excludedGroups>slow,external</excludedGroups>
 
     <!-- What Backstop runs on -->
     <jakartaee-api.version>10.0.0</jakartaee-api.version>
@@ -440,10 +442,23 @@
       </modules>
     </profile>
     <profile>
+      <!-- exactly the tests that "mvn verify" leaves out: long ones, and those that need another program -->
+      <id>slow</id>
+      <properties>
+        <groups>slow,external</groups>
+        <excludedGroups/>
+      </properties>
+      <modules>
+        <module>src-it/fuzz</module>
+        <module>src-it/arquillian</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- repeats the tests tagged "client" with the second version of IBM's client -->
       <id>next-client</id>
       <properties>
         <next-client.phase>test</next-client.phase>
+        <excludedGroups/>
       </properties>
     </profile>
     <profile>

@@ -154,6 +154,33 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- so that their archives are built first -->
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-ear</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-rar-builder</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -255,6 +282,7 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/queues</outputDirectory>
+              <includeTypes>jar</includeTypes>
               <includeGroupIds>io.github.backstop,io.netty,com.ibm.mq,org.bouncycastle,org.json</includeGroupIds>
               <excludeArtifactIds>backstop-ejb-module,backstop-dead-letter-handler,backstop-jms-requeue,backstop-mq-connector,backstop-listener-port,backstop-demo,backstop-migration</excludeArtifactIds>
             </configuration>
@@ -432,6 +460,7 @@
       <!-- the provider contract on IBM's own adapter, which tools/rar-builder has fetched and extended -->
       <id>ibm-adapter</id>
       <properties>
+        <excludedGroups/>
         <builder.target>${project.basedir}/../../tools/rar-builder/target</builder.target>
         <ibm.rar>${builder.target}/rars/wmq.jakarta.jmsra.rar</ibm.rar>
       </properties>

@@ -22,6 +22,7 @@
     <payara.version>6.2025.9</payara.version>
     <!-- the profile leaves the tests of all other modules out -->
     <maven.test.skip>false</maven.test.skip>
+    <excludedGroups/>
   </properties>
 
   <dependencies>

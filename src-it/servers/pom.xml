@@ -21,6 +21,7 @@
     <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <!-- the profile skips the tests of the other modules only -->
     <maven.test.skip>false</maven.test.skip>
+    <excludedGroups/>
     <archives.directory>${project.build.directory}/archives</archives.directory>
     <servers.directory>${project.build.directory}/servers</servers.directory>
     <h2.version>2.3.232</h2.version>

@@ -19,6 +19,7 @@
   <properties>
     <!-- the profile leaves the tests of all other modules out -->
     <maven.test.skip>false</maven.test.skip>
+    <excludedGroups/>
   </properties>
 
   <dependencies>

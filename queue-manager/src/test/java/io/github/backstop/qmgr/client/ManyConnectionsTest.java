@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @ClientTest
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ManyConnectionsTest {
 
     private static final int CONNECTIONS = Integer.getInteger("backstop.connections", 40);

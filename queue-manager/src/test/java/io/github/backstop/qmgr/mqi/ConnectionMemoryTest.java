@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What one connection can make the queue manager keep, by each means that it has: there is a limit for how many, each
  * takes so much at most, and all is given back. The figures are those of docs/queue-manager.md, "Peers".
  */
+@Tag("slow")
 class ConnectionMemoryTest {
 
     private static final int MAXHANDS = 256;

@@ -14,10 +14,12 @@ import io.github.backstop.qmgr.call.PutOptions;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Bytes, not time: what a message takes while it lies on a queue, and what is allocated on its way. */
+@Tag("slow")
 class FootprintTest {
 
     private static final int BODY = 1024;

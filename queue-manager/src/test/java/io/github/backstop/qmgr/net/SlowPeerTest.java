@@ -15,11 +15,13 @@ import java.util.Arrays;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A peer that leaves something undone is dropped with one log line; one that is merely idle is not. */
 @Timeout(60)
+@Tag("slow")
 class SlowPeerTest {
 
     /** Long enough for a busy machine to connect in. */

@@ -22,11 +22,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** As SlowPeerTest, with TLS: a peer may also take its time within a record, of which nobody sees a byte before. */
 @Timeout(120)
+@Tag("slow")
 class SlowTlsPeerTest {
 
     private static final PeerLimits LIMITS = new PeerLimits(Duration.ofSeconds(5), 1_000_000);

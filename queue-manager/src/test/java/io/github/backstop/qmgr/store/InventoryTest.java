@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The list of the journal's files never demands one that a sound store does not have, and soon each that it has. */
+@Tag("slow")
 class InventoryTest {
 
     private static final StoreSettings SMALL = new StoreSettings(128 * 1024, 16 * 1024, 500_000, 0);

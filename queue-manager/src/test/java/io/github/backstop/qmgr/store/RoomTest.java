@@ -22,10 +22,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a small disk what is taken finds room, what removes it does too, and what was removed makes room. */
+@Tag("slow")
 class RoomTest {
 
     private static final int FILE = 512 * 1024;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.it;
 
+import org.junit.jupiter.api.Tag;
+
 /** ActiveMQ Classic by its own adapter, which is deployed beside Backstop and wrapped. */
+@Tag("slow")
 class ActiveMqIT extends WrappedContract {
 
     @Override

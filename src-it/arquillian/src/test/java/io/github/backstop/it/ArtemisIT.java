@@ -8,9 +8,11 @@ import io.github.backstop.demo.ports.PortByJmx;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Artemis by its own adapter, which is deployed beside Backstop and wrapped. */
+@Tag("slow")
 class ArtemisIT extends WrappedContract {
 
     @Override

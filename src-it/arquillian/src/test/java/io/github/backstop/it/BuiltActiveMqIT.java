@@ -4,8 +4,10 @@ package io.github.backstop.it;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** {@code org.apache.activemq:activemq-rar} as it comes from Maven Central, with listener ports built into it. */
+@Tag("slow")
 class BuiltActiveMqIT extends ProviderContract {
 
     @Override

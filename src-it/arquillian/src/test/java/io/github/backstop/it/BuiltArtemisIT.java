@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A RAR made of Artemis's adapter jar, which has none of its own, with listener ports built into it. */
+@Tag("slow")
 class BuiltArtemisIT extends ProviderContract {
 
     private Provider provider;

@@ -2,8 +2,10 @@
 package io.github.backstop.it;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** IBM's adapter with listener ports built into it. */
+@Tag("slow")
 class BuiltIbmAdapterIT extends IbmAdapterContract {
 
     @Override

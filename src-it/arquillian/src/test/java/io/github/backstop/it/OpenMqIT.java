@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.it;
 
+import org.junit.jupiter.api.Tag;
+
 /** OpenMQ by Payara's own adapter, of which Backstop makes one more and wraps it. */
+@Tag("slow")
 class OpenMqIT extends WrappedContract {
 
     @Override

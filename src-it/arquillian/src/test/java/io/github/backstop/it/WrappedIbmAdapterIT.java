@@ -2,8 +2,10 @@
 package io.github.backstop.it;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** IBM's adapter, unchanged, beside backstop.rar. */
+@Tag("slow")
 class WrappedIbmAdapterIT extends IbmAdapterContract {
 
     @Override

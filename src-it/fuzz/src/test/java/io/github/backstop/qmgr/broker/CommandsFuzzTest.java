@@ -20,12 +20,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Any bytes are a command of queued publish/subscribe, or are refused with a reason, and either can be answered. The
  * first byte says the form, the byte order and the code page.
  */
+@Tag("slow")
 class CommandsFuzzTest {
 
     private static final int[] CODE_PAGES = {819, 1208, 500, 60_000};

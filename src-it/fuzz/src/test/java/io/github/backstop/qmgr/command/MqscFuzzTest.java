@@ -15,9 +15,11 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any text is a script that runs or is refused with its line, and the prompt answers it to its end. */
+@Tag("slow")
 class MqscFuzzTest {
 
     private static final int INPUTS = 300;

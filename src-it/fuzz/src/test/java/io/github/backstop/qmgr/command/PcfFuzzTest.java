@@ -18,9 +18,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any bytes are a command that is answered in the programmable command format. The first byte says the byte order. */
+@Tag("slow")
 class PcfFuzzTest {
 
     private static final int INPUTS = 1000;

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * damaged stays as it is. The input begins with both representations and the format: 2 bytes each for both code pages,
  * 1 byte for both encodings, 8 for the format.
  */
+@Tag("slow")
 class MessagesFuzzTest {
 
     private static final int FRONT = 13;

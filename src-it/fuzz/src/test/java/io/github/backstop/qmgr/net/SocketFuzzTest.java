@@ -20,6 +20,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * own, nothing of the client stays when it is gone, and others are served all the while. The first byte says whether
  * the client begins with the bytes, or has negotiated and connected, as a real one did.
  */
+@Tag("slow")
 class SocketFuzzTest {
 
     private static final String OBJECTS = """

@@ -22,12 +22,14 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The records of a store, which a disk may have damaged, are read or refused by name, and none asks for more memory
  * than it has bytes. The first byte says which record, the second of which type of object.
  */
+@Tag("slow")
 class RecordsFuzzTest {
 
     private static final ObjectType[] TYPES = ObjectType.values();

@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Patterns over topics, names, addresses and certificates, and the file of users: any text is taken or refused, and
  * none takes long to compare. The first character says what the text is, the pattern ends at a line's end.
  */
+@Tag("slow")
 class PatternsFuzzTest {
 
     private static final Path USERS = users();

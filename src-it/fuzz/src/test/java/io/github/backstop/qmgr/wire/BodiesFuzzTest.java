@@ -12,12 +12,14 @@ import io.github.backstop.qmgr.call.MqiException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The body of every segment is read from any bytes, or refused; what was read and written once is the same when it is
  * read and written again. The input is a segment, as recorded with the real client.
  */
+@Tag("slow")
 class BodiesFuzzTest {
 
     static Stream<byte[]> saved() {
