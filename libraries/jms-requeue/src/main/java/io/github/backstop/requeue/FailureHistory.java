@@ -4,6 +4,7 @@ package io.github.backstop.requeue;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailedMessages;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Fingerprint;
 import java.util.List;
 
 /** The failures of messages that are still on the queue. */
@@ -12,6 +13,12 @@ public final class FailureHistory {
 
     public void failed(FailedDelivery failure) {
         messages.failed(failure);
+    }
+
+    /** Returns what the other methods take as the id of a message that may share its id. */
+    public String key(String messageId, Fingerprint fingerprint) {
+        return messages.of(messageId, fingerprint).map(message -> message.last().key())
+                .orElse(fingerprint.key(messageId));
     }
 
     /** To be read behind what happened to the message; blank if the port has not seen it fail. */

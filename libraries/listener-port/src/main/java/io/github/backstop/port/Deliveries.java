@@ -8,6 +8,7 @@ import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailedMessages;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.FailuresInARow;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState;
@@ -61,7 +62,7 @@ final class Deliveries {
 
     void started(Delivery delivery, String messageId, int providerCount) {
         delivery.messageId = messageId;
-        delivery.deliveryCount = ledger.begun(messageId, providerCount);
+        delivery.deliveryCount = ledger.begun(delivery.ledgerKey(messageId), providerCount);
         delivered++;
     }
 
@@ -98,6 +99,10 @@ final class Deliveries {
                 .findFirst();
     }
 
+    boolean isInFlight(String messageId, Fingerprint fingerprint) {
+        return of(messageId).stream().anyMatch(delivery -> delivery.fingerprint().matches(fingerprint));
+    }
+
     boolean isInFlight(String messageId) {
         return !of(messageId).isEmpty();
     }
@@ -126,8 +131,8 @@ final class Deliveries {
             return Optional.empty();
         }
         rolledBack++;
-        ledger.failed(delivery.messageId, delivery.deliveryCount);
-        lastFailure = failure(delivery, thrown, clock.instant());
+        ledger.failed(delivery.ledgerKey(delivery.messageId), delivery.deliveryCount);
+        lastFailure = failure(delivery, thrown, clock.instant()).withFingerprint(delivery.fingerprint());
         failedMessages.failed(lastFailure);
         return Optional.of(lastFailure);
     }
@@ -143,8 +148,8 @@ final class Deliveries {
         return new FailedDelivery(messageId, delivery.deliveryCount, cause, now);
     }
 
-    Optional<FailedMessage> failed(String messageId) {
-        return failedMessages.of(messageId);
+    Optional<FailedMessage> failed(String messageId, Fingerprint fingerprint) {
+        return failedMessages.of(messageId, fingerprint);
     }
 
     void moved(MovedMessage message) {

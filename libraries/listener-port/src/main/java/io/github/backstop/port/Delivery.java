@@ -4,7 +4,9 @@ package io.github.backstop.port;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.Rejection;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,6 +40,7 @@ public final class Delivery implements Admission {
     boolean hung;
     boolean judged; // before it completes, if its transaction times out
     boolean countedInARow;
+    private volatile Map<String, String> traits = Map.of();
 
     Delivery(ListenerPort port, Object bean, boolean probe) {
         this.port = port;
@@ -64,7 +67,22 @@ public final class Delivery implements Admission {
      * port's own where the provider's is not to be relied on. The arguments are those of {@link #started}.
      */
     public int number(String id, int providerCount, boolean redelivered) {
-        return port.deliveryNumber(id, counted(providerCount, redelivered));
+        return port.deliveryNumber(ledgerKey(id), counted(providerCount, redelivered));
+    }
+
+    /** Gives the traits of a message whose id may not be unique. Call it before {@link #number} or {@link #started}. */
+    public void identifiedBy(Map<String, String> messageTraits) {
+        traits = messageTraits;
+    }
+
+    /** Computed on demand, because only failures need it. */
+    public Fingerprint fingerprint() {
+        return traits.isEmpty() ? Fingerprint.NONE : Fingerprint.of(traits);
+    }
+
+    /** Null keeps a message out of the ledger. Only IBM MQ repeats ids, and it counts for each message itself. */
+    String ledgerKey(String id) {
+        return traits.isEmpty() ? id : null;
     }
 
     private static int counted(int providerCount, boolean redelivered) {

@@ -19,7 +19,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         guarded.lock();
         try {
             if (!delivery.acknowledged && (guarded.state().kind() == PortState.Kind.STOPPED
-                    || judgement.stopsBefore(messageId, providerCount))) {
+                    || judgement.stopsBefore(delivery, messageId, providerCount))) {
                 return false;
             }
             guarded.deliveries.started(delivery, messageId, providerCount);

@@ -42,18 +42,19 @@ record Judgement(GuardedState guarded, Consumer consumer) {
      *
      * @return whether the bean must not get the message
      */
-    boolean stopsBefore(String messageId, int providerCount) {
+    boolean stopsBefore(Delivery delivery, String messageId, int providerCount) {
         PortSettings settings = guarded.settings();
         if (providerCount <= 1 || !settings.stopBeforeDelivery() || consumer.wasStartedOnRequest()
                 || providerCount <= RetryPolicy.of(settings).deliveriesBeforeStop().orElse(Long.MAX_VALUE)
-                || guarded.deliveries.failed(messageId).isPresent()
-                || messageId != null && guarded.deliveries.isInFlight(messageId)) {
+                || guarded.deliveries.failed(messageId, delivery.fingerprint()).isPresent()
+                || messageId != null && guarded.deliveries.isInFlight(messageId, delivery.fingerprint())) {
             return false;
         }
         if (guarded.state().kind() != Kind.STOPPING) {
             FailedDelivery failure = new FailedDelivery(messageId == null ? "" : messageId, providerCount - 1,
                     new FailureCause("not delivered again", "it failed before this start or on another server, and may "
-                            + "have crashed it (stopBeforeDelivery=true)", ""), guarded.now());
+                            + "have crashed it (stopBeforeDelivery=true)", ""), guarded.now())
+                    .withFingerprint(delivery.fingerprint());
             guarded.deliveries.withheld(failure);
             consumer.beginStop(StoppedBy.POISON, EventText.poison(failure, settings), Optional.of(failure));
         }

@@ -9,6 +9,7 @@ import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateKeeper;
@@ -138,7 +139,12 @@ public final class ListenerPort implements AutoCloseable {
 
     /** Why a message failed, whoever has moved it meanwhile: of the last 1000 that failed since the port was opened. */
     public Optional<FailedMessage> failedMessage(String messageId) {
-        return guarded.read(() -> guarded.deliveries.failed(messageId));
+        return failedMessage(messageId, Fingerprint.NONE);
+    }
+
+    /** As {@link #failedMessage(String)}, for one of several messages with that id. */
+    public Optional<FailedMessage> failedMessage(String messageId, Fingerprint fingerprint) {
+        return guarded.read(() -> guarded.deliveries.failed(messageId, fingerprint));
     }
 
     public void listen(PortEventListener listener) {

@@ -12,6 +12,7 @@ import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.text.SafeText;
 import java.time.Clock;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class MessageOperations {
     /** @param longestBody in bytes, 0 to {@value #LONGEST_BODY}; what is beyond counts as the nearest */
     public Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody) {
         return messages.read(place, messageId, Math.max(0, Math.min(longestBody, LONGEST_BODY)));
+    }
+
+    /** As {@link QueuedMessages#fingerprint}. */
+    public Optional<Fingerprint> fingerprint(String name) {
+        return messages.fingerprint(name);
     }
 
     /** As {@link QueuedMessages#depths}. */

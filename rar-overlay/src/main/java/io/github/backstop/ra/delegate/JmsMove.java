@@ -2,9 +2,11 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.policy.DeliveryOutcome;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.overlay.BackoutRequeue;
+import io.github.backstop.ra.overlay.JmsTraits;
 import io.github.backstop.requeue.AnsweredSend;
 import io.github.backstop.requeue.QueueMove;
 import io.github.backstop.requeue.RequeueConnection;
@@ -18,6 +20,7 @@ final class JmsMove implements BackoutRequeue.Move {
     private final int failures;
 
     private String messageId = "";
+    private String key = "";
     private QueueMove move; // null if it was not even begun
     private Step end; // null if there was no connection
     private Exception broken;
@@ -32,7 +35,8 @@ final class JmsMove implements BackoutRequeue.Move {
         RequeueConnection connection = engine.connection();
         try {
             messageId = String.valueOf(message.getJMSMessageID());
-            move = new QueueMove(engine.request(message, messageId, failures), connection);
+            key = Fingerprint.of(JmsTraits.ifNeeded(messageId, message)).key(messageId);
+            move = new QueueMove(engine.request(message, key, failures), connection);
             end = connection == null ? move.descend()
                     : ContextLoader.callAs(connection.factoryClass(), () -> move.descend());
         } catch (JMSException | RuntimeException | LinkageError e) {
@@ -53,7 +57,7 @@ final class JmsMove implements BackoutRequeue.Move {
         } else if (broken != null) {
             engine.notConnected(messageId, broken);
         } else if (end instanceof Step.Commit where && outcome == DeliveryOutcome.COMMITTED) {
-            engine.moved(messageId, where);
+            engine.moved(messageId, key, failures, where);
         } else if (end instanceof Step.Commit) {
             engine.rolledBack(messageId, outcome);
         } else {

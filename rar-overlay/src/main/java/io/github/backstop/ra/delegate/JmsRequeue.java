@@ -110,28 +110,29 @@ final class JmsRequeue implements BackoutRequeue {
         return connection;
     }
 
-    QueueMove.Request request(Message message, String messageId, int failures) {
+    QueueMove.Request request(Message message, String key, int failures) {
         PortSettings settings = activation.settings();
-        FailureDetails details = settings.failureDetails() ? history.details(messageId, failures, origin.bean)
+        FailureDetails details = settings.failureDetails() ? history.details(key, failures, origin.bean)
                 : FailureDetails.NONE;
-        return new QueueMove.Request("port " + origin.port, message, failures, places(messageId),
+        return new QueueMove.Request("port " + origin.port, message, failures, places(key),
                 settings.discardMessage(), details.values());
     }
 
-    private Places places(String messageId) {
-        return rejected.of(messageId).map(Rejection::queue).filter(queue -> !queue.isEmpty())
+    private Places places(String key) {
+        return rejected.of(key).map(Rejection::queue).filter(queue -> !queue.isEmpty())
                 .map(queue -> new Places(origin.queue, queue, activation.settings().deadLetterQueue()))
                 .orElse(places);
     }
 
     // ---- what one move tells, when its transaction is over
 
-    void moved(String messageId, Step.Commit where) {
+    void moved(String messageId, String key, int failures, Step.Commit where) {
         rollbacks.set(0);
-        String cause = history.causeText(messageId);
-        history.forget(messageId);
-        RequeueRule reached = rejected.of(messageId).isPresent() ? new RequeueRule(1, rule.backoutQueue()) : rule;
-        rejected.moved(messageId);
+        String cause = history.causeText(key);
+        history.forget(key);
+        RequeueRule reached = failures < rule.threshold() || rejected.of(key).isPresent()
+                ? new RequeueRule(1, rule.backoutQueue()) : rule;
+        rejected.moved(key);
         activation.moved(new MovedMessage(messageId, where.disposition(), RequeueText.of(where, reached) + cause,
                 clock.instant()));
     }

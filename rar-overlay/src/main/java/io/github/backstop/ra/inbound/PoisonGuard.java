@@ -22,6 +22,7 @@ final class PoisonGuard {
     /** Whether the bean must not see the message; its transaction then cannot commit any more. */
     public boolean holdsBack(Message message, GatedEndpoint endpoint) {
         current = requeue.reference(message);
+        endpoint.identifiedBy(current.traits());
         heldBack = requeue.holdsBack(current);
         if (heldBack) {
             endpoint.forbidCommit();

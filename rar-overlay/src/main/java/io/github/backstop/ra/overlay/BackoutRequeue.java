@@ -21,7 +21,7 @@ public interface BackoutRequeue {
     }
 
     /**
-     * @param messageId      may be null
+     * @param messageId      followed by the fingerprint if ids can repeat; may be null
      * @param deliveryNumber of the delivery that is about to happen, the first is 1
      */
     boolean isPoison(String messageId, int deliveryNumber);
@@ -46,6 +46,14 @@ public interface BackoutRequeue {
 
     /** A delivery has failed, and the port goes on after it. */
     void failed(FailedDelivery failure);
+
+    /** Whether the provider acknowledges a message even if a bean without a transaction fails on it. */
+    default boolean acknowledgesFailures() {
+        return false;
+    }
+
+    /** Saves a copy of a failed message that the provider is about to acknowledge, if there is a queue for it. */
+    default void rescue(Message message) { }
 
     /** One attempt. */
     interface Move {

@@ -7,6 +7,7 @@ import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -72,6 +73,9 @@ public interface GatedEndpoint extends MessageEndpoint, MessageListener {
 
     /** The message was got but could not be delivered: its transaction must not commit, or the message is lost. */
     void forbidCommit();
+
+    /** Gives the {@link JmsTraits} of the next message, which saves reading them again. */
+    default void identifiedBy(Map<String, String> traits) { }
 
     /** The next message has left its queue for good, so the port must not turn it back. */
     default void alreadyAcknowledged() { }

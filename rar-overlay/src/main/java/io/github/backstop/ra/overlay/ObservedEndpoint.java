@@ -14,6 +14,7 @@ import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,10 +35,12 @@ final class ObservedEndpoint implements GatedEndpoint {
     private boolean begun;     // beforeDelivery was called
     private boolean reached;   // the bean saw a message
     private String messageId;
+    private boolean identified; // the adapter has given the traits of the next message
     private boolean late;      // the port had stopped before the bean could see the message
     private boolean undone;    // the unit of work of a session without a transaction
     private boolean commitsEmpty; // IBM's client may have moved a message in a get that returned none
     private Throwable thrown;
+    private Message unreturnable; // null unless the provider acknowledges the message whatever happens
     private RollbackDiagnosis diagnosis; // null unless the bean has returned in a transaction
     private BackoutRequeue.Move move; // null unless the message was kept from the bean
     private Optional<FailedDelivery> failure = Optional.empty();
@@ -61,6 +64,7 @@ final class ObservedEndpoint implements GatedEndpoint {
         begun = false;
         reached = false;
         messageId = null;
+        identified = false;
         late = false;
         undone = false;
         thrown = null;
@@ -111,6 +115,12 @@ final class ObservedEndpoint implements GatedEndpoint {
         if (resource != null) {
             resource.veto();
         }
+    }
+
+    @Override
+    public void identifiedBy(Map<String, String> traits) {
+        delivery.identifiedBy(traits);
+        identified = true;
     }
 
     @Override
@@ -207,7 +217,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     /** Whatever the bean threw: with some exceptions the server would commit. */
     private void undo(Rejection rejection) {
         // before the rollback: the provider may hand the message to another session at once
-        requeue.rejected(messageId, rejection);
+        requeue.rejected(delivery.fingerprint().key(messageId), rejection);
         forbidCommit();
     }
 
@@ -223,8 +233,16 @@ final class ObservedEndpoint implements GatedEndpoint {
         } catch (JMSException | NumberFormatException e) {
             // what could be read counts
         }
+        if (!identified) {
+            delivery.identifiedBy(JmsTraits.ifNeeded(messageId, message));
+        }
         int number = delivery.number(messageId, count, redelivered);
-        if (!requeue.isPoison(messageId, number)) {
+        if (!isInTransaction() && requeue.acknowledgesFailures()) {
+            unreturnable = message;
+            delivery.alreadyAcknowledged();
+        }
+        // a first delivery has neither failed nor been rejected, whatever happened to an identical message
+        if (number == 1 || unreturnable != null || !requeue.isPoison(delivery.fingerprint().key(messageId), number)) {
             late = !delivery.started(messageId, count, redelivered);
             if (late) {
                 forbidCommit();
@@ -315,6 +333,10 @@ final class ObservedEndpoint implements GatedEndpoint {
             if (failure.isPresent()) {
                 requeue.failed(failure.get());
             }
+            if (unreturnable != null && outcome == DeliveryOutcome.ROLLED_BACK) {
+                requeue.rescue(unreturnable);
+            }
+            unreturnable = null;
         } else {
             failure = ended.completed(DeliveryOutcome.HELD_BACK, null);
             move.ended(outcome);

@@ -15,6 +15,7 @@ import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
@@ -62,6 +63,20 @@ public final class MqMessages implements QueuedMessages {
     public Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody) {
         MessageName id = id(messageId);
         return on(manager -> view(manager, place).read(id, longestBody));
+    }
+
+    @Override
+    public Optional<Fingerprint> fingerprint(String name) {
+        return on(manager -> {
+            for (String place : List.of(queue, backoutQueue(manager), QueueInquiry.deadLetterQueue(manager))) {
+                Optional<Fingerprint> found = place.isEmpty() ? Optional.empty()
+                        : MessageTraits.fingerprint(manager, place, id(name));
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+            return Optional.empty();
+        });
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.github.backstop.port.Activation;
 import io.github.backstop.port.MovedMessage;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.requeue.RequeueDecision;
@@ -120,7 +121,7 @@ final class PortRequeue implements Requeue {
 
     @Override
     public MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
-        history.failed(new FailedDelivery(historyKey(message), failure.deliveryCount(), failure.cause(), failure.at()));
+        history.failed(failure);
         if (failure.rejection().isPresent()) {
             rejected.add(message, failure.rejection().get());
             return reject(message, failure.rejection().get());
@@ -130,9 +131,8 @@ final class PortRequeue implements Requeue {
                 ? move(message, rule) : MoveOutcome.NOT_DUE;
     }
 
-    /** What a received and a browsed message both know. */
-    private static String historyKey(MessageReference message) {
-        return message.messageId() + message.traits().getOrDefault(MessageTraits.PUT_TIME, "");
+    private String historyKey(MessageReference message) {
+        return history.key(message.messageId(), Fingerprint.of(message.traits()));
     }
 
     /** Whatever the threshold: the bean has asked for it. */

@@ -8,6 +8,7 @@ import io.github.backstop.port.explain.SituationProperties;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.requeue.EngineChoice;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -180,9 +182,12 @@ final class ManagedPort implements ListenerPortMXBean {
 
     @Override
     public MessageFailure getFailure(String messageId) {
-        // failures are kept by MsgId, without the suffix that tells messages with one MsgId apart
         String id = messageId == null ? null : messageId.replaceFirst("^(ID:\\p{XDigit}{48})-\\p{XDigit}{12}$", "$1");
-        return port.failedMessage(id).map(MessageFailure::of).orElse(null);
+        Optional<FailedMessage> failed = port.failedMessage(id);
+        if (failed.isPresent() && !messageId.equals(id)) { // the suffix names one of several messages with this MsgId
+            failed = port.messages().fingerprint(messageId).flatMap(found -> port.failedMessage(id, found));
+        }
+        return failed.map(MessageFailure::of).orElse(null);
     }
 
     @Override

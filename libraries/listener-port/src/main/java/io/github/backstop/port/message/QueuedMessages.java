@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.message;
 
+import io.github.backstop.port.policy.Fingerprint;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,6 +47,15 @@ public interface QueuedMessages {
      * @throws MessageRefusedException if the queue cannot be read
      */
     Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody);
+
+    /**
+     * Finds a message on the port's queues by an id with a suffix. Empty if it is on none of them.
+     *
+     * @throws MessageRefusedException if the queues cannot be read
+     */
+    default Optional<Fingerprint> fingerprint(String name) {
+        return Optional.empty();
+    }
 
     /** Backout and dead-letter queue as they were last looked at; asks nobody. Empty if nobody looks. */
     default List<QueueDepth> depths() {

@@ -10,7 +10,12 @@ import java.util.Optional;
  * @param rejection what the bean asked for, if it did
  */
 public record FailedDelivery(String messageId, int deliveryCount, FailureCause cause, Instant at,
-                             Optional<Rejection> rejection) {
+                             Optional<Rejection> rejection, Fingerprint fingerprint) {
+
+    public FailedDelivery(String messageId, int deliveryCount, FailureCause cause, Instant at,
+                          Optional<Rejection> rejection) {
+        this(messageId, deliveryCount, cause, at, rejection, Fingerprint.NONE);
+    }
 
     public FailedDelivery(String messageId, int deliveryCount, FailureCause cause, Instant at) {
         this(messageId, deliveryCount, cause, at, Optional.empty());
@@ -19,5 +24,14 @@ public record FailedDelivery(String messageId, int deliveryCount, FailureCause c
     /** As {@code cause} the bean's own words. */
     public static FailedDelivery rejected(String messageId, int deliveryCount, Rejection rejection, Instant at) {
         return new FailedDelivery(messageId, deliveryCount, rejection.cause(), at, Optional.of(rejection));
+    }
+
+    public FailedDelivery withFingerprint(Fingerprint value) {
+        return new FailedDelivery(messageId, deliveryCount, cause, at, rejection, value);
+    }
+
+    /** Returns a key that differs between messages which share an id. */
+    public String key() {
+        return fingerprint.key(messageId);
     }
 }

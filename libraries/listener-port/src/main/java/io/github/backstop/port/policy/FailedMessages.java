@@ -18,16 +18,24 @@ public final class FailedMessages {
 
     /** Once more, or for the first time. */
     public synchronized void failed(FailedDelivery failure) {
-        FailedMessage before = byId.remove(failure.messageId());
-        byId.put(failure.messageId(), (before == null ? new FailedMessage(failure, List.of()) : before).and(failure));
+        FailedMessage before = byId.remove(failure.key());
+        byId.put(failure.key(), (before == null ? new FailedMessage(failure, List.of()) : before).and(failure));
         if (byId.size() > MOST_MESSAGES) {
             byId.remove(byId.keySet().iterator().next());
         }
     }
 
-    /** Empty if it has not failed here, or was forgotten. */
+    /** By {@link FailedDelivery#key}. Empty if it has not failed here, or was forgotten. */
     public synchronized Optional<FailedMessage> of(String messageId) {
         return Optional.ofNullable(byId.get(messageId));
+    }
+
+    /** Returns the message that failed last among those with the id and a matching fingerprint. */
+    public synchronized Optional<FailedMessage> of(String messageId, Fingerprint fingerprint) {
+        return of(fingerprint.key(messageId)).or(() -> byId.values().stream()
+                .filter(message -> message.last().messageId().equals(messageId)
+                        && message.last().fingerprint().matches(fingerprint))
+                .reduce((earlier, later) -> later));
     }
 
     public synchronized void forget(String messageId) {

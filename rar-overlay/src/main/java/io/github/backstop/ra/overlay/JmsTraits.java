@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.overlay;
+
+import jakarta.jms.BytesMessage;
+import jakarta.jms.JMSException;
+import jakarta.jms.MapMessage;
+import jakarta.jms.Message;
+import jakarta.jms.MessageEOFException;
+import jakarta.jms.ObjectMessage;
+import jakarta.jms.StreamMessage;
+import jakarta.jms.TextMessage;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/**
+ * What tells a received IBM MQ message from others with its MsgId. JMS exposes no message token, and put times are only
+ * accurate to 10 ms. Uses no class of IBM's, because a wrapped adapter brings its own.
+ */
+public final class JmsTraits {
+    public static final String PUT_TIME = "putTime";
+    public static final String CORRELATION = "correlationId";
+    public static final String TEXT = "text";
+    public static final String BYTES = "bytes";
+    public static final String ELEMENTS = "elements";
+    public static final String PROPERTY = "usr.";
+
+    private static final Pattern MQ_ID = Pattern.compile("ID:\\p{XDigit}{48}");
+    private static final int MQ_ID_LENGTH = 51;
+    private static final int MQMD_TIME_LENGTH = 16;
+    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    private JmsTraits() { }
+
+    /** Returns no traits for a message of another provider, whose id is unique. */
+    public static Map<String, String> ifNeeded(String messageId, Message message) {
+        return messageId != null && messageId.length() == MQ_ID_LENGTH && MQ_ID.matcher(messageId).matches()
+                ? of(message) : Map.of();
+    }
+
+    /** Must run before the bean, which may change the message by clearing or forwarding it. */
+    public static Map<String, String> of(Message message) {
+        Map<String, String> traits = new HashMap<>();
+        try {
+            readHeaders(message, traits);
+            readBody(message, traits);
+        } catch (JMSException | RuntimeException ignored) {
+            // a damaged message is identified by what could be read
+        }
+        return traits;
+    }
+
+    private static void readHeaders(Message message, Map<String, String> traits) throws JMSException {
+        String put = (message.getStringProperty("JMS_IBM_PutDate") + message.getStringProperty("JMS_IBM_PutTime"))
+                .strip();
+        if (put.length() == MQMD_TIME_LENGTH) {
+            traits.put(PUT_TIME, put);
+        }
+        traits.put(CORRELATION, String.valueOf(message.getJMSCorrelationID()));
+        for (Enumeration<?> names = message.getPropertyNames(); names.hasMoreElements();) {
+            String name = names.nextElement().toString();
+            if (!name.startsWith("JMS")) {
+                traits.put(PROPERTY + name, text(message.getObjectProperty(name)));
+            }
+        }
+    }
+
+    private static void readBody(Message message, Map<String, String> traits) throws JMSException {
+        if (message instanceof TextMessage text) {
+            traits.put(TEXT, checksum(Objects.requireNonNullElse(text.getText(), "")));
+        } else if (message instanceof BytesMessage) {
+            traits.put(BYTES, checksum(Objects.requireNonNullElse(message.getBody(byte[].class), new byte[0])));
+        } else if (message instanceof MapMessage map) {
+            traits.put(ELEMENTS, checksum(elements(map)));
+        } else if (message instanceof StreamMessage stream) {
+            traits.put(ELEMENTS, checksum(elements(stream)));
+        } else if (message instanceof ObjectMessage object) {
+            SerializedBody.of(object).ifPresent(bytes -> traits.put(BYTES, checksum(bytes)));
+        }
+    }
+
+    private static Map<String, String> elements(MapMessage map) throws JMSException {
+        Map<String, String> elements = new HashMap<>();
+        for (Enumeration<?> names = map.getMapNames(); names.hasMoreElements();) {
+            String name = names.nextElement().toString();
+            elements.put(name, text(map.getObject(name)));
+        }
+        return elements;
+    }
+
+    private static Map<String, String> elements(StreamMessage stream) throws JMSException {
+        Map<String, String> elements = new HashMap<>();
+        try {
+            while (true) {
+                elements.put(String.valueOf(elements.size()), text(stream.readObject()));
+            }
+        } catch (MessageEOFException end) {
+            return elements;
+        } finally {
+            stream.reset();
+        }
+    }
+
+    /** Returns the value of a property or element as it is compared. */
+    public static String text(Object value) {
+        return value instanceof byte[] bytes ? checksum(bytes) : String.valueOf(value);
+    }
+
+    /** Sums up the elements of a map by name, or those of a stream by position. */
+    public static String checksum(Map<String, String> elements) {
+        return checksum(new TreeMap<>(elements).toString());
+    }
+
+    /** Skips the characters on which the client's code pages and the JDK's disagree, such as EBCDIC's new line. */
+    public static String checksum(String text) {
+        long hash = FNV_OFFSET;
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (!Character.isISOControl(character)) {
+                hash = (hash ^ character) * FNV_PRIME;
+            }
+        }
+        return Long.toHexString(hash);
+    }
+
+    public static String checksum(byte[] bytes) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes);
+        return bytes.length + ":" + checksum.getValue();
+    }
+}
