@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
+import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
@@ -36,7 +37,7 @@ final class BackoutGuard {
     }
 
     /** One delivery that has begun. @param number the first is 1 */
-    record Delivery(String messageId, int number, DeliveryLedger ledger) {
+    record Delivery(String messageId, int number, DeliveryLedger ledger, Message message) {
 
         int failures() {
             return number - 1;
@@ -46,7 +47,7 @@ final class BackoutGuard {
     Delivery begin(Message message) throws JMSException {
         String id = message.getJMSMessageID();
         DeliveryLedger counting = message.getClass().getName().startsWith(OPENMQ) ? ownCountOnly : ledger;
-        return new Delivery(id, counting.begun(id, deliveryCount(message)), counting);
+        return new Delivery(id, counting.begun(id, deliveryCount(message)), counting, message);
     }
 
     /** Whether the bean must not see the message any more (A5); the delivery then does not count. */
@@ -65,8 +66,18 @@ final class BackoutGuard {
 
     /** @param failure null if none left the bean */
     void failed(Delivery delivery, Throwable failure) {
-        history.failed(new FailedDelivery(delivery.messageId, delivery.number, FailureCause.of(failure),
-                Instant.now()));
+        FailedDelivery failed = new FailedDelivery(delivery.messageId, delivery.number, FailureCause.of(failure),
+                Instant.now());
+        history.failed(failed);
+        JournalRecorder.OF_THIS_SERVER.failed("", origin(delivery.message), bean, failed);
+    }
+
+    private static String origin(Message message) {
+        try {
+            return BackoutMove.queueOf(message);
+        } catch (JMSException | RuntimeException unreadable) {
+            return "";
+        }
     }
 
     String causeText(Delivery delivery) {

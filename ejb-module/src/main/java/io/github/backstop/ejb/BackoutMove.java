@@ -67,7 +67,7 @@ final class BackoutMove {
                 ObjectMessage::getObject), Clock.systemUTC());
     }
 
-    private static String queueOf(Message message) throws JMSException {
+    static String queueOf(Message message) throws JMSException {
         return message.getJMSDestination() instanceof Queue queue ? queue.getQueueName()
                 : String.valueOf(message.getJMSDestination());
     }

@@ -4,11 +4,13 @@ package io.github.backstop.ejb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.port.event.JournalQueue;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.requeue.FakeProvider;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.TextMessage;
 import jakarta.transaction.Status;
+import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -173,5 +175,16 @@ class BackoutInterceptorTest {
         BeanCall call = new BeanCall(new Plain(), "no message", null);
         assertThat(interceptor.guard(call)).isEqualTo("result");
         assertThat(call.wasMade()).isTrue();
+    }
+
+    @Test
+    void failuresReachTheJournalWithoutAPort() throws Exception {
+        deliver(new Guarded(), message(1, Map.of()), true);
+        deliver(new Guarded(), message(2, Map.of()), false);
+
+        assertThat(new JournalQueue(ManagementFactory.getPlatformMBeanServer()).take(JournalQueue.CAPACITY))
+                .filteredOn(entry -> entry.contains(id)).singleElement().satisfies(entry -> assertThat(entry)
+                        .containsSequence("bean", Guarded.class.getName())
+                        .containsSequence("text", "java.lang.IllegalStateException: no stock"));
     }
 }

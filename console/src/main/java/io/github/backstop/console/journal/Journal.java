@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.journal;
 
+import io.github.backstop.port.event.JournalQueue;
+import io.github.backstop.port.event.JournalSpool;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +26,7 @@ public final class Journal implements AutoCloseable {
 
     private final JournalSettings settings;
     private final JournalDatabase database;
-    private final EntryBuffer buffer;
+    private final JournalQueue queue;
     private final Backlog backlog;
     private final JournalWriter writer;
     private final Clock clock;
@@ -33,8 +35,8 @@ public final class Journal implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         database = new JournalDatabase(store, Migrations.CURRENT);
-        buffer = new EntryBuffer(server);
-        backlog = new Backlog(buffer, new Spool(settings.directory()), clock);
+        queue = new JournalQueue(server);
+        backlog = new Backlog(queue, new JournalSpool(settings.directory()), clock);
         writer = new JournalWriter(database, backlog, settings, clock);
         writer.start();
     }
@@ -66,7 +68,7 @@ public final class Journal implements AutoCloseable {
     public JournalStatus status() {
         String problem = writer.problem();
         return new JournalStatus(settings.enabled(), problem.isEmpty(), database.name(), problem, backlog.size(),
-                buffer.dropped());
+                queue.dropped());
     }
 
     /** Returns one page, newest first, of all servers that share the database. */
@@ -91,7 +93,7 @@ public final class Journal implements AutoCloseable {
             JournalMessage.AUDIT.log(action.operator(), action.port(),
                     action.text() + (part.isEmpty() ? "" : ": " + String.join(" ", part)));
             if (settings.enabled()) {
-                buffer.offer(PendingEntry.action(clock.instant(), action, part));
+                queue.offer(PendingEntry.action(clock.instant(), action, part).fields(), Math.max(1, part.size()));
             }
         }
     }

@@ -8,7 +8,7 @@ import java.lang.System.Logger.Level;
 enum JournalMessage {
 
     AVAILABLE("BSTP0750I", "journal: writing to %s"),
-    UNAVAILABLE("BSTP0751W", "journal: %s; deliveries go on, and entries wait in memory until the buffer is full"),
+    UNAVAILABLE("BSTP0751W", "%s; deliveries go on, and entries wait in memory until the buffer is full"),
     DROPPED("BSTP0752W", "journal: %s entries were dropped; the causes of some failed messages may be missing"),
     AUDIT("BSTP0753I", "audit: %s: port %s: %s"),
     SPOOL_FAILED("BSTP0754W", "journal: unwritten entries could not be kept across the restart in %s: %s"),

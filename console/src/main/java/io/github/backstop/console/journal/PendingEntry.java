@@ -33,12 +33,12 @@ record PendingEntry(List<String> fields) {
     }
 
     /** Returns empty for what could not be stored, so that it cannot hold up the entries behind it. */
-    static Optional<PendingEntry> parse(Object offered) {
-        if (!(offered instanceof String[] fields) || fields.length % 2 != 0) {
+    static Optional<PendingEntry> parse(List<String> fields) {
+        if (fields.size() % 2 != 0) {
             return Optional.empty();
         }
         try {
-            PendingEntry entry = new PendingEntry(List.of(fields));
+            PendingEntry entry = new PendingEntry(fields);
             boolean valid = Stream.of(JournalEntry.Kind.values()).map(Enum::name).anyMatch(entry.get("kind")::equals)
                     && !entry.at().isBefore(Instant.EPOCH) && entry.at().isBefore(LAST_TIME)
                     && entry.deliveryCount() >= 0;

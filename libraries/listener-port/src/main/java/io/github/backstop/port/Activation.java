@@ -5,6 +5,7 @@ import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortSettings;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Activation {
     private final ListenerPort port;
     private final PortSettings settings;
+    private volatile OptionalInt queueThreshold = OptionalInt.empty();
     /** The problem of each bean that cannot be called, by its name. */
     final Map<String, String> unavailableBeans = new ConcurrentHashMap<>();
 
@@ -25,6 +27,18 @@ public final class Activation {
     /** The settings in force for this life: they were asked for anew. */
     public PortSettings settings() {
         return settings;
+    }
+
+    /** Gives the queue's BOTHRESH, so that the log can say what becomes of a failed message. */
+    public void queueThreshold(int threshold) {
+        queueThreshold = OptionalInt.of(threshold);
+    }
+
+    /** Returns the lower of the port's and the queue's threshold; 0 for never, empty if unknown. */
+    OptionalInt backoutThreshold() {
+        int own = settings.backoutThreshold();
+        int queue = queueThreshold.orElse(0);
+        return own <= 0 || (queue > 0 && queue < own) ? queueThreshold : OptionalInt.of(own);
     }
 
     /** Returns false once the port has begun to stop or to recover. */

@@ -134,6 +134,7 @@ final class Deliveries {
         ledger.failed(delivery.ledgerKey(delivery.messageId), delivery.deliveryCount);
         lastFailure = failure(delivery, thrown, clock.instant()).withFingerprint(delivery.fingerprint());
         failedMessages.failed(lastFailure);
+        delivery.unrecorded = lastFailure;
         return Optional.of(lastFailure);
     }
 
@@ -143,7 +144,7 @@ final class Deliveries {
             return FailedDelivery.rejected(messageId, delivery.deliveryCount, delivery.rejection, now);
         }
         // what the interceptor saw in the bean is nearer to the cause than what the container made of it
-        FailureCause cause = delivery.reported.isKnown() ? delivery.reported
+        FailureCause cause = delivery.reported.isKnown() ? delivery.reported.withChainOf(thrown)
                 : delivery.diagnosis.isKnown() ? delivery.diagnosis : FailureCause.of(thrown);
         return new FailedDelivery(messageId, delivery.deliveryCount, cause, now);
     }

@@ -40,6 +40,7 @@ public final class Delivery implements Admission {
     boolean hung;
     boolean judged; // before it completes, if its transaction times out
     boolean countedInARow;
+    FailedDelivery unrecorded; // its failure, until the journal has been told
     private volatile Map<String, String> traits = Map.of();
 
     Delivery(ListenerPort port, Object bean, boolean probe) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.policy.DeliveryOutcome;
@@ -9,6 +10,7 @@ import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.state.PortState;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Takes the reports of a {@link Delivery}: decides under the port's lock, and logs after releasing it. */
 record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgement, PortNotices notices) {
@@ -48,7 +50,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             delivery.hung = true;
             failure = judgement.of(delivery, DeliveryOutcome.ROLLED_BACK, null);
         } finally {
-            guarded.release();
+            release(delivery);
         }
         port.health().reportHung(delivery);
         failure.ifPresent(this::logRetry);
@@ -72,7 +74,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             }
             failure = judgement.of(delivery, outcome, thrown);
         } finally {
-            guarded.release();
+            release(delivery);
         }
         if (delivery.hung) {
             port.health().reportEnded(delivery);
@@ -84,7 +86,24 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         return failure;
     }
 
+    /** Releases the lock, and journals a failure ahead of the stop that it may have caused. */
+    private void release(Delivery delivery) {
+        FailedDelivery failure = delivery.unrecorded;
+        if (failure == null) {
+            guarded.release();
+            return;
+        }
+        delivery.unrecorded = null;
+        guarded.release(() -> {
+            String bean = delivery.bean instanceof DeliveryTarget target ? target.beanClass() : "";
+            JournalRecorder.OF_THIS_SERVER.failed(notices.port(), port.identity().destination(),
+                    bean.isEmpty() ? port.identity().application() : bean, failure);
+        });
+    }
+
     private void logRetry(FailedDelivery failure) {
-        RetryLog.write(LOG, notices.port(), failure, guarded.read(guarded::settings));
+        Activation activation = guarded.read(judgement.consumer()::current);
+        RetryLog.write(LOG, notices.port(), failure, guarded.read(guarded::settings),
+                activation == null ? OptionalInt.empty() : activation.backoutThreshold());
     }
 }

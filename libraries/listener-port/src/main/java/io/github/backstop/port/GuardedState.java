@@ -72,6 +72,17 @@ final class GuardedState {
         work.run();
     }
 
+    /** As {@link #release()}, with something to do outside the lock before listeners are told. */
+    void release(Runnable first) {
+        lock.unlock();
+        try {
+            first.run();
+        } finally {
+            events.deliver();
+            work.run();
+        }
+    }
+
     /** Changes the port under its lock; then tells of the transitions and has the work done. */
     <T> T change(Supplier<T> change) {
         try {

@@ -3,6 +3,7 @@ package io.github.backstop.port;
 
 import io.github.backstop.port.cluster.ClusterMember;
 import io.github.backstop.port.event.HistoryEntry;
+import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.event.PortEventListener;
 import io.github.backstop.port.event.PortHistory;
 import io.github.backstop.port.event.PortMessage;
@@ -77,6 +78,7 @@ public final class ListenerPort implements AutoCloseable {
         cluster.bind(new ClusterCommands(this, guarded, consumer));
         guarded.events.listen(cluster);
         onClose(cluster::close);
+        onClose(() -> JournalRecorder.OF_THIS_SERVER.portClosed(identity().name()));
         builder.listeners.forEach(guarded.events::listen);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortHistory;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
@@ -24,6 +25,7 @@ public final class MessageOperations {
     public static final int MOST_MESSAGES = 1000;
     /** Bytes of one body. */
     public static final int LONGEST_BODY = 65_536;
+    private static final int IDS_PER_LINE = 100;
     private static final String UNKNOWN = "somebody without a name";
 
     private final String port;
@@ -86,6 +88,20 @@ public final class MessageOperations {
         } catch (MessageRefusedException refused) {
             write(PortMessage.MESSAGE_NOT_HANDLED, id, operator, id, verb, name(operator), refused.getMessage());
             throw refused;
+        }
+    }
+
+    /**
+     * Logs and journals what an operator did by other means than this class, with every message id.
+     *
+     * @param text what was done, such as "deleted from ORDERS.BOQ"
+     */
+    public void audit(String operator, String text, List<String> messageIds) {
+        for (int from = 0; from == 0 || from < messageIds.size(); from += IDS_PER_LINE) {
+            List<String> ids = messageIds.subList(from, Math.min(from + IDS_PER_LINE, messageIds.size()));
+            log.write(PortMessage.AUDIT, port, text, name(operator), ids.isEmpty() ? "" : ": " + String.join(" ", ids));
+            history.add(new HistoryEntry(clock.instant(), PortMessage.AUDIT.id(), oneLine(text),
+                    ids.size() == 1 ? oneLine(ids.get(0)) : "", name(operator)), ids);
         }
     }
 

@@ -69,7 +69,7 @@ public record MessageSource(String port, String bean, MqConnections connections,
     /** Warns of queues that will not take such messages, and learns which queue this is. */
     public void checkPlaces(Activation activation) {
         if (destination instanceof PortQueue queue) {
-            new PlacesCheck(connections, port, queue.origin()).run(activation.settings());
+            new PlacesCheck(connections, port, queue.origin()).run(activation);
         }
     }
 

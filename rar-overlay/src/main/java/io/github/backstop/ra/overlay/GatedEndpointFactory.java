@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.port.DeliveryTarget;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.ResourceException;
@@ -17,7 +18,7 @@ import javax.transaction.xa.XAResource;
  * What a wrapped adapter gets in place of the server's factory: its endpoints tell the port how deliveries end, and
  * none is handed out while the port lets nothing in.
  */
-public final class GatedEndpointFactory implements MessageEndpointFactory {
+public final class GatedEndpointFactory implements MessageEndpointFactory, DeliveryTarget {
     private final MessageEndpointFactory factory;
     private final Supplier<ListenerPort> port;
     private volatile BackoutRequeue requeue = BackoutRequeue.NONE;
@@ -104,5 +105,15 @@ public final class GatedEndpointFactory implements MessageEndpointFactory {
     @Override
     public Class<?> getEndpointClass() {
         return factory.getEndpointClass();
+    }
+
+    @Override
+    public String beanClass() {
+        try {
+            Class<?> type = factory.getEndpointClass();
+            return type == null ? "" : type.getName();
+        } catch (RuntimeException undeployed) {
+            return "";
+        }
     }
 }

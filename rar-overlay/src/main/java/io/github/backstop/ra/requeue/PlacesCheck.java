@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.port.Activation;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
@@ -36,7 +37,8 @@ public final class PlacesCheck {
     }
 
     /** Makes a connection of its own for a moment, unless nothing is to be asked. */
-    public void run(PortSettings settings) {
+    public void run(Activation activation) {
+        PortSettings settings = activation.settings();
         boolean neverMoves = settings.backoutThreshold() == 0;
         if (neverMoves && source.isKnown() && settings.maximumRetries() <= HIGHEST_COUNT_ON_ZOS) {
             return;
@@ -50,7 +52,9 @@ public final class PlacesCheck {
                     }
                     checkLimit(manager, "maximumRetries", settings.maximumRetries());
                     if (!neverMoves) {
-                        check(manager, settings);
+                        RequeueRule queue = QueueInquiry.rule(manager, source.baseName());
+                        activation.queueThreshold(queue.threshold());
+                        check(manager, settings, RequeueRule.of(settings, queue));
                     }
                 } finally {
                     manager.disconnect();
@@ -70,8 +74,7 @@ public final class PlacesCheck {
         }
     }
 
-    private void check(MQQueueManager manager, PortSettings settings) throws MQException {
-        RequeueRule rule = RequeueRule.of(settings, QueueInquiry.rule(manager, source.baseName()));
+    private void check(MQQueueManager manager, PortSettings settings, RequeueRule rule) throws MQException {
         if (rule.threshold() == 0) {
             return;
         }

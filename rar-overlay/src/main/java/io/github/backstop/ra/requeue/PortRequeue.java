@@ -7,6 +7,7 @@ import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.MovedMessage;
+import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
@@ -115,6 +116,9 @@ final class PortRequeue implements Requeue {
                 where -> {
                     String done = RequeueText.of(where, new RequeueRule(1, ""));
                     MoverMessage.UNREADABLE.log(origin.port(), message, done, why);
+                    JournalRecorder.OF_THIS_SERVER.failed(origin.port(), origin.queue().name(), origin.bean(),
+                            new FailedDelivery(message.messageId(), message.backoutCount(), FailureCause.of(cause),
+                                    clock.instant()).withFingerprint(Fingerprint.of(message.traits())));
                     return done + "; cause: " + why;
                 });
     }

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What happened to a port, for operators: its transitions, the messages that were moved, and what operators did. The
- * last {@value #MOST_ENTRIES}, since the application started. Thread safe.
+ * last {@value #MOST_ENTRIES}, since the application started; each also goes to the journal. Thread safe.
  */
 public final class PortHistory implements PortEventListener {
     public static final int MOST_ENTRIES = 200;
@@ -33,8 +34,14 @@ public final class PortHistory implements PortEventListener {
     /** @param line as {@link PortMessage#text} made it for this port */
     public synchronized void add(Instant at, PortMessage message, String line, String messageId, String operator) {
         String prefix = message.prefix(port);
-        entries.addLast(new HistoryEntry(at, message.id(), line.startsWith(prefix) ? line.substring(prefix.length())
-                : line, messageId, operator));
+        add(new HistoryEntry(at, message.id(), line.startsWith(prefix) ? line.substring(prefix.length()) : line,
+                messageId, operator), Stream.ofNullable(messageId).toList());
+    }
+
+    /** Adds one entry here, and one for each of the messages to the journal. */
+    public synchronized void add(HistoryEntry entry, List<String> messageIds) {
+        JournalRecorder.OF_THIS_SERVER.happened(port, entry, messageIds);
+        entries.addLast(entry);
         if (entries.size() > MOST_ENTRIES) {
             entries.removeFirst();
         }

@@ -14,7 +14,7 @@ public enum PortMessage {
     STOPPED_BY_BEAN("BSTP0026W", "stopped: %s; start it again from the console or JMX %s"),
     CLOSED("BSTP0005I", "closed: %s"),
     STOPPING("BSTP0010I", "stopping (%s): %s; no further message is let in, %s in flight may finish"),
-    DELIVERY_FAILED("BSTP0011I", "delivery %s of message %s failed (limit %s), it will be delivered again; cause: %s"),
+    DELIVERY_FAILED("BSTP0011I", "delivery %s of message %s failed (limit %s), %s; cause: %s"),
     MESSAGE_MOVED("BSTP0018W", "message %s %s"),
     ENGINE("BSTP0019I", "engine for messages that fail too often: %s; %s; messages come through %s"),
     STOPPED_BY_POISON("BSTP0012W", "stopped after %s; the message stays on the queue; start it again from the console "
@@ -45,6 +45,8 @@ public enum PortMessage {
     ASKED("BSTP0040I", "%s asked by %s"),
     MESSAGE_HANDLED("BSTP0041I", "message %s %s; asked by %s"),
     MESSAGE_NOT_HANDLED("BSTP0042W", "message %s: %s asked by %s was refused: %s"),
+    AUDIT("BSTP0756I", "%s; asked by %s%s"),
+    NOT_JOURNALLED("BSTP0757W", "an entry could not be handed to the journal: %s; deliveries are not affected"),
     DEACTIVATION_FAILED("BSTP0020W", "the consumer did not close cleanly: %s; no message is let in any more, but the "
             + "provider may hold the connection until the server stops"),
     DRAIN_TIMED_OUT("BSTP0021W", "%s deliveries still run after %s s (drainTimeout); they are left to finish"),

@@ -2,6 +2,8 @@
 package io.github.backstop.port.policy;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -10,8 +12,9 @@ import java.util.stream.Collectors;
  * @param exceptionClass class name, or empty if no exception left the bean
  * @param message        its message, shortened to {@value #LONGEST_TEXT} characters, or empty
  * @param stackTop       the first frames, the one that threw before the others, in as many characters, or empty
+ * @param chain          the whole chain, for the journal
  */
-public record FailureCause(String exceptionClass, String message, String stackTop) {
+public record FailureCause(String exceptionClass, String message, String stackTop, ExceptionChain chain) {
     static final int LONGEST_TEXT = 1024;
     private static final int MOST_FRAMES = 5;
     private static final String FRAME = " at ";
@@ -26,18 +29,44 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         stackTop = shorten(stackTop);
     }
 
+    /** Creates a cause of which only one exception, or a phrase in its place, is known. */
+    public FailureCause(String exceptionClass, String message, String stackTop) {
+        this(exceptionClass, message, stackTop, shorten(exceptionClass).isEmpty() ? ExceptionChain.NONE
+                : new ExceptionChain(List.of(new ExceptionChain.Link(shorten(exceptionClass), shorten(message),
+                        Arrays.stream(shorten(stackTop).split(FRAME)).filter(frame -> !frame.isEmpty()).toList()))));
+    }
+
     /** The root cause, as containers wrap what the bean threw; {@link #NONE} for null. */
     public static FailureCause of(Throwable thrown) {
         if (thrown == null) {
             return NONE;
         }
-        Throwable root = thrown;
-        // a chain can be a ring, hence the bound
-        for (int depth = 0; root.getCause() != null && depth < 50; depth++) {
-            root = root.getCause();
-        }
-        return new FailureCause(root.getClass().getName(), root.getMessage(), Arrays.stream(root.getStackTrace())
-                .limit(MOST_FRAMES).map(StackTraceElement::toString).collect(Collectors.joining(FRAME)));
+        ExceptionChain chain = ExceptionChain.of(thrown);
+        ExceptionChain.Link root = chain.root().orElseThrow();
+        return new FailureCause(root.exceptionClass(), root.message(), top(root), chain);
+    }
+
+    /** Adds the chain of what the container threw, which may be null, if this cause is part of it. */
+    public FailureCause withChainOf(Throwable thrown) {
+        ExceptionChain whole = ExceptionChain.of(thrown);
+        return whole.links().stream().filter(link -> link.exceptionClass().equals(exceptionClass)).findFirst()
+                .map(link -> new FailureCause(exceptionClass, message, top(link), whole)).orElse(this);
+    }
+
+    private static String top(ExceptionChain.Link link) {
+        return link.frames().stream().limit(MOST_FRAMES).collect(Collectors.joining(FRAME));
+    }
+
+    /** Two causes are equal if they name the same exception, however much of the chain is known. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof FailureCause cause && exceptionClass.equals(cause.exceptionClass)
+                && message.equals(cause.message) && stackTop.equals(cause.stackTop);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(exceptionClass, message, stackTop);
     }
 
     public boolean isKnown() {
@@ -59,8 +88,10 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         if (!isKnown()) {
             return NO_EXCEPTION;
         }
+        // The interceptor reports the outermost exception, with its causes in the message.
+        boolean isRoot = chain.root().filter(root -> root.message().equals(message)).isPresent();
         return exceptionClass + (message.isEmpty() ? "" : ": " + message)
-                + (frames.isEmpty() ? "" : FRAME + frames);
+                + (frames.isEmpty() ? "" : FRAME + frames) + (isRoot ? chain.wrappers() : "");
     }
 
     private static String shorten(String text) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.journal;
+package io.github.backstop.port.event;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.management.InstanceAlreadyExistsException;
 import javax.management.JMException;
 import javax.management.JMX;
@@ -18,12 +19,14 @@ import javax.management.ObjectName;
 import javax.management.StandardMBean;
 
 /**
- * The console's end of the buffer that ports fill: see JournalBuffer in the listener-port library. Both MBeans are
- * plain JDK collections, so they outlive every deployment and hold on to no class loader.
+ * The bounded queue from all ports of a server to the console's journal. An entry is names and values in turn.
+ *
+ * <p>Its two MBeans are plain JDK collections, registered by whoever needs them first. They therefore outlive the
+ * redeployment of adapter, application and console without keeping any of their class loaders.
  */
-final class EntryBuffer {
+public final class JournalQueue {
 
-    static final int CAPACITY = 11_000;
+    public static final int CAPACITY = 11_000;
 
     private static final String DROPPED = "dropped";
     private static final String REPORTED = "droppedReported";
@@ -33,71 +36,67 @@ final class EntryBuffer {
     private final Map<String, Object> state;
 
     @SuppressWarnings("unchecked") // JMX proxies have no type arguments
-    EntryBuffer(MBeanServer server) {
+    public JournalQueue(MBeanServer server) {
         entries = shared(server, "entries", Queue.class, new ArrayBlockingQueue<>(CAPACITY));
         state = shared(server, "state", Map.class, new ConcurrentHashMap<>());
     }
 
     private static <T> T shared(MBeanServer server, String part, Class<T> type, T fresh) {
         try {
-            ObjectName name = new ObjectName("io.github.backstop.internal:type=JournalBuffer,name=" + part);
+            ObjectName name = new ObjectName("io.github.backstop.internal:type=JournalQueue,name=" + part);
             try {
                 server.registerMBean(new StandardMBean(fresh, type), name);
+                return fresh;
             } catch (InstanceAlreadyExistsException expected) {
-                // An adapter or an earlier deployment came first.
+                return JMX.newMBeanProxy(server, name, type);
             }
-            return JMX.newMBeanProxy(server, name, type);
         } catch (JMException e) {
-            throw new IllegalStateException("the journal's buffer could not be registered in JMX", e);
+            throw new IllegalStateException("the journal's queue could not be registered in JMX", e);
         }
     }
 
-    void offer(PendingEntry entry) {
-        if (!entries.offer(entry.fields().toArray(String[]::new))) {
-            countDropped(entry.messageIds().size());
+    /** Never waits. If the queue is full, the lines of history that the entry stands for count as dropped. */
+    public void offer(List<String> entry, int rows) {
+        if (!entries.offer(entry.toArray(String[]::new))) {
+            countDropped(rows);
         }
     }
 
-    /** Takes the oldest entries, until they amount to this many rows. */
-    List<PendingEntry> take(int maxRows) {
-        List<PendingEntry> taken = new ArrayList<>();
-        int rows = 0;
-        while (rows < maxRows) {
-            Object next = entries.poll();
-            if (next == null) {
-                break;
-            }
-            Optional<PendingEntry> entry = PendingEntry.parse(next);
-            entry.ifPresentOrElse(taken::add, () -> countDropped(1));
-            rows += entry.map(valid -> valid.messageIds().size()).orElse(1);
-        }
-        return taken;
+    /** Removes and returns the oldest entries. */
+    public List<List<String>> take(int limit) {
+        return Stream.generate(entries::poll).limit(limit).takeWhile(Objects::nonNull)
+                .map(entry -> entry instanceof String[] fields ? Arrays.asList(fields) : List.<String>of()).toList();
     }
 
-    int size() {
+    public int size() {
         return entries.size();
     }
 
-    long dropped() {
+    /** Returns the count since the server started. */
+    public long dropped() {
         return (Long) state.getOrDefault(DROPPED, 0L);
     }
 
-    void countDropped(long count) {
+    public void countDropped(long count) {
         state.merge(DROPPED, count, (before, more) -> (Long) before + (Long) more);
     }
 
     /** Returns how many were dropped since the last call. */
-    long takeUnreportedDrops() {
+    public long takeUnreportedDrops() {
         long dropped = dropped();
         return dropped - (Long) Objects.requireNonNullElse(state.put(REPORTED, dropped), 0L);
     }
 
     /** Tells ports that close after the console where to leave their last entries. */
-    void startSpooling(Path directory) {
-        state.put(SPOOL, directory.toString());
+    public void startSpooling(JournalSpool spool) {
+        state.put(SPOOL, spool.directory().toString());
     }
 
-    void stopSpooling() {
+    public void stopSpooling() {
         state.remove(SPOOL);
+    }
+
+    Optional<JournalSpool> spool() {
+        return Optional.ofNullable(state.get(SPOOL)).map(directory -> new JournalSpool(Path.of(directory.toString())));
     }
 }

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.testing;
+
+import io.github.backstop.console.journal.MessageKey;
+import io.github.backstop.port.event.HistoryEntry;
+import io.github.backstop.port.event.JournalRecorder;
+import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Fingerprint;
+import java.time.Clock;
+import javax.management.MBeanServer;
+
+/** Feeds the journal of an MBean server through the adapter's own code. */
+public final class JournalEntries {
+
+    private final JournalRecorder recorder;
+    private final Clock clock;
+
+    public JournalEntries(MBeanServer server, Clock clock) {
+        recorder = new JournalRecorder(() -> server);
+        this.clock = clock;
+    }
+
+    /** Records an IllegalStateException of port LP.ORDERS. */
+    public void failed(MessageKey message, int delivery, String text) {
+        failed("LP.ORDERS", "ORDERS", message, delivery, new FailureCause("java.lang.IllegalStateException", text,
+                "shop.Stock.take(Stock.java:7) at shop.OrderBean.onMessage(OrderBean.java:3)"));
+    }
+
+    public void failed(String port, String queue, MessageKey message, int delivery, FailureCause cause) {
+        recorder.failed(port, queue, "shop.OrderBean", new FailedDelivery(message.messageId(), delivery, cause,
+                clock.instant()).withFingerprint(new Fingerprint(message.fingerprint())));
+    }
+
+    public void event(String port, String code, String text) {
+        recorder.happened(port, new HistoryEntry(clock.instant(), code, text, "", ""));
+    }
+}

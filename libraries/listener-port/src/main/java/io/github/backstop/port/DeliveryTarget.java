@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port;
+
+/** The bean behind a delivery. Pass one to {@link ListenerPort#enter(Object)} to have failures name their bean. */
+public interface DeliveryTarget {
+
+    /** Returns the name of the bean's class, or an empty string if the server does not tell. */
+    String beanClass();
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.event;
+
+import io.github.backstop.port.policy.ExceptionChain;
+import io.github.backstop.port.policy.FailedDelivery;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * One entry for the console's journal. The console ignores names that it does not know.
+ *
+ * @param fields names and values in turn
+ * @param rows   how many lines of the history it stands for
+ * @param bulk   whether it is of a kind that an incident produces by the thousand
+ */
+record JournalRecord(List<String> fields, int rows, boolean bulk) {
+
+    private static final int MAX_TEXT = 4000;
+
+    static JournalRecord failure(String port, String queue, String bean, FailedDelivery failure) {
+        ExceptionChain chain = failure.cause().chain();
+        return new JournalRecord(List.of("kind", "FAILURE", "at", failure.at().toString(), "port", port,
+                "code", PortMessage.DELIVERY_FAILED.id(),
+                "text", failure.cause().isKnown() ? chain.summary() : failure.cause().text(),
+                "messageId", Objects.requireNonNullElse(failure.messageId(), ""),
+                "fingerprint", failure.fingerprint().text(), "queue", queue, "bean", bean,
+                "deliveryCount", Integer.toString(failure.deliveryCount()),
+                "exceptionClass", chain.root().map(ExceptionChain.Link::exceptionClass).orElse(""),
+                "frame", chain.applicationFrame(bean), "trace", chain.trace()), 1, true);
+    }
+
+    static JournalRecord of(String port, HistoryEntry entry, List<String> messageIds) {
+        boolean move = entry.id().equals(PortMessage.MESSAGE_MOVED.id());
+        String operator = Objects.requireNonNullElse(entry.operator(), "");
+        String kind = move ? "MOVE" : operator.isEmpty() ? "EVENT" : "ACTION";
+        List<String> fields = new ArrayList<>(List.of("kind", kind, "at", entry.at().toString(), "port", port,
+                "code", entry.id(), "text", cut(entry.text()), "operator", cut(operator)));
+        messageIds.forEach(id -> Collections.addAll(fields, "messageId", cut(id)));
+        return new JournalRecord(fields, Math.max(1, messageIds.size()), move);
+    }
+
+    private static String cut(String text) {
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 3) + "...";
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.event;
+
+import io.github.backstop.port.policy.FailedDelivery;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.management.MBeanServer;
+
+/** Offers entries to the console's journal. It never waits and never throws, so it is safe on a delivery's thread. */
+public final class JournalRecorder {
+
+    public static final JournalRecorder OF_THIS_SERVER = new JournalRecorder(ManagementFactory::getPlatformMBeanServer);
+
+    /** The rest of the queue is reserved for port events and operator actions. */
+    private static final int BULK_CAPACITY = 10_000;
+    private static final String ENABLED = "backstop.journal.enabled";
+
+    private final Supplier<MBeanServer> server;
+    private final AtomicBoolean warned = new AtomicBoolean();
+    private volatile JournalQueue queue;
+
+    public JournalRecorder(Supplier<MBeanServer> server) {
+        this.server = server;
+    }
+
+    /** Records a failed delivery from the origin queue. The port is empty for a bean that has none. */
+    public void failed(String port, String origin, String beanClass, FailedDelivery failure) {
+        offer(port, () -> JournalRecord.failure(port, origin, beanClass, failure));
+    }
+
+    /** Records a move, an event or, if the entry names an operator, an action. */
+    public void happened(String port, HistoryEntry entry) {
+        happened(port, entry, Stream.ofNullable(entry.messageId()).toList());
+    }
+
+    void happened(String port, HistoryEntry entry, List<String> messageIds) {
+        offer(port, () -> JournalRecord.of(port, entry, messageIds));
+    }
+
+    private void offer(String port, Supplier<JournalRecord> entry) {
+        if (System.getProperty(ENABLED, "").strip().equalsIgnoreCase("false")) {
+            return;
+        }
+        try {
+            if (queue == null) {
+                queue = new JournalQueue(server.get());
+            }
+            JournalRecord made = entry.get();
+            if (made.bulk() && queue.size() >= BULK_CAPACITY) {
+                queue.countDropped(made.rows());
+            } else {
+                queue.offer(made.fields(), made.rows());
+            }
+        } catch (RuntimeException | LinkageError e) {
+            warn(port, e);
+        }
+    }
+
+    /** Saves what waits if the console has already stopped, as it may have when the server shuts down. */
+    public void portClosed(String port) {
+        try {
+            Optional<JournalSpool> spool = Optional.ofNullable(queue).flatMap(JournalQueue::spool);
+            if (spool.isPresent() && spool.get().hasRoom()) {
+                spool.get().write(queue.take(JournalQueue.CAPACITY));
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
+            warn(port, e);
+        }
+    }
+
+    private void warn(String port, Throwable cause) {
+        if (!warned.getAndSet(true)) {
+            new PortLog().write(PortMessage.NOT_JOURNALLED, port, cause);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.policy;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * An exception and its causes as text, without the wrappers that the container put around them.
+ *
+ * @param links the outermost first, the root cause last
+ */
+public record ExceptionChain(List<Link> links) {
+
+    public static final ExceptionChain NONE = new ExceptionChain(List.of());
+
+    private static final int MAX_DEPTH = 50;
+    private static final int MAX_LINKS = 6;
+    private static final int MAX_TRACE = 6000;
+    private static final int MAX_SUMMARY = 1500;
+
+    /** One exception. See {@link ApplicationFrames#of} for its frames. */
+    public record Link(String exceptionClass, String message, List<String> frames) {
+
+        public Link {
+            frames = List.copyOf(frames);
+        }
+
+        String headline() {
+            return message.isEmpty() ? exceptionClass : exceptionClass + ": " + message;
+        }
+    }
+
+    public ExceptionChain {
+        links = List.copyOf(links);
+    }
+
+    static ExceptionChain of(Throwable thrown) {
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Link> links = new ArrayList<>();
+        for (Throwable next = thrown; next != null && seen.size() < MAX_DEPTH && seen.add(next);
+                next = next.getCause()) {
+            links.add(new Link(next.getClass().getName(), message(next), ApplicationFrames.of(next)));
+        }
+        while (links.size() > 1 && isContainerWrapper(links.get(0))) {
+            links.remove(0);
+        }
+        if (links.size() > MAX_LINKS) {
+            links.subList(MAX_LINKS / 2, links.size() - MAX_LINKS / 2).clear();
+        }
+        return new ExceptionChain(links);
+    }
+
+    private static boolean isContainerWrapper(Link link) {
+        return !ApplicationFrames.isApplication(link.exceptionClass())
+                && link.frames().stream().noneMatch(ApplicationFrames::isApplication);
+    }
+
+    private static String message(Throwable thrown) {
+        try {
+            String message = Objects.requireNonNullElse(thrown.getMessage(), "");
+            boolean repeatsCause = thrown.getCause() != null && message.equals(thrown.getCause().toString());
+            return repeatsCause ? "" : cut(message, FailureCause.LONGEST_TEXT);
+        } catch (RuntimeException e) {
+            return "(getMessage threw " + e.getClass().getName() + ")";
+        }
+    }
+
+    /** Returns the root cause, unless nothing was thrown. */
+    public Optional<Link> root() {
+        return links.isEmpty() ? Optional.empty() : Optional.of(links.get(links.size() - 1));
+    }
+
+    /** Returns the application's frame nearest to the root cause, preferring the bean's own packages; or "". */
+    public String applicationFrame(String beanClass) {
+        List<String> frames = new ArrayList<>();
+        links.forEach(link -> frames.addAll(0, link.frames()));
+        frames.removeIf(frame -> !ApplicationFrames.isApplication(frame));
+        String own = ApplicationFrames.organisation(beanClass);
+        return frames.stream().filter(frame -> frame.startsWith(own)).findFirst()
+                .orElse(frames.isEmpty() ? "" : frames.get(0));
+    }
+
+    /** Returns the classes and messages, without frames. */
+    public String summary() {
+        return links.stream().map(link -> cut(link.headline(), MAX_SUMMARY / links.size()))
+                .collect(Collectors.joining("; caused by "));
+    }
+
+    /** Returns the chain in the form of a stack trace. Each link has its share of the length. */
+    public String trace() {
+        return links.stream().map(link -> cut(cut(link.headline(), MAX_TRACE / links.size() / 2)
+                + link.frames().stream().map(frame -> "\n\tat " + frame).collect(Collectors.joining()),
+                MAX_TRACE / links.size())).collect(Collectors.joining("\nCaused by: "));
+    }
+
+    /** Returns what the wrappers add to the root cause, innermost first. */
+    String wrappers() {
+        StringBuilder text = new StringBuilder();
+        for (int i = links.size() - 2; i >= 0; i--) {
+            if (!links.get(i).message().isEmpty()) {
+                text.append("; wrapped in ").append(cut(links.get(i).headline(), MAX_SUMMARY / links.size()));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String cut(String text, int length) {
+        return text.length() <= length ? text : text.substring(0, length - 3) + "...";
+    }
+}
