@@ -127,6 +127,10 @@ public final class Publication {
         if (properties == null) {
             properties = new MessageProperties(descriptor, data);
         }
-        return selector.matches(name -> name.equals("JMSXDeliveryCount") ? (Object) 1 : properties.value(name));
+        return selector.matches(name -> switch (name) {
+            case "JMSXDeliveryCount" -> 1;
+            case Selector.BACKOUT_COUNT -> 0;
+            default -> properties.value(name);
+        });
     }
 }

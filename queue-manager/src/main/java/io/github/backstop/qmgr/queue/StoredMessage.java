@@ -9,6 +9,7 @@ import io.github.backstop.formats.MessageFlag;
 import io.github.backstop.formats.MessageType;
 import io.github.backstop.formats.TransmissionHeader;
 import io.github.backstop.qmgr.selector.MessageProperties;
+import io.github.backstop.qmgr.selector.Selector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -199,6 +200,9 @@ public final class StoredMessage extends Position {
 
     /** What a selector sees under this name. */
     Object property(String name) {
+        if (name.equals(Selector.BACKOUT_COUNT)) {
+            return backoutCount;
+        }
         if (name.equals("JMSXDeliveryCount")) {
             return backoutCount + 1;
         }

@@ -105,6 +105,9 @@ final class Lexer {
 
     private void word() {
         int start = position;
+        if (text.startsWith(Selector.BACKOUT_COUNT, position)) {
+            position += Selector.BACKOUT_COUNT.length();
+        }
         while (position < text.length() && Character.isJavaIdentifierPart(text.codePointAt(position))) {
             position += Character.charCount(text.codePointAt(position));
         }

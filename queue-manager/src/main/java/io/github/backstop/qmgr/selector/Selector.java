@@ -8,6 +8,9 @@ package io.github.backstop.qmgr.selector;
  */
 public final class Selector {
 
+    /** The only descriptor field that a selector can name in IBM's dotted form. */
+    public static final String BACKOUT_COUNT = "Root.MQMD.BackoutCount";
+
     /** MQ_SELECTOR_LENGTH in characters: a longer string is not to be parsed, but refused with 2519. */
     public static final int LONGEST = 10_240;
 
