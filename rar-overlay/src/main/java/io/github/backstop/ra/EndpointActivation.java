@@ -165,7 +165,8 @@ final class EndpointActivation implements AutoCloseable {
             return new NonAsfConsumer(config.nonAsfTimeout().get(), config.nonAsfRollbackEnabled());
         }
         return config.subscription().isEmpty() && EngineChoice.of(settings).consuming()
-                ? new MarkingConsumer(sameQueue::selectors) : new AsfConsumer();
+                ? new MarkingConsumer(sameQueue::selectors, config.directReceive())
+                : new AsfConsumer(config.directReceive());
     }
 
     /** Whether messages are got in a unit of work that is not the server's. */

@@ -15,7 +15,7 @@ import jakarta.jms.Message;
 import java.util.List;
 
 /** Consumes through IBM's connection consumer: the application server facilities of Jakarta Messaging. */
-public final class AsfConsumer implements ConsumerType {
+public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
 
     @Override
     public String name() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.asf;
 
+import io.github.backstop.ra.inbound.ConsumerWatch;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.PooledSession;
@@ -24,7 +25,7 @@ final class AsfFinder implements Finder, ServerSessionPool {
     @Override
     public void start() throws JMSException {
         consumer = loop.source().connectionConsumer(loop.connection(), this);
-        loop.recoverWhen(thread::hasEnded, "IBM's connection consumer ended without reporting an error");
+        new ConsumerWatch(loop, thread::hasEnded, "IBM's connection consumer ended without reporting an error").start();
     }
 
     @Override

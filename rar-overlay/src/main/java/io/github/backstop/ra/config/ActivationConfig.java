@@ -102,6 +102,10 @@ public final class ActivationConfig {
     }
 
     private void checkNonAsf() {
+        if (!directReceive() && (delegate().isPresent() || nonAsfTimeout().isPresent())) {
+            throw new InvalidPropertyException(AdapterProperties.DIRECT_RECEIVE.name(), "false",
+                    "true, as a port with nonASFTimeout or delegateClass does not browse for messages");
+        }
         if (delegate().isPresent() && nonAsfTimeout().isPresent()) {
             throw new InvalidPropertyException(AdapterProperties.NON_ASF_TIMEOUT.name(),
                     values.get(AdapterProperties.NON_ASF_TIMEOUT).toString(),
@@ -177,6 +181,10 @@ public final class ActivationConfig {
     public Optional<Duration> nonAsfTimeout() {
         int millis = values.get(AdapterProperties.NON_ASF_TIMEOUT);
         return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    }
+
+    public boolean directReceive() {
+        return values.get(AdapterProperties.DIRECT_RECEIVE);
     }
 
     public boolean nonAsfRollbackEnabled() {

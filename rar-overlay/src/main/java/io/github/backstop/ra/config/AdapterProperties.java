@@ -132,6 +132,12 @@ public final class AdapterProperties {
                     + "acknowledged before delivery and is lost if the bean fails (WebSphere: "
                     + "NON.ASF.BMT.ROLLBACK.ENABLED, false by default there).");
 
+    public static final PropertyDefinition<Boolean> DIRECT_RECEIVE = PropertyDefinition
+            .of("directReceive", Boolean.class, true, "Whether sessions may receive a queue's new messages directly. "
+                    + "With false, each message is first marked by a browse, which limits the port to one message "
+                    + "per network round trip but respects the marks of other servers.")
+            .withInteraction("false is refused with nonASFTimeout or delegateClass.");
+
     public static final PropertyDefinition<String> LISTENER_PORT_JNDI = PropertyDefinition
             .of("listenerPortJndi", String.class, "", "JNDI name of a ListenerPortSettings administered object.")
             .withInteraction("Its values override those of the activation specification, and are read each time the "
@@ -141,7 +147,8 @@ public final class AdapterProperties {
     public static final PropertyTable INBOUND = PropertyTable.of(DESTINATION, USE_JNDI, QUEUE_NAME, TOPIC_NAME,
             DESTINATION_LOOKUP, CONNECTION_FACTORY_LOOKUP, DESTINATION_TYPE, SUBSCRIPTION_DURABILITY, SUBSCRIPTION_NAME,
             SHARED_SUBSCRIPTION, MESSAGE_SELECTOR, ACKNOWLEDGE_MODE, MAX_POOL_DEPTH, MAX_MESSAGES, START_TIMEOUT,
-            NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, LISTENER_PORT_JNDI).and(DestinationProperties.CONVERSION);
+            NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, DIRECT_RECEIVE, LISTENER_PORT_JNDI)
+            .and(DestinationProperties.CONVERSION);
 
     public static final PropertyDefinition<String> DELEGATE_CLASS = PropertyDefinition
             .of("delegateClass", String.class, "", "Class of another provider's resource adapter to wrap. If blank, "

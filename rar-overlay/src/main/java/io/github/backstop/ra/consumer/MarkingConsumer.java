@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  *
  * @param selectors of all active consumers of the queue; empty if one of them takes every message
  */
-public record MarkingConsumer(Supplier<Optional<List<String>>> selectors) implements ConsumerType {
+public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolean receivesDirectly)
+        implements ConsumerType {
 
     public static final String NAME = "the port's own connection consumer";
 

@@ -35,6 +35,13 @@ final class MarkingFinder implements Finder {
 
     /** Of one browse, so a stop may take this long to close the handle. */
     private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
+    /** The same for a port that has found nothing for IDLE_AFTER. The base classes cannot cancel a wait. */
+    private static final Duration IDLE_WAIT = Duration.ofSeconds(5);
+    private static final Duration IDLE_AFTER = Duration.ofSeconds(5);
+    /** Renewing a cooperative mark costs a round trip per MARKINT. Further delayed messages get a private mark. */
+    private static final int MOST_RENEWED = 32;
+    /** After passing so many messages that it cannot deliver, the finder sends a session to look behind them. */
+    private static final int MOST_PASSED = 32;
     /** Before a message that could not be delivered or moved is looked at again. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -45,6 +52,8 @@ final class MarkingFinder implements Finder {
     private final Set<MarkedMessage> inFlight = ConcurrentHashMap.newKeySet();
     private DescriptorBrowser browser;
     private SelectingBrowser selecting; // null without a selector
+    private long lastFound = System.nanoTime();
+    private int passed;
 
     MarkingFinder(DeliveryLoop loop, QueueAccess access, RedeliveryTimes times,
                   Supplier<Optional<List<String>>> selectors) {
@@ -61,7 +70,8 @@ final class MarkingFinder implements Finder {
         try {
             loop.source().queue().origin().ask(browser.connection());
             new ClientsThreshold(loop.source(), loop.settings()).check(browser.connection());
-            selecting = loop.source().selector() == null ? null : new SelectingBrowser(loop, browser, selectors);
+            selecting = loop.source().selector() == null ? null
+                    : new SelectingBrowser(loop, browser, selectors, this::passOver);
         } catch (JMSException | MQException | RuntimeException e) {
             browser.close();
             throw e;
@@ -71,28 +81,31 @@ final class MarkingFinder implements Finder {
 
     private void look() throws JMSException, MQException {
         PooledSession session = loop.takeSession();
-        MessageReference message = null;
+        Fetch fetch = null;
         try {
-            message = next();
+            fetch = next();
         } finally {
-            if (message == null) {
+            if (fetch == null) {
                 loop.giveBack(session);
             }
         }
-        if (message != null) {
-            MarkedMessage marked = new MarkedMessage(message, condition(message));
-            inFlight.add(marked);
-            loop.dispatch(session, marked);
+        if (fetch != null) {
+            loop.dispatch(session, fetch);
         }
     }
 
-    /** Returns a message to deliver now, or null. */
-    private MessageReference next() throws JMSException, MQException {
+    /** Returns what to deliver now, or null. */
+    private Fetch next() throws JMSException, MQException {
+        if (passed >= MOST_PASSED && loop.backlog().isEnabled()) {
+            passed = 0;
+            return loop.backlog();
+        }
         MessageReference due = times.due();
-        MessageReference found = due == null ? mark(times.untilDue(LONGEST_WAIT)) : browser.find(due, CMQC.MQGMO_NONE);
+        MessageReference found = due == null ? mark() : browser.find(due, CMQC.MQGMO_UNMARK_BROWSE_HANDLE);
         if (found == null) {
             return null;
         }
+        lastFound = System.nanoTime();
         if (inFlight.stream().anyMatch(marked -> !marked.asked && marked.message.equals(found))) {
             times.hold(found, PAUSE); // its mark ended before its session got it
             return null;
@@ -103,11 +116,35 @@ final class MarkingFinder implements Finder {
             }
             return null;
         }
-        return found.equals(due) || !times.holds(found) ? found : null;
+        if (!found.equals(due) && times.holds(found)) {
+            if (times.size() > MOST_RENEWED) {
+                browser.find(found, CMQC.MQGMO_MARK_BROWSE_HANDLE);
+                passOver(found);
+            }
+            return null;
+        }
+        boolean direct = found.backoutCount() == 0 && due == null && (selecting == null || !selecting.suspects(found));
+        MarkedMessage marked = new MarkedMessage(found, condition(found), direct);
+        inFlight.add(marked);
+        return marked;
     }
 
-    private MessageReference mark(Duration wait) throws JMSException, MQException {
-        return selecting == null ? browser.first(MARK, wait) : selecting.mark(wait);
+    /** In a backlog, sessions take new messages faster than they can be marked. */
+    private void passOver(MessageReference message) {
+        passed = message.backoutCount() == 0 && loop.backlog().exists() ? MOST_PASSED : passed + 1;
+    }
+
+    private MessageReference mark() throws JMSException, MQException {
+        boolean idle = inFlight.isEmpty() && System.nanoTime() - lastFound > IDLE_AFTER.toNanos();
+        Duration wait = times.untilDue(idle ? IDLE_WAIT : LONGEST_WAIT);
+        if (selecting != null) {
+            return selecting.mark(wait);
+        }
+        // A long wait may outlast a restart of the port, so it must not mark.
+        if (idle && (browser.first(CMQC.MQGMO_UNMARKED_BROWSE_MSG, wait) == null || !loop.isAdmitting())) {
+            return null;
+        }
+        return browser.first(MARK, idle ? Duration.ZERO : wait);
     }
 
     /**
@@ -125,10 +162,12 @@ final class MarkingFinder implements Finder {
 
         private final MessageReference message;
         private final String condition;
+        private boolean direct;
         private volatile boolean asked;
 
-        MarkedMessage(MessageReference message, String condition) {
+        MarkedMessage(MessageReference message, String condition, boolean direct) {
             this.message = message;
+            this.direct = direct;
             this.condition = condition;
         }
 
@@ -138,28 +177,41 @@ final class MarkingFinder implements Finder {
         }
 
         private Message get(PooledSession session) throws JMSException {
-            try (MessageConsumer consumer = session.jms().createConsumer(loop.source().queue().queue(),
-                    JmsLookup.selector(message.messageId(), condition))) {
-                return consumer.receiveNoWait();
+            Message received = null;
+            try {
+                direct = direct && loop.direct().open(session);
+                received = direct ? loop.direct().receive(session) : getById(session);
+                return received;
             } finally {
                 asked = true;
+                if (direct && (received == null || !message.messageId().equals(received.getJMSMessageID()))) {
+                    times.recheck(message); // it may still be there, and marked
+                }
+            }
+        }
+
+        private Message getById(PooledSession session) throws JMSException {
+            try (MessageConsumer consumer = session.jms().createConsumer(loop.source().queue().queue(),
+                    JmsLookup.selector(message.messageId(), condition))) {
+                Message received = consumer.receiveNoWait();
+                if (received != null && !received.getJMSRedelivered()) {
+                    loop.direct().overlooked();
+                }
+                return received;
             }
         }
 
         @Override
         public Optional<String> messageId() {
-            return Optional.of(message.messageId());
+            return direct ? Optional.empty() : Optional.of(message.messageId());
         }
 
         @Override
-        public void finished(boolean wentBack) {
+        public void finished() {
             if (!asked) {
                 times.hold(message, PAUSE); // it is still marked
             }
             inFlight.remove(this);
-            if (wentBack && selecting != null) {
-                selecting.restart();
-            }
         }
     }
 }

@@ -55,6 +55,17 @@ final class RedeliveryTimes {
         add(message, wait);
     }
 
+    /** The message is due at once, unless it is waiting already. */
+    synchronized void recheck(MessageReference message) {
+        if (!byToken.containsKey(message.token())) {
+            add(message, Duration.ZERO);
+        }
+    }
+
+    synchronized int size() {
+        return byToken.size();
+    }
+
     private void add(MessageReference message, Duration wait) {
         Waiting waiting = new Waiting(message, clock.getAsLong() + wait.toMillis());
         if (byToken.put(message.token(), waiting) == null) {

@@ -18,12 +18,14 @@ import java.util.Deque;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * Marks the messages that a selector matches. The base classes cannot select, so a JMS browser shows them. That cannot
- * wait, so this polls. It also ends silently at a message that it cannot read, so each message that is left on the
- * queue after a pass is examined once. An unreadable one is offered to a session, whose get applies the selector.
+ * wait, so a base handle waits for any new message. The browser also ends silently at a message that it cannot read,
+ * so each message that is left on the queue after a pass is examined once. An unreadable one is offered to a session,
+ * whose get applies the selector.
  */
 final class SelectingBrowser {
 
@@ -36,13 +38,17 @@ final class SelectingBrowser {
     private final DescriptorBrowser leftovers;
     private final JmsLookup lookup;
     private final UnwantedMessages unwanted; // null if what is not selected stays
+    private final Consumer<MessageReference> passedOver;
     private final Deque<MessageReference> suspects = new ArrayDeque<>();
     private QueueBrowser browser; // null = the next pass begins at the first message
     private Enumeration<?> shown;
-    private volatile boolean restart;
+    private long backouts; // of the loop, when the pass began
+    private boolean queueEmpty;
+    private MessageReference unreadable;
 
-    SelectingBrowser(DeliveryLoop loop, DescriptorBrowser marks, Supplier<Optional<List<String>>> selectors)
-            throws JMSException, MQException {
+    SelectingBrowser(DeliveryLoop loop, DescriptorBrowser marks, Supplier<Optional<List<String>>> selectors,
+                     Consumer<MessageReference> passedOver) throws JMSException, MQException {
+        this.passedOver = passedOver;
         this.loop = loop;
         this.marks = marks;
         leftovers = marks.another(0);
@@ -54,38 +60,63 @@ final class SelectingBrowser {
 
     /** Returns the next selected message, marked, or null after at most about that long. */
     MessageReference mark(Duration wait) throws JMSException, MQException {
-        if (restart) {
-            restart = false;
-            endPass();
+        if (queueEmpty) {
+            queueEmpty = leftovers.first(CMQC.MQGMO_NONE, wait) == null;
+            return null;
+        }
+        if (backouts != loop.backouts()) {
+            endPass(); // a message went back to the queue, perhaps in front of the last one shown
         }
         if (browser == null) {
             beginPass();
         }
-        for (Message message = JmsLookup.next(shown); message != null; message = JmsLookup.next(shown)) {
-            MessageReference marked = markSelected(loop.requeue().reference(message));
-            if (marked != null) {
-                return marked;
-            }
+        Message message = JmsLookup.next(shown);
+        if (message == null) {
+            endPass();
+            return examineLeftovers(wait);
         }
-        endPass();
+        MessageReference selected = loop.requeue().reference(message);
+        MessageReference marked = markSelected(selected);
+        if (marked == null) {
+            passedOver.accept(selected);
+        }
+        return marked;
+    }
+
+    /** Returns whether {@link #mark} returned the message because it is unreadable, and so perhaps not selected. */
+    boolean suspects(MessageReference message) {
+        return message.equals(unreadable);
+    }
+
+    private MessageReference examineLeftovers(Duration wait) throws JMSException, MQException {
         if (suspects.isEmpty()) {
             suspects.addAll(leftovers.list(null, NOT_YET_EXAMINED, MOST_EXAMINED));
         }
-        boolean more = suspects.size() == MOST_EXAMINED;
+        boolean arrivals = !suspects.isEmpty(); // perhaps after the pass
+        boolean postponed = false;
         while (!suspects.isEmpty()) {
             MessageReference suspect = suspects.remove();
             if (isUnreadable(suspect)) {
                 // A get would take a selected message with the same id first; then this one is examined again later.
                 if (!lookup.shows(1, suspect.messageId(), loop.source().selector())) {
+                    unreadable = suspect;
                     return suspect;
                 }
                 leftovers.find(suspect, CMQC.MQGMO_UNMARK_BROWSE_HANDLE);
+                postponed = true;
             }
         }
         if (unwanted != null) {
             unwanted.takeAway();
         }
-        loop.pause(more ? Duration.ZERO : wait);
+        if (postponed) {
+            loop.pause(wait);
+        } else if (!arrivals) {
+            queueEmpty = leftovers.first(CMQC.MQGMO_NONE, Duration.ZERO) == null;
+            if (!queueEmpty) { // a pass follows even without an arrival: marks expire, and other ports stop
+                leftovers.first(CMQC.MQGMO_UNMARKED_BROWSE_MSG, wait);
+            }
+        }
         return null;
     }
 
@@ -109,6 +140,7 @@ final class SelectingBrowser {
     }
 
     private void beginPass() throws JMSException {
+        backouts = loop.backouts();
         browser = lookup.session().createBrowser(lookup.queue(), loop.source().selector());
         shown = browser.getEnumeration();
     }
@@ -118,10 +150,5 @@ final class SelectingBrowser {
             browser.close();
             browser = null;
         }
-    }
-
-    /** A message went back to the queue, perhaps in front of the last one shown. May be called from any thread. */
-    void restart() {
-        restart = true;
     }
 }

@@ -7,9 +7,13 @@ final class BackgroundThreads {
     private BackgroundThreads() { }
 
     static void start(String purpose, String port, Runnable task) {
+        create(purpose, port, task).start();
+    }
+
+    static Thread create(String purpose, String port, Runnable task) {
         Thread thread = new Thread(null, task, "backstop-" + purpose + "-" + port, 0, false);
         thread.setDaemon(true);
         thread.setContextClassLoader(BackgroundThreads.class.getClassLoader());
-        thread.start();
+        return thread;
     }
 }

@@ -21,9 +21,11 @@ final class ClientLog implements Filter {
 
     private static final Logger CLIENT = Logger.getLogger("com.ibm.msg.client.commonservices.j2se.DefaultLogger");
     private static final String NOT_PARSED = "JMSWMQ2023";
+    private static final String MESSAGE_GONE = "JMSCC0108";
     private static final Pattern ID = Pattern.compile(" msgId:(\\p{XDigit}{48})");
     private static final Pattern CAUSE = Pattern.compile(" Message : (.{1,300})");
     private static final ThreadLocal<String> PORT = new ThreadLocal<>();
+    private static final ThreadLocal<Backlog> BACKLOG = new ThreadLocal<>();
 
     private volatile Filter previous;
     // guarded by this
@@ -54,12 +56,22 @@ final class ClientLog implements Filter {
         PORT.set(port);
     }
 
+    /** Also drops the warning that a marked message has gone, if the port's own sessions may have taken it. */
+    static void listen(String port, Backlog backlog) {
+        listen(port);
+        BACKLOG.set(backlog);
+    }
+
     static void stopListening() {
+        BACKLOG.set(null);
         PORT.set(null);
     }
 
     @Override
     public boolean isLoggable(LogRecord entry) {
+        if (MESSAGE_GONE.equals(entry.getMessage()) && BACKLOG.get() != null && BACKLOG.get().wasUsed()) {
+            return false;
+        }
         Object[] parameters = entry.getParameters();
         if (NOT_PARSED.equals(entry.getMessage()) && PORT.get() != null && parameters != null && parameters.length > 0
                 && parameters[0] instanceof Map<?, ?> facts) {

@@ -21,6 +21,11 @@ public interface ConsumerType {
         return false;
     }
 
+    /** Returns whether sessions may use the {@link DirectReceiver}. */
+    default boolean receivesDirectly() {
+        return false;
+    }
+
     /** Prepares a new session, or the replacement of one. */
     default void prepare(PooledSession session) throws JMSException { }
 

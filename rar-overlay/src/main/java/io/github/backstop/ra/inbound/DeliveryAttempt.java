@@ -23,6 +23,9 @@ final class DeliveryAttempt {
 
     private GatedEndpoint endpoint;
     private boolean fetched;
+    private boolean gotMessage;
+    private boolean redelivered;
+    private boolean acknowledged; // whatever the bean does
     private boolean refused; // by the bean, or on its behalf
     private boolean spoiled; // the session may still be in a transaction
     private Throwable getFailure;
@@ -95,7 +98,7 @@ final class DeliveryAttempt {
             if (getFailure != null) {
                 endpoint.unitOfWorkFailed();
             }
-            if (session.isLocallyTransacted() && (refused || getFailure != null)) {
+            if (session.isLocallyTransacted() && ((refused && !acknowledged) || getFailure != null)) {
                 session.jms().rollback();
             } else if (getFailure != null) {
                 // Only this backs the message out. The session's next acknowledgement would remove it.
@@ -116,7 +119,7 @@ final class DeliveryAttempt {
     private void get() {
         loop.activation.beanAvailable(loop.source().bean());
         fetched = true;
-        ClientLog.listen(loop.source().port());
+        ClientLog.listen(loop.source().port(), loop.backlog());
         try {
             fetch.run(session, this::callBean);
         } catch (JMSException | RuntimeException | Error e) {
@@ -129,7 +132,10 @@ final class DeliveryAttempt {
     private boolean callBean(Message message) {
         ClientLog.stopListening();
         loop.unreadable().readOne();
-        if (loop.type.isAcknowledgedOnReceipt(session, message)) {
+        gotMessage = true;
+        redelivered = isRedelivered(message);
+        acknowledged = loop.type.isAcknowledgedOnReceipt(session, message);
+        if (acknowledged) {
             endpoint.alreadyAcknowledged();
         } else if (guard.holdsBack(message, endpoint)) {
             refused = true;
@@ -144,6 +150,14 @@ final class DeliveryAttempt {
         ClientLog.listen(loop.source().port());
         session.lastDeliverySucceeded = !refused;
         return !refused;
+    }
+
+    private static boolean isRedelivered(Message message) {
+        try {
+            return message.getJMSRedelivered();
+        } catch (JMSException e) {
+            return true;
+        }
     }
 
     /** Runs after the transaction and before the session is free, or the session would get the same message again. */
@@ -163,6 +177,15 @@ final class DeliveryAttempt {
 
     boolean wentBack() {
         return !fetched || getFailure != null || guard.hasFailed();
+    }
+
+    boolean gotMessage() {
+        return gotMessage;
+    }
+
+    /** Returns whether a message that was backed out may be next. Only the finder sees those. */
+    boolean needsFinder() {
+        return redelivered || refused || wentBack();
     }
 
     boolean hasSpoiledSession() {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Delivers what its finders find, from one start of a port to the next stop: it owns the connection and the session
@@ -27,7 +27,6 @@ public final class DeliveryLoop {
 
     private static final long FIRST_RETRY_MILLIS = 250;
     private static final long LONGEST_RETRY_MILLIS = 10_000;
-    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
     /** What a finder does on a thread of its own, again and again. */
     @FunctionalInterface
@@ -44,6 +43,9 @@ public final class DeliveryLoop {
     private final PortConnection connection;
     private final SessionPool pool;
     private final UnreadableMessages unreadable;
+    private final DirectReceiver direct;
+    private final Backlog backlog;
+    private final AtomicLong backouts = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile QueueAccess access = QueueAccess.UNRESTRICTED;
 
@@ -61,6 +63,8 @@ public final class DeliveryLoop {
         pool = new SessionPool(factory::isOpen);
         ClientLog.SHARED.retain();
         unreadable = new UnreadableMessages(this);
+        direct = new DirectReceiver(this, connection);
+        backlog = new Backlog(this);
     }
 
     /** {@link #close} must follow, even if this throws. */
@@ -129,6 +133,19 @@ public final class DeliveryLoop {
         return unreadable;
     }
 
+    public DirectReceiver direct() {
+        return direct;
+    }
+
+    public Backlog backlog() {
+        return backlog;
+    }
+
+    /** Returns how many deliveries may have put their message back on the queue. */
+    public long backouts() {
+        return backouts.get();
+    }
+
     public Connection connection() {
         return connection.jms();
     }
@@ -154,21 +171,6 @@ public final class DeliveryLoop {
             Thread.currentThread().interrupt();
             reports.connectionLost(e); // the server wants its thread back, so start afresh
         }
-    }
-
-    /** Reconnects the port if a condition holds twice in a row. The gap lets a report with the real cause win. */
-    public void recoverWhen(BooleanSupplier broken, String reason) {
-        BackgroundThreads.start("watch", source.port(), () -> {
-            int times = 0;
-            while (isOpen() && !Thread.currentThread().isInterrupted()) {
-                times = broken.getAsBoolean() && isAdmitting() ? times + 1 : 0;
-                if (times == 2) {
-                    reports.connectionLost(new JMSException(reason));
-                    return;
-                }
-                pause(WATCH_INTERVAL);
-            }
-        });
     }
 
     /** Repeats a search on a thread of the server until the loop closes or the search fails, then cleans up. */
@@ -230,15 +232,26 @@ public final class DeliveryLoop {
                 AdapterMessage.NO_THREAD.log(source.port(), cause);
                 activation.noThread(cause);
             }
-            finish(session, fetch, new DeliveryAttempt(this, session, fetch));
+            use(session, () -> {
+                fetch.finished();
+                return !type.loadsSessions();
+            });
         });
     }
 
-    /** Delivers on this thread. While the server cannot begin, it keeps trying, so the message keeps its turn. */
+    /** Delivers on this thread, and goes on with the backlog if there is one. */
     public void deliver(PooledSession session, Fetch fetch) {
-        DeliveryAttempt attempt = null;
+        use(session, () -> {
+            Backlog.Turn turn = backlog.beginTurn();
+            DeliveryAttempt attempt = attempt(session, fetch);
+            return attempt.isSessionReusable() && (attempt.needsFinder() || backlog.drain(session, turn));
+        });
+    }
+
+    /** While the server cannot begin, this keeps trying, so the message keeps its turn. */
+    DeliveryAttempt attempt(PooledSession session, Fetch fetch) {
+        DeliveryAttempt attempt = new DeliveryAttempt(this, session, fetch);
         try {
-            attempt = new DeliveryAttempt(this, session, fetch);
             for (long wait = FIRST_RETRY_MILLIS; !attempt.run() && isAdmitting();
                     wait = Math.min(2 * wait, LONGEST_RETRY_MILLIS)) {
                 pause(Duration.ofMillis(wait));
@@ -249,28 +262,40 @@ public final class DeliveryLoop {
             attempt.movePoison();
         } catch (JMSException | MQException | RuntimeException | Error e) {
             reports.sessionFailed(e);
+        }
+        backouts.addAndGet(attempt.wentBack() ? 1 : 0);
+        fetch.finished();
+        return attempt;
+    }
+
+    /** The work returns whether the session is reusable. An Error is reported too: a server may swallow it. */
+    private void use(PooledSession session, ContextLoader.JmsCall<Boolean> work) {
+        boolean reusable = false;
+        try {
+            reusable = work.call();
+        } catch (JMSException | RuntimeException | Error e) {
+            reports.sessionFailed(e);
         } finally {
-            finish(session, fetch, attempt);
+            if (reusable) {
+                giveBack(session);
+            } else {
+                replace(session);
+            }
         }
     }
 
-    /** Reports an Error too, because a server may swallow what a Work throws. The attempt is null if none was made. */
-    private void finish(PooledSession session, Fetch fetch, DeliveryAttempt attempt) {
-        boolean reusable = false;
+    private void replace(PooledSession session) {
+        // Closing a consumer waits for the connection consumer's thread, which may be waiting for the replacement.
+        boolean closesLast = type.loadsSessions() && session.transacted().directConsumer != null;
         try {
-            fetch.finished(attempt == null || attempt.wentBack());
-            reusable = attempt != null && attempt.isSessionReusable();
-        } catch (RuntimeException | Error e) {
-            reports.sessionFailed(e);
-        }
-        if (reusable) {
-            giveBack(session);
-            return;
-        }
-        try {
-            connection.discard(session);
+            if (!closesLast) {
+                connection.discard(session);
+            }
             if (isAdmitting()) {
                 pool.add(ContextLoader.callAsAdapter(connection::newSession));
+            }
+            if (closesLast) {
+                connection.discard(session);
             }
         } catch (JMSException | RuntimeException e) {
             reports.sessionNotReplaced(e);

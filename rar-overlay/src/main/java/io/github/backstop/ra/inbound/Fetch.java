@@ -24,10 +24,6 @@ public interface Fetch {
         return Optional.empty();
     }
 
-    /**
-     * Called once, before the session is free again, even if {@link #run} was not.
-     *
-     * @param wentBack whether the message may be on its queue again
-     */
-    default void finished(boolean wentBack) { }
+    /** Called once, before the session is free again, even if {@link #run} was not. */
+    default void finished() { }
 }

@@ -11,7 +11,9 @@ enum InboundMessage {
             + "and closes in the background; check the network, and lower HBINT of the channel to notice outages "
             + "sooner"),
     UNREADABLE("BSTP0371W", "IBM's client cannot parse message %s: %s; it is handled as a poison message; look for it "
-            + "on the backout or dead-letter queue, and fix the sender");
+            + "on the backout or dead-letter queue, and fix the sender"),
+    NO_DIRECT_RECEIVE("BSTP1650W", "sessions cannot receive directly: %s; until its next start the port delivers at "
+            + "most one message per network round trip; fix the cause, or set nonASFTimeout or directReceive=false");
 
     private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
 

@@ -15,6 +15,8 @@ public final class PooledSession {
     private final MessageSource source;
     private MessageConsumer consumer;
     boolean lastDeliverySucceeded;
+    MessageConsumer directConsumer; // null until the first direct receive
+    PooledSession companion; // null unless this session acknowledges by itself and has met a backlog
 
     PooledSession(Session session, CompletingXaResource resource, boolean local, MessageSource source) {
         this.session = session;
@@ -37,6 +39,15 @@ public final class PooledSession {
 
     public boolean isLocallyTransacted() {
         return local;
+    }
+
+    boolean isTransacted() {
+        return isXa() || local;
+    }
+
+    /** Returns the session that receives directly on behalf of this one. */
+    PooledSession transacted() {
+        return companion == null ? this : companion;
     }
 
     /** Returns the session's own consumer of the port's destination, and opens it if necessary. */

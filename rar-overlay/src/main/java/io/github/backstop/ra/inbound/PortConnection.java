@@ -5,6 +5,7 @@ import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.xa.BranchGuard;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
+import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.time.Duration;
@@ -58,7 +59,18 @@ final class PortConnection {
         return session;
     }
 
+    /** A receive in an acknowledging session would remove the message before the bean has seen it. */
+    void addTransactedSession(PooledSession session) throws JMSException {
+        if (!session.transacted().isTransacted()) {
+            session.companion = new PooledSession(connection.createSession(true, Session.SESSION_TRANSACTED), null,
+                    true, source);
+        }
+    }
+
     void discard(PooledSession session) {
+        if (session.companion != null) {
+            discard(session.companion);
+        }
         Runnable close = () -> reports.closeQuietly("a session", () -> {
             session.jms().close();
             return null;

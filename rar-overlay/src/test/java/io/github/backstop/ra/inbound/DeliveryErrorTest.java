@@ -106,7 +106,7 @@ class DeliveryErrorTest {
         }
 
         @Override
-        public void finished(boolean wentBack) {
+        public void finished() {
             reach(Step.FINISH);
         }
     }

@@ -6,16 +6,19 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /** The network between a client and a queue manager, which can be cut: whoever connects again gets through. */
 public final class Wire implements AutoCloseable {
     private final ServerSocket listener;
     private final int target;
     private volatile boolean silent;
+    private volatile UnaryOperator<byte[]> rewrite = UnaryOperator.identity();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final List<Socket> clients = new CopyOnWriteArrayList<>();
 
@@ -53,6 +56,12 @@ public final class Wire implements AutoCloseable {
         silent = value;
     }
 
+    /** Replaces a text in passing bytes with another of the same length. */
+    public void replace(String text, String replacement) {
+        rewrite = bytes -> new String(bytes, StandardCharsets.ISO_8859_1).replace(text, replacement)
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     private void accept() {
         try {
             while (true) {
@@ -76,7 +85,7 @@ public final class Wire implements AutoCloseable {
             byte[] buffer = new byte[8192];
             for (int read; (read = from.getInputStream().read(buffer)) >= 0;) {
                 if (!silent) {
-                    to.getOutputStream().write(buffer, 0, read);
+                    to.getOutputStream().write(rewrite.apply(buffer), 0, read);
                 }
             }
         } catch (IOException e) {

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.MqFailure;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Receives the first message that has never been backed out, through a consumer that each session keeps open. Such a
+ * message needs no decision: it is neither delayed nor at a threshold. All others are left to the finder.
+ *
+ * <p>The finder can deliver everything, so this switches itself off if the queue manager does not cooperate.
+ */
+public final class DirectReceiver {
+
+    /** See "Message descriptor fields as properties" in IBM's documentation. */
+    private static final String NEVER_BACKED_OUT = "Root.MQMD.BackoutCount = 0";
+    private static final int MOST_OVERLOOKED = 3;
+
+    private final DeliveryLoop loop;
+    private final PortConnection connection;
+    private final AtomicBoolean failed = new AtomicBoolean();
+    private final AtomicInteger overlooked = new AtomicInteger();
+    private volatile boolean proven;
+
+    DirectReceiver(DeliveryLoop loop, PortConnection connection) {
+        this.loop = loop;
+        this.connection = connection;
+    }
+
+    /** A second consumer of a topic would be a second subscriber, and one of an exclusive queue a lock. */
+    boolean isEnabled() {
+        return loop.type.receivesDirectly() && loop.source().destination() instanceof PortQueue
+                && !loop.access().exclusive() && !failed.get();
+    }
+
+    /** Opens the session's consumer if necessary. Returns false if the session cannot receive directly. */
+    public boolean open(PooledSession session) throws JMSException {
+        if (isEnabled() && session.transacted().directConsumer == null) {
+            try {
+                ContextLoader.callAsAdapter(() -> {
+                    connection.addTransactedSession(session);
+                    PooledSession transacted = session.transacted();
+                    transacted.directConsumer = loop.source().destination().consumer(transacted.jms(),
+                            JmsLookup.both(NEVER_BACKED_OUT, loop.source().selector()));
+                    return null;
+                });
+            } catch (JMSException e) {
+                MqFailure failure = MqFailure.of(e);
+                // A channel at MAXINST refuses a new session as if the connection were lost.
+                if (failure.kind() == MqFailure.Kind.CONNECTION_LOST && session.transacted().isTransacted()) {
+                    throw e;
+                }
+                switchOff(failure.text());
+            }
+        }
+        return isEnabled();
+    }
+
+    /** Returns null at once if there is no such message. */
+    public Message receive(PooledSession session) throws JMSException {
+        Message message = ContextLoader.callAsAdapter(session.directConsumer::receiveNoWait);
+        if (message != null) {
+            proven = true;
+            if (message.getJMSRedelivered()) {
+                switchOff("the selector " + NEVER_BACKED_OUT + " matched a redelivered message");
+            }
+        }
+        return message;
+    }
+
+    /** A message that has never been backed out had to be got by its id. */
+    public void overlooked() {
+        if (isEnabled() && !proven && overlooked.incrementAndGet() >= MOST_OVERLOOKED) {
+            switchOff("the selector " + NEVER_BACKED_OUT + " matches no message");
+        }
+    }
+
+    private void switchOff(String reason) {
+        if (failed.compareAndSet(false, true) && loop.isOpen()) {
+            InboundMessage.NO_DIRECT_RECEIVE.log(loop.source().port(), reason);
+        }
+    }
+}

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static io.github.backstop.ra.inbound.Consumers.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.Wire;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A port keeps its guarantees while its sessions receive directly. */
+@Tag("client")
+class BacklogTest {
+
+    private final Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ) DEFREADA(YES)");
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ASF, true", "MARKING, true", "SELECTING, true", "ASF, false", "MARKING, false"})
+    void poisonIsDeliveredAsOftenAsTheThresholdSaysAndMovedByTheSameMover(Consumers consumer, boolean xa)
+            throws Exception {
+        String[] sent = IntStream.range(0, 200).mapToObj(i -> (i % 40 == 30 ? "poison" : "good") + i)
+                .toArray(String[]::new);
+        site.send(sent);
+        TestBean bean = bean(xa);
+
+        ListenerPortMXBean port = start(consumer, bean);
+
+        soon().until(() -> port.getCommitted() == 195 && site.depth("Q1") == 0 && site.depth("BOQ") == 5
+                && (consumer == Consumers.ASF || port.getMoved() == 5));
+        List<String> expected = new ArrayList<>(List.of(sent));
+        site.bodies("BOQ").forEach(poison -> expected.addAll(List.of(poison, poison)));
+        assertThat(bean.bodies()).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void withoutATransactionAFailedMessageThatIsNotPersistentStillDoesNotReturn() throws Exception {
+        site.send(good(100));
+        site.sendNotPersistent("poison");
+        TestBean bean = bean(false);
+
+        ListenerPortMXBean port = start(Consumers.ASF, bean);
+
+        soon().until(() -> port.getCommitted() == 100 && port.getRolledBack() > 0 && site.depth("Q1") == 0);
+        assertThat(bean.bodies()).containsOnlyOnce("poison");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "MARKING"})
+    void nothingIsReceivedAfterAStop(Consumers consumer) throws Exception {
+        site.send(good(200));
+        AtomicInteger calls = new AtomicInteger();
+        CompletableFuture<Void> stopping = new CompletableFuture<>();
+        ListenerPortMXBean port = start(consumer, TestBean.transacted("bean", (message, transaction) -> {
+            if (calls.incrementAndGet() > 100) {
+                stopping.join();
+            }
+        }));
+        soon().until(() -> calls.get() == 104);
+
+        CompletableFuture<Void> stop = CompletableFuture.runAsync(port::stop);
+        Ports.awaitState("port", "STOPPING");
+        stopping.complete(null);
+
+        stop.join();
+        soon().until(() -> site.queueManager().queue("Q1").openInputCount() == 0);
+        assertThat(calls).hasValue(104);
+        assertThat(site.backoutCounts("Q1")).hasSize(96).containsOnly(0);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "SELECTING"})
+    void theSelectorStillApplies(Consumers consumer) throws Exception {
+        site.sendColored(IntStream.range(0, 150).mapToObj(i -> i % 15 == 0 ? "blue" : "red").toArray(String[]::new));
+
+        ListenerPortMXBean port = site.start("port", bean(true), consumer.with(spec -> {
+            spec.setMaximumSessions("4");
+            spec.setMessageSelector("color = 'green' OR color = 'red'");
+        }));
+
+        soon().until(() -> port.getCommitted() == 140);
+        assertThat(site.bodies("Q1")).hasSize(10).containsOnly("blue");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ASF, true", "MARKING, true", "ASF, false"})
+    void sessionsThatMeetDamagedMessagesAreReplaced(Consumers consumer, boolean xa) throws Exception {
+        site.send(good(100));
+        DamagedMessages damaged = new DamagedMessages(7);
+        for (int i = 0; i < 20; i++) {
+            byte[] id = {(byte) (i + 1)};
+            Consumers.put(site, damaged.next().with(fields -> fields.messageId = id));
+        }
+        site.send(good(50));
+
+        ListenerPortMXBean port = start(consumer, xa ? TestBean.forgetful("bean", (message, transaction) -> { })
+                : TestBean.withoutTransaction("bean", (message, transaction) -> { }));
+
+        soon().until(() -> site.depth("Q1") == 0 && port.getCommitted() + site.depth("BOQ") == 170);
+        assertThat(port.getState()).isEqualTo("STARTED");
+    }
+
+    /** The queue manager refuses the selector, matches nothing with it, or matches everything. */
+    @ParameterizedTest
+    @CsvSource({"ASF, ??, 2459", "MARKING, ??, 2459", "ASF, ' <',", "MARKING, ' <', matches no message",
+        "ASF, >=, redelivered", "MARKING, >=, redelivered"})
+    void theFinderTakesOverIfTheQueueManagerMisreadsTheSelector(Consumers consumer, String operator, String warning)
+            throws Exception {
+        site.send(IntStream.range(0, 120).mapToObj(i -> (i > 60 && i % 6 == 1 ? "poison" : "good") + i)
+                .toArray(String[]::new));
+        TestBean bean = bean(true);
+        AdapterLog log = new AdapterLog();
+        try (Wire wire = new Wire(site.queueManager().port())) {
+            wire.replace("BackoutCount = 0", "BackoutCount" + operator + " 0");
+            site.adapter().setPort(String.valueOf(wire.port()));
+
+            ListenerPortMXBean port = start(consumer, bean);
+
+            soon().until(() -> port.getCommitted() == 110 && site.depth("BOQ") == 10 && site.depth("Q1") == 0);
+            assertThat(bean.seen()).hasSize(110 + 3 * 10).doesNotHaveDuplicates();
+            assertThat(log.lines()).filteredOn(line -> line.contains("BSTP1650W")).hasSize(warning == null ? 0 : 1)
+                    .allMatch(line -> line.contains(warning));
+        } finally {
+            log.close();
+        }
+    }
+
+    @Test
+    void directReceiveCannotBeSwitchedOffWhereNothingBrowses() {
+        assertThatThrownBy(() -> site.activate("port", bean(true),
+                Consumers.NON_ASF.with(spec -> spec.setDirectReceive("false"))))
+                .hasMessageContaining("directReceive=false");
+    }
+
+    private ListenerPortMXBean start(Consumers consumer, TestBean bean) throws Exception {
+        return site.start("port", bean, consumer.with(spec -> {
+            spec.setMaximumSessions("4");
+            spec.setMaximumRetries("-1");
+        }));
+    }
+
+    private static String[] good(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "good" + i).toArray(String[]::new);
+    }
+
+    private static TestBean bean(boolean xa) {
+        TestBean.Handler handler = (message, transaction) -> {
+            if (message.getBody(String.class).startsWith("poison")) {
+                throw new IllegalStateException("sold out");
+            }
+        };
+        return xa ? TestBean.transacted("bean", handler) : TestBean.withoutTransaction("bean", handler);
+    }
+}
