@@ -32,17 +32,17 @@ final class Endings {
     /** @param by null if one failure does not stop the port */
     Ending lost(StoppedBy by) {
         return new Ending(Kind.LOST, by, "", OptionalInt.empty(), "The message is lost: without a transaction it "
-                + "is off the queue before the bean sees it, and the failure brings nothing back (C25)."
-                + (by == null ? "" : " The port stops all the same."));
+                + "is off the queue before the bean sees it, so a failure cannot roll it back."
+                + (by == null ? "" : " The port still stops."));
     }
 
     Ending endless() {
         if (situation.isWrapped()) {
-            return new Ending(Kind.PROVIDER_DECIDES, null, queue, OptionalInt.empty(), "Neither the port stops nor "
-                    + "does it move the message: the provider delivers it as often as its own limit says.");
+            return new Ending(Kind.PROVIDER_DECIDES, null, queue, OptionalInt.empty(), "The port neither stops nor "
+                    + "moves the message. The provider redelivers it up to its own limit.");
         }
-        return new Ending(Kind.ENDLESS, null, queue, OptionalInt.empty(), "The message is delivered again and again, "
-                + "without a pause and without end (A3), and those behind it come only where there are more sessions.");
+        return new Ending(Kind.ENDLESS, null, queue, OptionalInt.empty(), "The message is retried forever. The "
+                + "messages behind it wait, unless there are more sessions or a redeliveryDelay.");
     }
 
     Ending stops(int count, String reason) {
@@ -53,25 +53,25 @@ final class Endings {
     Ending stopsInARow(int failures) {
         return new Ending(Kind.STOPS, StoppedBy.SEQUENTIAL_FAILURES, queue, OptionalInt.of(failures), "The port stops "
                 + "(SEQUENTIAL_FAILURES): " + failures + " failed deliveries in a row, one more than "
-                + "maxSequentialDeliveryFailures allows (B23). The message stays on queue " + queue
+                + "maxSequentialDeliveryFailures allows. The message stays on queue " + queue
                 + " with BackoutCount " + failures + behind());
     }
 
     /** Each start counts anew. */
     Ending stopsInARowAgain() {
-        return new Ending(Kind.STOPS, StoppedBy.SEQUENTIAL_FAILURES, queue, OptionalInt.empty(), "Each start brings as "
-                + "many deliveries, which fail, and the port stops again.");
+        return new Ending(Kind.STOPS, StoppedBy.SEQUENTIAL_FAILURES, queue, OptionalInt.empty(), "After each start the "
+                + "same number of deliveries fail, and the port stops again.");
     }
 
     private String behind() {
         return ", and nothing behind it is delivered" + (situation.settings().stopScope() == StopScope.SERVER ? ""
-                : ", on any server (stopScope=CLUSTER: each of the others may deliver the message once more until it "
-                + "has heard of the stop),") + " until " + starter() + ".";
+                : ", on any server (stopScope=CLUSTER: each of the others may deliver the message once more before it "
+                + "learns of the stop),") + " until " + starter() + ".";
     }
 
     private String starter() {
         long pause = situation.settings().halfOpenAfter().toSeconds();
-        return "an operator starts the port (C18)" + (!situation.isHalfOpen() ? "" : ", or after " + pause
+        return "an operator starts the port" + (!situation.isHalfOpen() ? "" : ", or after " + pause
                 + " s the port tries one message by itself (halfOpenAfter)");
     }
 
@@ -82,8 +82,8 @@ final class Endings {
     Ending stopsAgain(OptionalInt moved, StoppedBy by) {
         boolean halfOpen = situation.isHalfOpen();
         return new Ending(Kind.STOPS, by, queue, moved, (halfOpen ? "Each such attempt" : "Each start")
-                + " brings one delivery more, which fails, and the port stops again (C4)"
-                + (moved.isEmpty() ? ", without end." : ", until the BackoutCount is " + moved.getAsInt() + ".")
+                + " allows one delivery more, which fails, and the port stops again"
+                + (moved.isEmpty() ? ", indefinitely." : ", until the BackoutCount is " + moved.getAsInt() + ".")
                 + (halfOpen ? attempts() : ""));
     }
 
@@ -105,18 +105,18 @@ final class Endings {
         String subject = "BackoutCount " + count + " reaches the threshold of " + rule.threshold() + ", so " + mover
                 + (atStart ? " takes the message before the bean sees it again: " : " takes it from the queue: ");
         String port = atStart && situation.isHalfOpen()
-                ? ", and the port stays half open until another message decides." : ", and the port goes on.";
+                ? ", and the port stays half open until another message decides." : ", and the port keeps running.";
         return step instanceof Step.Commit commit ? committed(commit, subject, port)
                 : kept((Step.Keep) step, count, atStart, subject);
     }
 
     private Ending committed(Step.Commit commit, String subject, String port) {
         String refusal = commit.reason() == 0 || commit.reason() == DispositionLadder.THRESHOLD_REACHED ? ""
-                : ", as the backout queue answers " + commit.reason();
+                : ", because the backout queue refuses it with reason " + commit.reason();
         boolean discarded = commit.queue().isEmpty();
         if (!discarded && commit.queue().equals(queue)) {
             return new Ending(Kind.CIRCLES, null, queue, OptionalInt.of(0), subject + "it is put on " + queue
-                    + ", the very queue it came from, with BackoutCount 0, and all begins again, without end.");
+                    + ", the queue it came from, with BackoutCount 0, so it loops forever.");
         }
         return switch (commit.disposition()) {
             case BACKED_OUT_TO_QUEUE -> new Ending(Kind.BACKED_OUT_TO_QUEUE, null, commit.queue(), OptionalInt.of(0),
@@ -127,7 +127,7 @@ final class Endings {
             case DISCARDED_AS_ASKED -> new Ending(Kind.DISCARDED, null, "", OptionalInt.empty(), subject
                     + "it is discarded, as it has MQRO_DISCARD_MSG" + refusal + port);
             case DISCARDED_FOR_WANT_OF_A_PLACE -> new Ending(Kind.DISCARDED, null, "", OptionalInt.empty(), subject
-                    + "it is discarded, as nothing takes it and it is not persistent (B17)" + port);
+                    + "it is discarded, because no queue accepts it and it is not persistent" + port);
         };
     }
 
@@ -135,7 +135,7 @@ final class Endings {
     private Ending kept(Step.Keep keep, int count, boolean atStart, String subject) {
         return new Ending(Kind.NO_PLACE, StoppedBy.NO_PLACE_FOR_MESSAGE, queue,
                 atStart ? OptionalInt.empty() : OptionalInt.of(count + 1), subject + keep.why() + ". It stays on "
-                        + queue + ", and the port stops (NO_PLACE_FOR_MESSAGE, B17, B18). Make room, then start the "
+                        + queue + ", and the port stops (NO_PLACE_FOR_MESSAGE). Make room, then start the "
                         + "port: the message is then moved before the bean sees it again.");
     }
 

@@ -54,7 +54,7 @@ public record Explanation(Situation situation, List<Round> rounds, List<Warning>
 
     private String pause() {
         PortSettings settings = situation.settings();
-        return settings.redeliveryDelay().isZero() ? "the next delivery follows at once (C10)."
+        return settings.redeliveryDelay().isZero() ? "the next delivery follows at once."
                 : "before the next delivery it waits, " + settings.redeliveryDelay().toMillis()
                 + " ms after the first failure, and others do not.";
     }

@@ -9,8 +9,8 @@ import io.github.backstop.port.settings.PropertyTable;
 
 /** What an explanation has to know beside the port's settings: the queues, the message, and how the bean gets it. */
 public final class SituationProperties {
-    private static final String REASON = "What a put is answered there: 0 it takes the message, 2051 puts are "
-            + "inhibited, 2053 it is full, 2085 there is none, 2035 not authorized.";
+    private static final String REASON = "Reason code of a put to that queue: 0 accepted, 2051 put inhibited, 2053 "
+            + "full, 2085 unknown queue, 2035 not authorized.";
 
     public static final PropertyDefinition<String> QUEUE = PropertyDefinition
             .of("queue", String.class, "INPUT", "The queue that the port gets from.")
@@ -56,11 +56,11 @@ public final class SituationProperties {
             .withSource("B15");
 
     public static final PropertyDefinition<Integer> NON_ASF_TIMEOUT = PropertyDefinition
-            .of("nonASFTimeout", Integer.class, 0, "As of the activation specification; 0: a connection consumer.")
+            .of("nonASFTimeout", Integer.class, 0, "As on the activation specification; 0: a connection consumer.")
             .withAllowed(AllowedValues.range(0, Integer.MAX_VALUE)).withUnit("milliseconds").withSource("M19");
 
     public static final PropertyDefinition<Boolean> NON_ASF_ROLLBACK_ENABLED = PropertyDefinition
-            .of("nonASFRollbackEnabled", Boolean.class, true, "As of the activation specification.").withSource("M19");
+            .of("nonASFRollbackEnabled", Boolean.class, true, "As on the activation specification.").withSource("M19");
 
     public static final PropertyDefinition<Boolean> WRAPPED = PropertyDefinition
             .of("wrapped", Boolean.class, false, "Whether the port wraps the adapter of another provider.");

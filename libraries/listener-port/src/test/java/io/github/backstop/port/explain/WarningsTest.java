@@ -24,7 +24,10 @@ class WarningsTest {
         Map<String, String> values = new LinkedHashMap<>(GOOD);
         Stream.of(changes.split(" ")).filter(change -> !change.isEmpty())
                 .forEach(change -> values.put(change.split("=")[0], change.substring(change.indexOf('=') + 1)));
-        return Explanation.of(Situation.of(values));
+        Explanation explanation = Explanation.of(Situation.of(values));
+        assertThat(explanation.steps() + " " + explanation.warnings()).as("rule numbers")
+                .doesNotContainPattern("\\b[A-Z]\\d+\\b");
+        return explanation;
     }
 
     private static List<String> kinds(String changes) {
@@ -139,6 +142,6 @@ class WarningsTest {
     @Test
     void theOutageWarningNamesBothSettings() {
         assertThat(explain("maxSequentialDeliveryFailures=-1").warnings().get(0).line())
-                .contains("ORDERS.BOQ", "maxSequentialDeliveryFailures above 3", "halfOpenAfter");
+                .contains("database is down", "ORDERS.BOQ", "maxSequentialDeliveryFailures above 3", "halfOpenAfter");
     }
 }
