@@ -18,6 +18,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-listener-port</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -36,11 +40,6 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-rar-overlay</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.github.backstop</groupId>
-      <artifactId>backstop-listener-port</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

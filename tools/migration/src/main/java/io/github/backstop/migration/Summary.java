@@ -7,6 +7,8 @@ import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
+import io.github.backstop.migration.write.Counts;
+import io.github.backstop.port.text.SafeText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.json.JSONArray;
@@ -40,8 +42,8 @@ final class Summary {
                         .put("file", finding.source().file().toString()).put("line", finding.source().line()))
                         .toList()));
         if (!json) {
-            print(out, "BSTP0522I server " + plan.server().path() + ": " + plan.ports().size()
-                    + " listener ports, written to " + directory);
+            print(out, "BSTP0522I server " + plan.server().path() + ": " + Counts.ports(plan)
+                    + ", written to " + directory);
             plan.findings().forEach(finding -> print(out, finding.line()));
         }
     }
@@ -68,7 +70,7 @@ final class Summary {
 
     /** File names may hold control characters, which a terminal would act on. */
     private static void print(PrintWriter to, String line) {
-        to.println(line.replaceAll("\\p{Cc}", " "));
+        to.println(SafeText.line(line));
         to.flush();
     }
 }

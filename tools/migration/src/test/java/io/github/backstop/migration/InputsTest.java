@@ -115,7 +115,7 @@ class InputsTest {
                 prefix + "resources.xml", cell.read("resources.xml").getBytes(),
                 prefix + "applications/claims.ear/claims.ear", ear("ClaimsPort"))));
 
-        assertThat(cell.run(car).out()).contains("1 listener ports").doesNotContain("BSTP0501W");
+        assertThat(cell.run(car).out()).contains("1 listener port,").doesNotContain("BSTP0501W");
         assertConvertedEar();
     }
 

@@ -28,7 +28,7 @@ class ResourcesTest {
 
     @Test
     void aPlainCellHasNoFindings() throws Exception {
-        assertThat(cell.migrate()).contains("1 listener ports, 1 connection factories, 0 findings");
+        assertThat(cell.migrate()).contains("1 listener port, 1 connection factory, 0 findings");
     }
 
     @ParameterizedTest

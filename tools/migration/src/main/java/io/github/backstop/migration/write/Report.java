@@ -15,8 +15,9 @@ final class Report {
 
     static String text(ServerPlan plan) {
         List<String> lines = new ArrayList<>();
-        lines.add("Server " + plan.server().path() + ": " + plan.ports().size() + " listener ports, "
-                + plan.pools().size() + " connection factories, " + plan.findings().size() + " findings");
+        lines.add("Server " + plan.server().path() + ": " + Counts.ports(plan) + ", "
+                + Counts.of(plan.pools().size(), "connection factory", "connection factories") + ", "
+                + Counts.of(plan.findings().size(), "finding", "findings"));
         plan.findings().forEach(finding -> lines.add(finding.line()));
         lines.addAll(List.of("", "Carried over"));
         plan.ports().forEach(port -> lines.add("port " + port.name() + ": " + port.administered(name -> name) + " "
