@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.broker;
 
+import io.github.backstop.formats.text.ControlCharacters;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -26,10 +27,10 @@ enum BrokerMessage {
     }
 
     void log(Object... values) {
-        LOG.log(level, () -> id + ' ' + String.format(text, values));
+        LOG.log(level, () -> id + ' ' + ControlCharacters.mask(String.format(text, values)));
     }
 
     void log(String queue, Throwable failure) {
-        LOG.log(level, id + ' ' + String.format(text, queue, failure), failure);
+        LOG.log(level, id + ' ' + ControlCharacters.mask(String.format(text, queue, failure)), failure);
     }
 }

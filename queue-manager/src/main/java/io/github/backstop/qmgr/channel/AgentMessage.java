@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.channel;
 
+import io.github.backstop.formats.text.ControlCharacters;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -40,6 +41,6 @@ enum AgentMessage {
     }
 
     void log(Object... values) {
-        LOG.log(level, () -> id + ' ' + String.format(text, values));
+        LOG.log(level, () -> id + ' ' + ControlCharacters.mask(String.format(text, values)));
     }
 }

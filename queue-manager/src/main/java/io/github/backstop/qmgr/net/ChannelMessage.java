@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.net;
 
+import io.github.backstop.formats.text.ControlCharacters;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -32,11 +33,15 @@ enum ChannelMessage {
     }
 
     void log(Object... parameters) {
-        LOG.log(level(), name() + ' ' + text, parameters);
+        LOG.log(level(), () -> line(parameters));
     }
 
     void log(Throwable cause, Object... parameters) {
-        LOG.log(level(), name() + ' ' + java.text.MessageFormat.format(text, parameters), cause);
+        LOG.log(level(), line(parameters), cause);
+    }
+
+    private String line(Object... parameters) {
+        return name() + ' ' + ControlCharacters.mask(java.text.MessageFormat.format(text, parameters));
     }
 
     private Level level() {

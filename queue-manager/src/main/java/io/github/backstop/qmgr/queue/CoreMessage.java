@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.queue;
 
+import io.github.backstop.formats.text.ControlCharacters;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -64,6 +65,6 @@ public enum CoreMessage {
     }
 
     public void log(Object... values) {
-        LOG.log(level, () -> id + ' ' + String.format(text, values));
+        LOG.log(level, () -> id + ' ' + ControlCharacters.mask(String.format(text, values)));
     }
 }

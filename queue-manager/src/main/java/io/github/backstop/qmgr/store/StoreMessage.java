@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.store;
 
+import io.github.backstop.formats.text.ControlCharacters;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -38,6 +39,6 @@ enum StoreMessage {
     }
 
     void log(Object... values) {
-        LOG.log(level, () -> id + ' ' + String.format(text, values));
+        LOG.log(level, () -> id + ' ' + ControlCharacters.mask(String.format(text, values)));
     }
 }
