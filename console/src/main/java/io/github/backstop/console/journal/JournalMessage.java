@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.journal;
 
-import io.github.backstop.console.text.LogText;
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger.Level;
 
 /** Everything that the journal logs. */
@@ -33,6 +33,6 @@ enum JournalMessage {
     }
 
     void log(Object... facts) {
-        LOG.log(id.endsWith("W") ? Level.WARNING : Level.INFO, () -> id + " " + LogText.oneLine(text(facts)));
+        LOG.log(id.endsWith("W") ? Level.WARNING : Level.INFO, () -> id + " " + SafeText.line(text(facts)));
     }
 }

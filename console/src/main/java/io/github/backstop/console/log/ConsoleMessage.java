@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.log;
 
-import io.github.backstop.console.text.LogText;
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -22,6 +22,8 @@ public enum ConsoleMessage {
     BODY_READ("BSTP0259I", Level.INFO, "audit: %s: read the body of message %s of port %s"),
     SHORT_TOKEN("BSTP0261W", Level.WARNING,
             "console: %s is shorter than %s characters and opens nothing; set a longer one"),
+    TOKEN_FILE_UNREADABLE("BSTP1630W", Level.WARNING,
+            "console: cannot read %s=%s (%s); scrapes with its token are refused until the file is fixed"),
     JOB_FAILED("BSTP0262W", Level.WARNING, "console: the dead-letter rules of port %s were not applied: %s"),
     LOGOUT("BSTP0260I", Level.INFO, "audit: %s: logged out");
 
@@ -38,6 +40,6 @@ public enum ConsoleMessage {
     }
 
     public void log(Object... values) {
-        LOGGER.log(level, () -> id + " " + LogText.oneLine(String.format(text, values)));
+        LOGGER.log(level, () -> id + " " + SafeText.line(String.format(text, values)));
     }
 }

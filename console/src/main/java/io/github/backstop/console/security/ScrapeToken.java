@@ -3,7 +3,12 @@ package io.github.backstop.console.security;
 
 import io.github.backstop.console.log.ConsoleMessage;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 
 /** A secret that opens the metrics and nothing else, for a scraper that is no user of the server. */
@@ -11,27 +16,50 @@ final class ScrapeToken {
 
     /** A system property of the server. Not set: only users may read the metrics. */
     static final String PROPERTY = "backstop.metrics.token";
+    /** Names a file that holds the token. Servers log their system properties, so this is the safer way. */
+    static final String FILE_PROPERTY = "backstop.metrics.tokenFile";
     /** A shorter one could be guessed. */
     static final int SHORTEST = 16;
 
     private static final String BEARER = "Bearer ";
+    private static final int LARGEST_FILE = 4096;
 
     private ScrapeToken() {
     }
 
     /** Whether the request wants the metrics and carries the token. */
     static boolean opens(HttpServletRequest request) {
-        String token = System.getProperty(PROPERTY, "");
         String header = request.getHeader("Authorization");
-        if (!request.getServletPath().equals("/metrics") || token.isEmpty() || header == null
-                || !header.startsWith(BEARER)) {
+        if (!request.getServletPath().equals("/metrics") || header == null || !header.startsWith(BEARER)) {
             return false;
         }
+        String offered = header.substring(BEARER.length()).strip();
+        String token = System.getProperty(PROPERTY, "");
+        String file = System.getProperty(FILE_PROPERTY, "");
+        return (!token.isEmpty() && matches(token, offered, PROPERTY))
+                || (!file.isEmpty() && matchesFile(file, offered));
+    }
+
+    /** Read for each scrape, so that the token can be replaced without a restart. */
+    private static boolean matchesFile(String file, String offered) {
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            byte[] bytes = in.readNBytes(LARGEST_FILE + 1);
+            String token = new String(bytes, StandardCharsets.UTF_8).replace("\ufeff", "").strip();
+            if (bytes.length > LARGEST_FILE || !token.matches("[ -~]*")) {
+                throw new IOException("expected one line of ASCII, of at most " + LARGEST_FILE + " bytes");
+            }
+            return matches(token, offered, "the token in " + file);
+        } catch (IOException | InvalidPathException e) {
+            ConsoleMessage.TOKEN_FILE_UNREADABLE.log(FILE_PROPERTY, file, e);
+            return false;
+        }
+    }
+
+    private static boolean matches(String token, String offered, String source) {
         if (token.length() < SHORTEST) {
-            ConsoleMessage.SHORT_TOKEN.log(PROPERTY, SHORTEST);
+            ConsoleMessage.SHORT_TOKEN.log(source, SHORTEST);
             return false;
         }
-        return MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8),
-                header.substring(BEARER.length()).strip().getBytes(StandardCharsets.UTF_8));
+        return MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), offered.getBytes(StandardCharsets.UTF_8));
     }
 }

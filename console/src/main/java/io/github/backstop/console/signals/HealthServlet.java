@@ -88,9 +88,12 @@ public class HealthServlet extends HttpServlet {
         JsonObjectBuilder data = Json.createObjectBuilder();
         all.stream().filter(port -> !port.problem().isEmpty()).forEach(port -> data.add(port.name(),
                 (port.stalled() ? Readiness.STALLED : port.state()) + ": " + port.problem()));
-        down.stream().filter(port -> !port.stalled()).forEach(port -> data.add(port.name(),
-                port.stoppedBy() + ": " + port.reason()
-                + (port.advice().isEmpty() ? "" : "; " + port.advice())));
+        all.stream().filter(port -> port.state().equals("RECOVERING") || port.state().equals("HALF_OPEN"))
+                .forEach(port -> data.add(port.name(), port.state() + ": " + port.reason()));
+        // every stop is named, also one that leaves the status UP
+        all.stream().filter(port -> Readiness.isStopped(port) || (down.contains(port) && !port.stalled()))
+                .forEach(port -> data.add(port.name(), port.stoppedBy() + ": " + port.reason()
+                        + (port.advice().isEmpty() ? "" : "; " + port.advice())));
         return data;
     }
 }

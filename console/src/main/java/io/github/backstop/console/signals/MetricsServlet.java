@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalStatus;
 import io.github.backstop.console.ports.Ports;
+import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Supplier;
 
-/** The metrics as OpenMetrics text: for viewers, and for who has the {@code ScrapeToken}. */
+/** Serves the metrics to viewers, and to a scraper with the {@code ScrapeToken}. */
 @WebServlet(MetricsServlet.PATH)
 public class MetricsServlet extends HttpServlet {
 
@@ -18,18 +23,35 @@ public class MetricsServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     private final transient Ports ports;
+    private transient Supplier<JournalStatus> journal;
 
     public MetricsServlet() {
-        this(Ports.ofThisServer());
+        ports = Ports.ofThisServer();
     }
 
-    MetricsServlet(Ports ports) {
+    MetricsServlet(Ports ports, Supplier<JournalStatus> journal) {
         this.ports = ports;
+        this.journal = journal;
+    }
+
+    @Inject
+    void setJournal(Journal injected) {
+        journal = injected::status;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        response.setContentType(OpenMetrics.CONTENT_TYPE);
-        response.getWriter().write(MetricsText.of(ports.signals(), ports.transactions(), Instant.now()));
+        boolean prometheusText = wantsPrometheusText(Objects.toString(request.getHeader("Accept"), ""));
+        OpenMetrics metrics = new OpenMetrics(prometheusText);
+        MetricsText.write(metrics, ports.signals(), ports.transactions(), Instant.now());
+        JournalMetrics.write(metrics, journal.get());
+        response.setHeader("Vary", "Accept");
+        response.setContentType(prometheusText ? OpenMetrics.PROMETHEUS_CONTENT_TYPE : OpenMetrics.CONTENT_TYPE);
+        response.getWriter().write(metrics.toString());
+    }
+
+    /** curl accepts anything, and promtool, which people pipe it into, reads only the older format. */
+    private static boolean wantsPrometheusText(String accept) {
+        return accept.equals("*/*") || (accept.contains("text/plain") && !accept.contains("openmetrics-text"));
     }
 }

@@ -4,7 +4,6 @@ package io.github.backstop.console.signals;
 import io.github.backstop.console.ports.PendingTransactions;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.PortView;
-import io.github.backstop.console.ports.QueueSignal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -20,24 +19,24 @@ final class MetricsText {
     private static final String STATE = "backstop_port_state";
     private static final List<String> STATES = List.of("STARTED", "STOPPING", "STOPPED", "RECOVERING", "HALF_OPEN");
 
-    private final OpenMetrics metrics = new OpenMetrics();
+    private final OpenMetrics metrics;
     private final List<PortSignals> ports;
     private final Instant now;
 
-    private MetricsText(List<PortSignals> ports, Instant now) {
+    private MetricsText(OpenMetrics metrics, List<PortSignals> ports, Instant now) {
+        this.metrics = metrics;
         this.ports = ports;
         this.now = now;
     }
 
-    static String of(List<PortSignals> ports, PendingTransactions transactions, Instant now) {
-        MetricsText text = new MetricsText(ports, now);
+    static void write(OpenMetrics metrics, List<PortSignals> ports, PendingTransactions transactions, Instant now) {
+        MetricsText text = new MetricsText(metrics, ports, now);
         text.deliveries();
         text.moves();
         text.states();
         text.failingMessages();
-        text.queues();
+        new QueueMetrics(metrics, ports, now).write();
         text.transactions(transactions);
-        return text.metrics.toString();
     }
 
     private void deliveries() {
@@ -72,6 +71,8 @@ final class MetricsText {
         metrics.stateSet(STATE, "The state that the port is in.");
         ports.forEach(port -> STATES.forEach(state -> metrics.sample(
                 labels(port, STATE, state.toLowerCase(Locale.ROOT)), state.equals(port.view().state()) ? 1 : 0)));
+        metrics.gauge("backstop_port_stopped", "", "1 while the port is stopped or stopping, with the cause.");
+        each("stopped_by", port -> Readiness.isStopped(port.view()) ? Map.of(port.view().stoppedBy(), 1L) : Map.of());
         metrics.gauge("backstop_port_stalled", "", "1 if the port is started but cannot deliver.");
         each(port -> port.stalled() ? 1 : 0);
     }
@@ -81,17 +82,6 @@ final class MetricsText {
                 + "remembered of the message that stopped the port; 0: no message is in its way.");
         ports.forEach(port -> metrics.sample(labels(port), port.failingSince() == null ? 0
                 : Math.max(0, Duration.between(port.failingSince(), now).toSeconds())));
-    }
-
-    private void queues() {
-        metrics.gauge("backstop_queue_depth_messages", "messages", "On a port's backout or dead-letter queue, at the "
-                + "last look (queueWatchInterval).");
-        ports.forEach(port -> port.queues().forEach(queue -> metrics.sample(labels(port, queue), queue.depth())));
-        metrics.gauge("backstop_queue_oldest_message_age_seconds", "seconds", "Of the oldest message seen there; 0: "
-                + "there was none. Left out where the port's user may not browse.");
-        ports.forEach(port -> port.queues().stream().filter(queue -> queue.oldest() != null || queue.depth() == 0)
-                .forEach(queue -> metrics.sample(labels(port, queue), queue.oldest() == null ? 0
-                        : Math.max(0, Duration.between(queue.oldest(), now).toSeconds()))));
     }
 
     private void transactions(PendingTransactions pending) {
@@ -106,10 +96,6 @@ final class MetricsText {
                 pending.branches().stream().mapToLong(PendingTransactions.Branch::ageSeconds).max().orElse(0));
         metrics.counter("backstop_xa_completed_branches", "Branches that were completed on a new connection.");
         metrics.sample(Map.of(), pending.completed());
-    }
-
-    private static Map<String, String> labels(PortSignals port, QueueSignal queue) {
-        return labels(port, "place", queue.place().toLowerCase(Locale.ROOT), "queue", queue.queue());
     }
 
     private static Map<String, String> labels(PortSignals port, String... more) {

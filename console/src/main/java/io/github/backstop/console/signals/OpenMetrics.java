@@ -3,14 +3,25 @@ package io.github.backstop.console.signals;
 
 import java.util.Map;
 
-/** A text in the OpenMetrics format 1.0. Families are begun one after the other, each with all of its samples. */
+/** Metrics as OpenMetrics 1.0 or Prometheus text 0.0.4. Write each family with all its samples before the next. */
 final class OpenMetrics {
 
     static final String CONTENT_TYPE = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+    static final String PROMETHEUS_CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private final StringBuilder text = new StringBuilder();
     private String family;
     private String suffix;
+    private final boolean prometheusText;
+
+    OpenMetrics() {
+        this(false);
+    }
+
+    /** @param prometheusText the older format, which has the same samples but no state sets, units or end marker */
+    OpenMetrics(boolean prometheusText) {
+        this.prometheusText = prometheusText;
+    }
 
     /** @param name without the suffix {@code _total} */
     void counter(String name, String help) {
@@ -24,17 +35,18 @@ final class OpenMetrics {
 
     /** Of its samples, the label with the name of the family tells the state. */
     void stateSet(String name, String help) {
-        begin(name, "stateset", "", help, "");
+        begin(name, prometheusText ? "gauge" : "stateset", "", help, "");
     }
 
     private void begin(String name, String type, String unit, String help, String samples) {
         family = name;
         suffix = samples;
-        line("# TYPE " + name + " " + type);
-        if (!unit.isEmpty()) {
+        String described = prometheusText ? name + samples : name;
+        line("# TYPE " + described + " " + type);
+        if (!unit.isEmpty() && !prometheusText) {
             line("# UNIT " + name + " " + unit);
         }
-        line("# HELP " + name + " " + escaped(help));
+        line("# HELP " + described + " " + escaped(help));
     }
 
     void sample(Map<String, String> labels, long value) {
@@ -58,6 +70,6 @@ final class OpenMetrics {
     /** The whole. */
     @Override
     public String toString() {
-        return text + "# EOF\n";
+        return prometheusText ? text.toString() : text + "# EOF\n";
     }
 }

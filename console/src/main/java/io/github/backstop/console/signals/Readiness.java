@@ -52,6 +52,11 @@ final class Readiness {
         return ports.stream().filter(this::isDown).toList();
     }
 
+    /** False while a port that still reports STOPPED is connecting. */
+    static boolean isStopped(PortView port) {
+        return port.state().equals("STOPPING") || (port.state().equals("STOPPED") && !port.isStarting());
+    }
+
     private boolean isDown(PortView port) {
         boolean stopped = port.state().equals("STOPPED") || port.state().equals("STOPPING");
         return stopped ? down.contains(port.stoppedBy()) : port.stalled() && down.contains(STALLED);

@@ -4,8 +4,12 @@ package io.github.backstop.console.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.Http;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ScrapeTokenTest {
 
@@ -14,6 +18,7 @@ class ScrapeTokenTest {
     @AfterEach
     void forget() {
         System.clearProperty(ScrapeToken.PROPERTY);
+        System.clearProperty(ScrapeToken.FILE_PROPERTY);
     }
 
     private static int status(String path, String header) throws Exception {
@@ -54,5 +59,22 @@ class ScrapeTokenTest {
     @Test
     void withoutATokenAnEmptyOneOpensNothing() throws Exception {
         assertThat(status("/metrics", "Bearer ")).isEqualTo(401);
+    }
+
+    @Test
+    void aTokenFileIsReadForEachScrapeAndABadOneOpensNothing(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("scrape token");
+        System.setProperty(ScrapeToken.FILE_PROPERTY, file.toString());
+        assertThat(status("/metrics", "Bearer " + TOKEN)).isEqualTo(401);
+        for (String good : List.of(TOKEN, TOKEN + "\n", "\ufeff" + TOKEN + " \r\n\r\n")) {
+            Files.writeString(file, good);
+            assertThat(status("/metrics", "Bearer " + TOKEN)).isEqualTo(200);
+            assertThat(status("/metrics", "Bearer x" + TOKEN)).isEqualTo(401);
+        }
+        for (String bad : List.of("", "short", TOKEN + "\n" + TOKEN, TOKEN.repeat(300), TOKEN + "\0")) {
+            Files.writeString(file, bad);
+            assertThat(status("/metrics", "Bearer " + bad)).isEqualTo(401);
+            assertThat(status("/metrics", "Bearer " + TOKEN)).isEqualTo(401);
+        }
     }
 }

@@ -47,7 +47,7 @@ class HealthServletTest {
         assertThat(Readiness.of("NONE").down(ports.list())).isEmpty();
         assertThat(PortCard.of(ports.list().get(0), new Caller("alice", true), ""))
                 .contains("Stalled", "bean &lt;b&gt; fails");
-        assertThat(MetricsText.of(ports.signals(), ports.transactions(), Instant.EPOCH))
+        assertThat(Scrapes.at(ports, Instant.EPOCH))
                 .contains("backstop_port_stalled{port=\"orders\"} 1");
     }
 

@@ -22,14 +22,14 @@ class MetricsServletTest {
     private final Ports ports = new Ports(server);
 
     private String text(Instant now) {
-        return MetricsText.of(ports.signals(), ports.transactions(), now);
+        return Scrapes.at(ports, now);
     }
 
     @Test
     void isOpenMetricsText() throws Exception {
         Http http = Http.get("/metrics", null);
 
-        new MetricsServlet(ports).doGet(http.request(), http.response());
+        new MetricsServlet(ports, () -> Scrapes.HEALTHY_JOURNAL).doGet(http.request(), http.response());
 
         assertThat(http.answered).containsEntry("Content-Type",
                 "application/openmetrics-text; version=1.0.0; charset=utf-8");

@@ -60,7 +60,7 @@ class PendingTransactionsTest {
     @Test
     void metricsCountEachBranchOnce() throws Exception {
         Http http = Http.get("/metrics", null);
-        new MetricsServlet(new Ports(server)).doGet(http.request(), http.response());
+        new MetricsServlet(new Ports(server), () -> Scrapes.HEALTHY_JOURNAL).doGet(http.request(), http.response());
         assertThat(http.body.toString().lines()).contains("backstop_xa_pending_branches{outcome=\"commit\"} 1",
                 "backstop_xa_pending_branches{outcome=\"rollback\"} 0",
                 "backstop_xa_oldest_pending_branch_age_seconds{} 90", "backstop_xa_completed_branches_total{} 4");

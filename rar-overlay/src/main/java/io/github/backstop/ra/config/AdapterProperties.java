@@ -212,8 +212,8 @@ public final class AdapterProperties {
             .withInteraction("Required by stateRetention. Each server of a cluster needs its own.");
 
     public static final PropertyDefinition<Integer> QUEUE_WATCH_INTERVAL = PropertyDefinition
-            .of("queueWatchInterval", Integer.class, 60, "How often each port checks its backout queue and dead-letter "
-                    + "queue. 0 turns the check off.")
+            .of("queueWatchInterval", Integer.class, 60, "How often the depths of input, backout and dead-letter "
+                    + "queues are checked. 0 turns the check off.")
             .withAllowed(AllowedValues.range(0, 86_400)).withUnit("seconds")
             .withInteraction("The check connects as the port's user and needs +inq, and +browse for message ages. With "
                     + "a wrapped adapter it browses through requeueConnectionFactory and counts up to queueWatchDepth "

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.signals;
+
+import static io.github.backstop.console.signals.WatchedPort.sample;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.console.journal.JournalStatus;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.testing.FakePort;
+import io.github.backstop.port.state.StoppedBy;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the shipped rules in promtool, which must be on the PATH, against what the metrics servlet really writes. */
+@Tag("external")
+class AlertRulesTest {
+
+    private static final Path RULES = Path.of("../tools/distribution/src/dist/setup/prometheus/backstop-rules.yml");
+    private static final Set<String> REQUESTED = Set.of("OPERATOR", "INITIAL_STATE", "CLOSED");
+    private static final List<String> CAUSES =
+            Stream.concat(Stream.of(StoppedBy.values()).map(StoppedBy::name), Stream.of("ADAPTER_STOPPED")).toList();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void theRulesAreValidAndFireAndResolveOnTime() throws Exception {
+        promtool("", "check", "rules", RULES.toString());
+        promtool("", "test", "rules", "src/test/resources/prometheus/rules-test.yml");
+    }
+
+    @Test
+    void whatCurlGetsPassesTheLinter() throws Exception {
+        promtool(scrape(true), "check", "metrics");
+    }
+
+    @Test
+    void aHealthyServerRaisesNothingAndAnIncidentRaisesEachAlert() throws Exception {
+        Map<String, String> before = samples(scrape(false));
+        StringBuilder test = new StringBuilder("rule_files: ['" + RULES.toAbsolutePath() + "']\n"
+                + "tests:\n- interval: 1m\n  input_series:\n");
+        samples(scrape(true)).forEach((series, value) -> test.append("  - {series: '%s', values: %s}\n".formatted(
+                series, (before.getOrDefault(series, "_") + " ").repeat(10) + value + "+0x10")));
+        test.append("""
+                  promql_expr_test:
+                  - {expr: ALERTS, eval_time: 9m}
+                  - expr: count by (alertname, stopped_by) (ALERTS{alertstate="firing"})
+                    eval_time: 18m
+                    exp_samples:
+                """);
+        Stream.concat(CAUSES.stream().filter(cause -> !REQUESTED.contains(cause))
+                .map(cause -> "PortStopped\",stopped_by=\"" + cause.toLowerCase(Locale.ROOT)),
+                Stream.of("PortReconnecting", "PortStalled", "BackoutQueueGrowing", "DeadLetterQueueGrowing",
+                        "TransactionInDoubt", "JournalLosingEntries", "JournalUnavailable"))
+                .forEach(alert -> test.append("    - {labels: '{alertname=\"Backstop" + alert + "\"}', value: 1}\n"));
+
+        promtool("", "test", "rules", Files.writeString(directory.resolve("test.yml"), test).toString());
+    }
+
+    @Test
+    void theRulesAndTheManualNameTheSeriesThatAreExposed() throws Exception {
+        Set<String> exposed = names(scrape(true));
+
+        assertThat(names(Files.readString(RULES))).isNotEmpty().isSubsetOf(exposed);
+        assertThat(names(Files.readString(Path.of("../docs/signals.md")))).isEqualTo(exposed);
+    }
+
+    private static Set<String> names(String text) {
+        return Pattern.compile("backstop_\\w+").matcher(text).results().map(MatchResult::group)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Map<String, String> samples(String scrape) {
+        return scrape.lines().filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 2))
+                .collect(Collectors.toMap(sample -> sample[0], sample -> sample[1]));
+    }
+
+    private static String scrape(boolean incident) throws Exception {
+        MBeanServer server = MBeanServerFactory.newMBeanServer();
+        for (String cause : CAUSES) {
+            new FakePort(cause, incident ? "STOPPED" : "STARTED").with("StoppedBy", incident ? cause : "")
+                    .with("Stops", Map.of(cause, incident ? 1L : 0L)).in(server);
+        }
+        new FakePort("starting", "STOPPED").in(server);
+        new FakePort("stalled", "STARTED").with("Stalled", incident).in(server);
+        new FakePort("remote", incident ? "RECOVERING" : "STARTED").in(server);
+        for (String port : List.of("refunds", "returns")) {
+            WatchedPort.register(server, port, sample("INPUT", port, 3), sample("BACKOUT", "B", incident ? 3000 : 2),
+                    sample("DEAD_LETTER", "D", incident ? 500 : 0));
+        }
+        server.registerMBean(new PendingTransactionsTest.AdapterMXBean() {
+            @Override
+            public List<PendingTransactionsTest.Branch> getPendingBranches() {
+                return List.of(new PendingTransactionsTest.Branch("1", "COMMIT", "QM1", "", incident ? 400 : 1, ""));
+            }
+        }, new ObjectName("io.github.backstop:type=Transactions,id=a"));
+        return Scrapes.accepting("*/*", new Ports(server),
+                incident ? new JournalStatus(true, false, "file", "disk full", 9, 4) : Scrapes.HEALTHY_JOURNAL);
+    }
+
+    private void promtool(String input, String... arguments) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(Stream.concat(Stream.of("promtool"), Stream.of(arguments)).toList())
+                .redirectInput(Files.writeString(directory.resolve("input"), input).toFile())
+                .redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+}

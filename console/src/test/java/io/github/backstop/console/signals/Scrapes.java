@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.signals;
+
+import io.github.backstop.console.journal.JournalStatus;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.testing.Http;
+import java.io.IOException;
+import java.time.Instant;
+
+/** Metrics as a scraper gets them. */
+final class Scrapes {
+
+    static final JournalStatus HEALTHY_JOURNAL = new JournalStatus(true, true, "file", "", 0, 0);
+
+    private Scrapes() { }
+
+    static String at(Ports ports, Instant now) {
+        OpenMetrics metrics = new OpenMetrics();
+        MetricsText.write(metrics, ports.signals(), ports.transactions(), now);
+        return metrics.toString();
+    }
+
+    static String accepting(String accept, Ports ports, JournalStatus journal) throws IOException {
+        Http http = Http.get("/metrics", null).header("Accept", accept);
+        new MetricsServlet(ports, () -> journal).doGet(http.request(), http.response());
+        return http.body.toString();
+    }
+}

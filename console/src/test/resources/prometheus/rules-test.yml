@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: Apache-2.0
+rule_files: [../../../../../tools/distribution/src/dist/setup/prometheus/backstop-rules.yml]
+tests:
+  - name: a stop that ended between two scrapes fires, then resolves
+    interval: 1m
+    input_series:
+      - {series: 'backstop_port_stops_total{port="P",stopped_by="poison"}', values: 0 0 1+0x9}
+    alert_rule_test:
+      - {alertname: BackstopPortStopped, eval_time: 1m}
+      - alertname: BackstopPortStopped
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {port: P, stopped_by: poison, severity: critical}
+            exp_annotations:
+              summary: "Port P stopped: poison"
+              description: Read the cause on the port's console page, fix it, then start the port.
+      - {alertname: BackstopPortStopped, eval_time: 6m}
+
+  - name: two servers raise one alert for a queue, and a steady or shrinking queue raises none
+    interval: 1m
+    input_series:
+      - {series: 'backstop_queue_depth_messages{instance="a",place="backout",queue="B"}', values: 9 2 2 50+0x30}
+      - {series: 'backstop_queue_depth_messages{instance="b",place="backout",queue="B"}', values: 9 2 2 50+0x30}
+    alert_rule_test:
+      - {alertname: BackstopBackoutQueueGrowing, eval_time: 2m}
+      - alertname: BackstopBackoutQueueGrowing
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {queue: B, severity: warning}
+            exp_annotations:
+              summary: Backout queue B grew by 48 in 15 minutes
+              description: Find the cause among the failed messages in the console, fix it, then resend them.
+      - {alertname: BackstopBackoutQueueGrowing, eval_time: 20m}
+
+  - name: short trouble raises nothing, a lasting scrape failure does
+    interval: 1m
+    input_series:
+      - {series: 'backstop_port_stalled{port="P"}', values: 1 1 0}
+      - {series: 'backstop_port_state{port="P",backstop_port_state="recovering"}', values: 1 1 0}
+      - {series: backstop_xa_oldest_pending_branch_age_seconds, values: 10 70 0}
+      - {series: backstop_journal_available, values: 0 0 1}
+      - {series: 'up{job="backstop"}', values: 1 1 1 0+0x5}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1m}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="BackstopScrapeFailing"}', value: 1}]
