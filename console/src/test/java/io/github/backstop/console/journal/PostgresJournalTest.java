@@ -59,6 +59,7 @@ class PostgresJournalTest extends JournalContract {
     void serversThatStartAtOnceMigrateOnceAndShareTheHistory() throws Exception {
         try (TestConsole second = new TestConsole("two", store(), directory.resolve("two"));
                 Connection gate = store().connect(); Connection watch = store().connect()) {
+            console.store.connections.set(0);
             gate.setAutoCommit(false);
             store().lock(gate);
             List<CompletableFuture<TestConsole>> starts = Stream.of(console, second)

@@ -53,7 +53,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             release(delivery);
         }
         port.health().reportHung(delivery);
-        failure.ifPresent(this::logRetry);
+        failure.ifPresent(failed -> logRetry(failed, delivery.activation));
     }
 
     Optional<FailedDelivery> completed(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
@@ -82,7 +82,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         if (undeployed) {
             notices.write(PortMessage.ROLLED_BACK_BY_UNDEPLOYMENT, delivery.messageId, delivery.messageId);
         }
-        failure.ifPresent(this::logRetry);
+        failure.ifPresent(failed -> logRetry(failed, delivery.activation));
         return failure;
     }
 
@@ -101,8 +101,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         });
     }
 
-    private void logRetry(FailedDelivery failure) {
-        Activation activation = guarded.read(judgement.consumer()::current);
+    private void logRetry(FailedDelivery failure, Activation activation) {
         RetryLog.write(LOG, notices.port(), failure, guarded.read(guarded::settings),
                 activation == null ? OptionalInt.empty() : activation.backoutThreshold());
     }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.port.event.JournalRecorder;
+import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.policy.FailureCause;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.logging.Filter;
@@ -24,7 +28,7 @@ final class ClientLog implements Filter {
     private static final String MESSAGE_GONE = "JMSCC0108";
     private static final Pattern ID = Pattern.compile(" msgId:(\\p{XDigit}{48})");
     private static final Pattern CAUSE = Pattern.compile(" Message : (.{1,300})");
-    private static final ThreadLocal<String> PORT = new ThreadLocal<>();
+    private static final ThreadLocal<MessageSource> PORT = new ThreadLocal<>();
     private static final ThreadLocal<Backlog> BACKLOG = new ThreadLocal<>();
 
     private volatile Filter previous;
@@ -52,12 +56,12 @@ final class ClientLog implements Filter {
     }
 
     /** This thread is about to get a message for the port. */
-    static void listen(String port) {
+    static void listen(MessageSource port) {
         PORT.set(port);
     }
 
     /** Also drops the warning that a marked message has gone, if the port's own sessions may have taken it. */
-    static void listen(String port, Backlog backlog) {
+    static void listen(MessageSource port, Backlog backlog) {
         listen(port);
         BACKLOG.set(backlog);
     }
@@ -75,10 +79,18 @@ final class ClientLog implements Filter {
         Object[] parameters = entry.getParameters();
         if (NOT_PARSED.equals(entry.getMessage()) && PORT.get() != null && parameters != null && parameters.length > 0
                 && parameters[0] instanceof Map<?, ?> facts) {
-            InboundMessage.UNREADABLE.log(PORT.get(), "ID:" + last(ID, facts.get("XMSC_DATA")).toLowerCase(Locale.ROOT),
+            report(PORT.get(), "ID:" + last(ID, facts.get("XMSC_DATA")).toLowerCase(Locale.ROOT),
                     last(CAUSE, facts.get("XMSC_INSERT_EXCEPTION")));
         }
         return previous == null || previous.isLoggable(entry);
+    }
+
+    private static void report(MessageSource source, String messageId, String cause) {
+        InboundMessage.UNREADABLE.log(source.port(), messageId, cause);
+        String origin = source.destination() instanceof PortTopic topic ? topic.subscription().topic()
+                : source.queue().name();
+        JournalRecorder.OF_THIS_SERVER.failed(source.port(), origin, source.bean(),
+                new FailedDelivery(messageId, 1, new FailureCause("unreadable message", cause, ""), Instant.now()));
     }
 
     private static String last(Pattern pattern, Object text) {

@@ -119,7 +119,7 @@ final class DeliveryAttempt {
     private void get() {
         loop.activation.beanAvailable(loop.source().bean());
         fetched = true;
-        ClientLog.listen(loop.source().port(), loop.backlog());
+        ClientLog.listen(loop.source(), loop.backlog());
         try {
             fetch.run(session, this::callBean);
         } catch (JMSException | RuntimeException | Error e) {
@@ -147,7 +147,7 @@ final class DeliveryAttempt {
             // The endpoint has seen it. In a global transaction the server decides by the exception's class.
             refused = true;
         }
-        ClientLog.listen(loop.source().port());
+        ClientLog.listen(loop.source());
         session.lastDeliverySucceeded = !refused;
         return !refused;
     }

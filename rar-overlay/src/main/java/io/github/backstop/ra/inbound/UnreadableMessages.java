@@ -117,7 +117,7 @@ final class UnreadableMessages {
         }
         Throwable cause = null;
         List<MessageReference> taken = new ArrayList<>(before);
-        ClientLog.listen(loop.source().port());
+        ClientLog.listen(loop.source());
         try (MessageConsumer consumer = lookup.session().createConsumer(lookup.queue(),
                 JmsLookup.selector(id, condition))) {
             if (consumer.receiveNoWait() == null) {
