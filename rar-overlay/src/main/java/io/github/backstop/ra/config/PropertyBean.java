@@ -62,11 +62,11 @@ public abstract class PropertyBean implements Serializable {
 
     /** Name to value, of those that were given. Contains the password: not for logs. */
     public final Map<String, String> given() {
-        if (aliased == null) {
-            return Map.copyOf(given);
-        }
         Map<String, String> all = new TreeMap<>(given);
-        aliased.keySet().forEach(name -> all.put(name, read(name)));
+        if (aliased != null) {
+            aliased.keySet().forEach(name -> all.put(name, read(name)));
+        }
+        all.replaceAll(IbmValues::translate);
         return Map.copyOf(all);
     }
 }
