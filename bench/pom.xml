@@ -12,16 +12,18 @@
   <artifactId>backstop-bench</artifactId>
   <packaging>jar</packaging>
   <name>Backstop :: Bench</name>
-  <description>The queue manager against Artemis and ActiveMQ, and the adapter's overlay against none, in one run:
+  <description>Listener ports and the queue manager against their peers, in one run:
     mvn -Pbench -pl bench -am.</description>
 
   <properties>
     <!-- the allocation test counts bytes after escape analysis -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
-    <!-- short: under 15 minutes; full: some hours -->
+    <!-- short: about 35 minutes; full: some hours -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->
-    <bench.only>1,2,3,4,5,6,7,9,10</bench.only>
+    <bench.only>0,1,2,3,4,5,6,7,9,10</bench.only>
+    <!-- of benchmark 0 -->
+    <bench.parts>workloads,sessions,latency,idle</bench.parts>
     <bench.results>${project.build.directory}/results</bench.results>
   </properties>
 
@@ -123,21 +125,78 @@
   <profiles>
     <profile>
       <id>bench</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.github.backstop</groupId>
+          <artifactId>backstop-console</artifactId>
+          <version>${project.version}</version>
+          <type>war</type>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>archives</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/archives</outputDirectory>
+                  <overWriteSnapshots>true</overWriteSnapshots>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>fish.payara.extras</groupId>
+                      <artifactId>payara-micro</artifactId>
+                      <version>${payara-micro.version}</version>
+                      <type>jar</type>
+                      <destFileName>payara-micro.jar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.activemq</groupId>
+                      <artifactId>activemq-rar</artifactId>
+                      <version>${activemq.version}</version>
+                      <type>rar</type>
+                      <destFileName>activemq.rar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.github.backstop</groupId>
+                      <artifactId>backstop-rar-overlay</artifactId>
+                      <version>${project.version}</version>
+                      <type>rar</type>
+                      <destFileName>backstop.rar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.github.backstop</groupId>
+                      <artifactId>backstop-console</artifactId>
+                      <version>${project.version}</version>
+                      <type>war</type>
+                      <destFileName>backstop-console.war</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
                 <id>bench</id>
-                <phase>process-classes</phase>
+                <phase>package</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
                   <executable>java</executable>
+                  <workingDirectory>${project.build.directory}</workingDirectory>
                   <arguments>
+                    <argument>-Dbench.archives=${project.build.directory}/archives</argument>
+                    <argument>-Dbench.parts=${bench.parts}</argument>
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>io.github.backstop.bench.Bench</argument>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench;
 
+import io.github.backstop.bench.mdb.BeanThroughput;
 import io.github.backstop.bench.report.Report;
 import io.github.backstop.bench.scaling.InputScaling;
 import io.github.backstop.bench.suite.Benchmark;
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
 public final class Bench {
 
     private static final Map<String, Supplier<Benchmark>> BENCHMARKS = new TreeMap<>(Map.of(
+            "0", BeanThroughput::new,
             "1", OverlayTax::new,
             "2", HandOff::new,
             "3", DepthScaling::new,

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.bench.mdb;
+
+import io.github.backstop.bench.report.Section;
+import io.github.backstop.bench.suite.Benchmark;
+import io.github.backstop.bench.suite.Setting;
+import java.io.IOException;
+import java.util.List;
+
+/** Messages through a message-driven bean on Payara Micro. The property {@code bench.parts} chooses a subset. */
+public final class BeanThroughput implements Benchmark {
+
+    private static final String PARTS = "workloads,sessions,latency,idle";
+
+    @Override
+    public Section run(Setting setting) throws IOException {
+        List<String> parts = List.of(System.getProperty("bench.parts", PARTS).split(","));
+        List<Experiment> experiments = parts.stream().filter(part -> !part.equals("idle"))
+                .map(BeanThroughput::experiment).toList();
+        Section section = new Section("0. Messages through a bean").say("Payara Micro, container-managed XA, "
+                + "persistent messages of 1 KB, brokers in memory behind a proxy that adds latency. No A/A control.");
+        try {
+            if (!experiments.isEmpty()) {
+                runOnOneServer(experiments, setting, section);
+            }
+            if (parts.contains("idle")) {
+                IdlePorts.run(setting, section);
+            }
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+        return section;
+    }
+
+    private static Experiment experiment(String part) {
+        return switch (part) {
+            case "sessions" -> new SessionScaling();
+            case "workloads" -> new Workloads();
+            case "latency" -> new PutLatency();
+            default -> throw new IllegalArgumentException("bench.parts has '" + part + "'; choose from " + PARTS);
+        };
+    }
+
+    private static void runOnOneServer(List<Experiment> experiments, Setting setting, Section section)
+            throws Exception {
+        Effort effort = Effort.of(setting.form());
+        List<Scenario> all = experiments.stream().flatMap(experiment -> experiment.scenarios().stream()).toList();
+        try (Testbed bed = new Testbed(setting.logs(), all.stream().map(Scenario::receiver).distinct().toList(),
+                all.stream().anyMatch(scenario -> !scenario.journal()))) {
+            bed.awaitStart();
+            for (Experiment experiment : experiments) {
+                experiment.prepare(bed, effort);
+            }
+            Rates.warmUp(bed, all, effort.warmUpSeconds());
+            for (Experiment experiment : experiments) {
+                experiment.run(bed, setting, section);
+            }
+        }
+    }
+}

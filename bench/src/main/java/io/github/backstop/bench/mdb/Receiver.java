@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.bench.mdb;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** One bean or bare loop, with a queue of its own. A port has the name of its queue. */
+record Receiver(Kind kind, int sessions, String queue, Map<String, String> settings) {
+
+    enum Kind {
+        DEFAULT("default port"), BACKSTOP("engine=BACKSTOP"), NON_ASF("non-ASF"), BARE("bare XA loop"),
+        ACTIVEMQ("ActiveMQ");
+
+        final String title;
+
+        Kind(String title) {
+            this.title = title;
+        }
+
+        Receiver with(int sessions) {
+            return new Receiver(this, sessions, name() + "_" + sessions, Map.of());
+        }
+    }
+
+    Receiver variant(String name, Map<String, String> properties) {
+        return new Receiver(kind, sessions, queue + "_" + name, properties);
+    }
+
+    String adapter() {
+        return kind == Kind.ACTIVEMQ ? "activemq" : "backstop";
+    }
+
+    Map<String, String> activation() {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(Map.of("destination", queue, "destinationType", "jakarta.jms.Queue"));
+        String count = Integer.toString(sessions);
+        all.putAll(kind == Kind.ACTIVEMQ ? Map.of("maxSessions", count)
+                : Map.of("maximumSessions", count, "maximumRetries", "-1", "listenerPort", queue));
+        if (kind == Kind.BACKSTOP) {
+            all.put("engine", "BACKSTOP");
+        } else if (kind == Kind.NON_ASF) {
+            all.put("nonASFTimeout", "600000");
+        }
+        return all;
+    }
+}

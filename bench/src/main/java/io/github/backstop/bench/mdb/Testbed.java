@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.bench.mdb;
+
+import io.github.backstop.bench.broker.Broker;
+import io.github.backstop.bench.broker.Manner;
+import io.github.backstop.bench.broker.Provider;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import jakarta.jms.Connection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** Both brokers in this JVM, each behind a proxy, and a Payara Micro that receives from them. */
+final class Testbed implements AutoCloseable {
+
+    private static final String BACKSTOP = """
+            create-resource-adapter-config --property hostName=127.0.0.1:port=%d:queueWatchInterval=0 backstop
+            deploy "%s"
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 replies
+            create-connector-resource --poolname replies jms/replies
+            """;
+    private static final String ACTIVEMQ = """
+            create-resource-adapter-config --property ServerUrl=tcp\\://127.0.0.1\\:%d activemq
+            deploy "%s"
+            """;
+
+    final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
+    final LatencyProxy mqProxy = new LatencyProxy(queueManager.port());
+    final PayaraMicro server;
+    private final Broker activeMq = Provider.ACTIVEMQ.start(null, 0);
+    private final LatencyProxy activeMqProxy = new LatencyProxy(activeMq.port());
+    private final Connection mqSender = Provider.BACKSTOP.client(queueManager.port(), Manner.STREAMED)
+            .createConnection();
+    private final Connection activeMqSender = Provider.ACTIVEMQ.client(activeMq.port(), Manner.STREAMED)
+            .createConnection();
+    private final List<Receiver> receivers;
+
+    /** The console brings the failure journal. */
+    Testbed(Path logs, List<Receiver> receivers, boolean console) throws Exception {
+        this.receivers = receivers;
+        queueManager.mqsc("DEFINE QLOCAL(BACKOUT) MAXDEPTH(999999999)\nDEFINE QLOCAL(REPLIES) MAXDEPTH(999999999)");
+        receivers.forEach(receiver -> queueManager.mqsc("DEFINE QLOCAL(" + receiver.queue()
+                + ") MAXDEPTH(999999999) BOTHRESH(3) BOQNAME(BACKOUT)"));
+        Path directory = Files.createTempDirectory(Files.createDirectories(logs), "payara");
+        BeanArchive.write(directory.resolve("beans.war"), receivers);
+        String commands = BACKSTOP.formatted(mqProxy.port(), PayaraMicro.ARCHIVES.resolve("backstop.rar"));
+        if (receivers.stream().anyMatch(receiver -> receiver.kind() == Receiver.Kind.ACTIVEMQ)) {
+            commands += ACTIVEMQ.formatted(activeMqProxy.port(), PayaraMicro.ARCHIVES.resolve("activemq.rar"));
+        }
+        if (console) {
+            commands += "deploy \"" + PayaraMicro.ARCHIVES.resolve("backstop-console.war") + "\"\n";
+        }
+        server = new PayaraMicro(directory, commands + "deploy beans.war\n");
+    }
+
+    void awaitStart() throws Exception {
+        await("the server's start", () -> server.hasLogged("ready in"));
+        if (server.hasLogged("Boot Command deploy failed")) {
+            throw new IllegalStateException("a deployment failed; see server.log");
+        }
+        for (Receiver receiver : receivers) {
+            if (receiver.kind() == Receiver.Kind.BARE) {
+                server.ask("loop", "port", mqProxy.port(), "queue", receiver.queue(), "sessions", receiver.sessions());
+            }
+        }
+    }
+
+    static void await(String what, Callable<Boolean> condition) throws Exception {
+        long start = System.nanoTime();
+        for (long pause = 5; !condition.call(); pause = Math.min(2 * pause, 200)) {
+            if (System.nanoTime() - start > TimeUnit.MINUTES.toNanos(10)) {
+                throw new IllegalStateException("timed out waiting for " + what);
+            }
+            Thread.sleep(pause);
+        }
+    }
+
+    void roundTrip(int millis) {
+        mqProxy.roundTrip(millis);
+        activeMqProxy.roundTrip(millis);
+    }
+
+    /** Returns a connection that bypasses the proxy. */
+    Connection sender(Receiver receiver) {
+        return receiver.kind() == Receiver.Kind.ACTIVEMQ ? activeMqSender : mqSender;
+    }
+
+    int depth(String queue) {
+        return queueManager.queue(queue).depth();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (queueManager; activeMq; mqProxy; activeMqProxy; mqSender; activeMqSender) {
+            server.close();
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+    }
+}

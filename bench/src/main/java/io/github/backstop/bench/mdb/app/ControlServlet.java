@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.bench.mdb.app;
+
+import io.github.backstop.bench.process.Line;
+import jakarta.jms.JMSException;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/** Carries out the benchmark's commands inside the server. */
+@WebServlet("/control")
+public class ControlServlet extends HttpServlet {
+
+    private static final long serialVersionUID = 1;
+    private static final MBeanServer JMX = ManagementFactory.getPlatformMBeanServer();
+
+    @Override
+    protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        response.setContentType("text/plain");
+        try {
+            response.getWriter().print(perform(Line.parse(request.getReader().readLine())));
+        } catch (JMSException | JMException | InterruptedException | RuntimeException e) {
+            response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
+            e.printStackTrace(response.getWriter());
+        }
+    }
+
+    private static String perform(Line line) throws JMSException, JMException, InterruptedException {
+        switch (line.verb()) {
+            case "expect" -> Meter.expect((int) line.number("messages"));
+            case "release" -> Meter.current().release();
+            case "journal" -> System.setProperty("backstop.journal.enabled", line.text("enabled"));
+            case "loop" -> BareLoop.start((int) line.number("port"), line.text("queue"), (int) line.number("sessions"));
+            case "start" -> JMX.invoke(port(line), line.verb(), null, null);
+            default -> {
+                return answer(line);
+            }
+        }
+        return "";
+    }
+
+    private static String answer(Line line) throws JMException, InterruptedException {
+        return switch (line.verb()) {
+            case "rate" -> Double.toString(Meter.current().awaitRate());
+            case "latencies" -> Meter.current().latencies();
+            case "state" -> JMX.getAttribute(port(line), "State").toString();
+            case "threads" -> Integer.toString(ManagementFactory.getThreadMXBean().getThreadCount());
+            case "heap" -> {
+                System.gc();
+                System.gc();
+                yield Long.toString(ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+            }
+            default -> throw new IllegalArgumentException("unknown command: " + line);
+        };
+    }
+
+    private static ObjectName port(Line line) throws JMException {
+        return new ObjectName("io.github.backstop:type=ListenerPort,name=" + ObjectName.quote(line.text("port")));
+    }
+}
