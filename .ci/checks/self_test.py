@@ -8,6 +8,7 @@ from pathlib import Path
 import compatibility
 import links
 import lint
+import messages
 from tools import output
 
 HEADER = "// SPDX-License-Identifier: Apache-2.0\npackage sample;\n"
@@ -28,6 +29,12 @@ class Checks(unittest.TestCase):
         source = Path(self.source(members)[0])
         output("javac", "-d", source.parent, source)
         return [source.parent]
+
+    def test_messages(self) -> None:
+        row = "| BSTP0001W | Stopped. | Start it. |\n"
+        self.assertEqual([], messages.problems({"BSTP0001W"}, row))
+        for page in ("", row * 2, row.replace("Start it.", ""), row + row.replace("1W", "2W")):
+            self.assertEqual(1, len(messages.problems({"BSTP0001W"}, page)), page)
 
     def test_checkstyle(self) -> None:
         self.assertEqual([], lint.checkstyle(self.source("void start();")))
