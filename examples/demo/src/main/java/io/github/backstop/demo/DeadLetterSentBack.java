@@ -14,14 +14,13 @@ final class DeadLetterSentBack implements Story {
 
     @Override
     public String title() {
-        return "A dead letter is explained, its cause is mended, and it is sent back (channel, PUT(DISABLED), DEADQ)";
+        return "Read a dead letter, fix its cause and resend it (channel, PUT(DISABLED), DEADQ)";
     }
 
     @Override
     public String expectation() {
-        return "the channel puts both messages on the dead-letter queue, with a header that says where they should "
-                + "have gone and why not; while the queue takes nothing they stay there; once it does they "
-                + "go back to it without the header, and the bean gets them";
+        return "the channel dead-letters both messages, with their destination and the reason; a resend fails while "
+                + "puts are disabled; once they are enabled, the bean receives both messages";
     }
 
     @Override
@@ -37,28 +36,29 @@ final class DeadLetterSentBack implements Story {
         }
         List<Letter> dead = letters.browse(FILTER);
         explain(stage, dead.get(0));
-        stage.tell("", "(the other one likewise)");
+        stage.tell("", "(the second message has the same reason)");
         stage.compare("why they are there", "[RETURNS at DEMO: MQRC_PUT_INHIBITED 2051]",
                 () -> dead.stream().map(DeadLetterSentBack::why).distinct().toList());
         stage.compare("on DEAD.LETTERS for RETURNS", "[\"return 17\" BackoutCount 0, dead-letter reason 2051, "
                 + "\"return 18\" BackoutCount 0, dead-letter reason 2051]", () -> onDeadLetters(stage));
 
         String refused = letters.retry(dead.get(0).messageId());
-        stage.tell("operator", "retries \"return 17\" to its original queue: " + refused);
-        stage.compare("too early", "it stays: queue RETURNS at DEMO: MQRC_PUT_INHIBITED 2051", () -> refused);
+        stage.tell("operator", "resends \"return 17\" to its original queue: " + refused);
+        stage.compare("a resend before the fix", "it stays: queue RETURNS at DEMO: MQRC_PUT_INHIBITED 2051",
+                () -> refused);
 
         stage.tell("operator", "ALTER QLOCAL(RETURNS) PUT(ENABLED)");
         stage.queues().mqsc("ALTER QLOCAL(RETURNS) PUT(ENABLED)");
         String dryRun = letters.retryAll(FILTER, true);
-        stage.tell("operator", "asks what " + FILTER + " would do: " + dryRun);
-        stage.tell("operator", "retries both to their original queue");
+        stage.tell("operator", "dry-runs " + FILTER + ": " + dryRun);
+        stage.tell("operator", "resends both to their original queue");
         letters.retryAll(FILTER, false);
         Stage.await(() -> letters.progress().startsWith("DONE")
                 && stage.deliveries().of("ReturnBean", "return 18") == 1);
 
         stage.compare("a dry run", "2 of " + (others + 2) + " messages would be sent back", () -> dryRun);
-        stage.compare("the retry", "DONE, 2 of 2 went back", letters::progress);
-        stage.compare("what the bean has got", "[return 17, return 18]",
+        stage.compare("the resend", "DONE, 2 of 2 went back", letters::progress);
+        stage.compare("received by the bean", "[return 17, return 18]",
                 () -> stage.deliveries().textsOf("ReturnBean"));
         stage.compare("other dead letters, which did not match", others, () -> letters.browse("").size());
     }

@@ -29,12 +29,12 @@ public final class Demo {
             DEFINE QLOCAL(CATALOGUES) MAXMSGL(65536)
             DEFINE QLOCAL(REPLIES)
             DEFINE QLOCAL(RETURNS) PUT(DISABLED)
-            """;
+            """ + Incident.MQSC;
     private static final List<String> PORTS = List.of("LP.ORDERS", "LP.INVOICES", "LP.SHIPMENTS", "LP.PAYMENTS",
-            "LP.RETURNS");
+            "LP.RETURNS", "LP.BOOKINGS", "LP.CUSTOMS", "LP.STOCK");
     private static final List<Story> STORIES =
             List.of(new PortStops(), new MessageMoves(), new BackoutQueueFull(), new NoRetries(),
-                    new OneSegmentRefused(), new DeadLetterSentBack());
+                    new OneSegmentRefused(), new DeadLetterSentBack(), new Incident());
 
     private static final String USER = "operator";
     private static final int PASSWORD_BYTES = 9;
@@ -76,6 +76,9 @@ public final class Demo {
             timeline.event("queue manager", "DEMO listens on 127.0.0.1:" + queues.port());
             // read by the placeholder in the beans' deployment descriptor
             System.setProperty("backstop.demo.port", String.valueOf(queues.port()));
+            // the queues start empty, so the journal must too
+            System.setProperty("backstop.journal.directory",
+                    Files.createTempDirectory(settings.workDirectory(), "journal").toString());
             try (EmbeddedPayara server = EmbeddedPayara.start(settings.workDirectory(), settings.httpPort())) {
                 timeline.event("Payara", "embedded server is up");
                 server.createUser(USER, password, "backstop-operator");
@@ -138,9 +141,10 @@ public final class Demo {
             timeline.close();
             return;
         }
-        timeline.plain("The console: " + address + " (user " + USER + ", password " + password
-                + ": made for this run)");
-        timeline.plain("Start a stopped port there and watch this timeline go on. Ctrl-C ends the demo.");
+        timeline.plain("The console: " + address + " (user " + USER + ", password " + password + ")");
+        timeline.plain("Things to try:");
+        Incident.SUGGESTIONS.forEach(suggestion -> timeline.note("* " + suggestion));
+        timeline.plain("Ctrl-C ends the demo.");
         timeline.plain(result(surprises));
         new CountDownLatch(1).await();
     }

@@ -18,9 +18,8 @@ final class OneSegmentRefused implements Story {
 
     @Override
     public String expectation() {
-        return "one message is got as a whole, and all is delivered; of the other an application takes the first "
-                + "segment and refuses the second: its report says which, and the tracker tells from the reports "
-                + "alone what became of each, and what lies there as orphans";
+        return "the first message is delivered whole; the reader accepts one segment of the second and refuses the "
+                + "next; from the reports, the tracker shows each segment's state and which are left on the queue";
     }
 
     @Override
@@ -33,7 +32,7 @@ final class OneSegmentRefused implements Story {
             told(stage, messages);
             stage.tell("reader", "takes the segment at " + messages.takeSegment(QUEUE));
             stage.tell("reader", "refuses the segment at " + messages.refuseSegment(QUEUE, NOT_A_PICTURE)
-                    + ", with an exception report of its own: " + NOT_A_PICTURE);
+                    + ", with an exception report, feedback " + NOT_A_PICTURE);
             LargeMessages.Fate parts = told(stage, messages);
 
             stage.compare("the first message", "ALL_DELIVERED", whole::outcome);
@@ -41,15 +40,15 @@ final class OneSegmentRefused implements Story {
             stage.compare("its segments", List.of("0-65535 DELIVERED",
                     "65536-131071 REFUSED MQFB_APPL_70001", "131072-196607 ARRIVED", "196608-199999 ARRIVED"),
                     parts::pieces);
-            stage.compare("orphans, by their offsets", List.of(131_072, 196_608), parts::orphans);
+            stage.compare("offsets of orphaned segments", List.of(131_072, 196_608), parts::orphans);
             stage.compare("on " + QUEUE, 2, () -> stage.queues().depth(QUEUE));
         }
     }
 
     private static void send(Stage stage, LargeMessages messages) {
-        stage.tell("IBM MQ client", "puts " + BYTES + " bytes on " + QUEUE + ", which takes 65536 at a time");
+        stage.tell("IBM MQ client", "puts " + BYTES + " bytes on " + QUEUE + ", whose MAXMSGL is 65536");
         messages.send(QUEUE, BYTES);
-        stage.tell("queue manager", "made " + stage.queues().depth(QUEUE) + " segments of it");
+        stage.tell("queue manager", "splits it into " + stage.queues().depth(QUEUE) + " segments");
     }
 
     private static LargeMessages.Fate told(Stage stage, LargeMessages messages) {

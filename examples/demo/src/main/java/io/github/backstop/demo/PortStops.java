@@ -39,7 +39,7 @@ final class PortStops implements Story {
                 () -> stage.deliveries().of("OrderBean", "poison order"));
         stage.compare("state of LP.ORDERS", "STOPPED by POISON", () -> port.state() + " by " + port.stoppedBy());
         stage.compare("on ORDERS", waiting(4), () -> stage.queues().browse("ORDERS"));
-        stage.compare("all that the bean has seen", "[good order 1, poison order, poison order, poison order, "
+        stage.compare("received by the bean", "[good order 1, poison order, poison order, poison order, "
                 + "poison order]", () -> stage.deliveries().textsOf("OrderBean"));
     }
 

@@ -18,6 +18,9 @@ public interface Queues extends AutoCloseable {
     /** Puts the texts on the queue with the IBM client, in this order and in one unit of work. */
     void send(String queue, List<String> texts);
 
+    /** As {@link #send}, for messages with headers or a binary body. */
+    void sendSamples(String queue, List<SampleMessage> messages);
+
     /** Publishes the texts with the IBM client, in this order and in one unit of work. */
     void publish(String topic, List<String> texts);
 

@@ -64,7 +64,7 @@ public final class EmbeddedPayara implements AutoCloseable {
                 CommandResult result = server.getCommandRunner().run("create-file-user", "--passwordfile",
                         file.toString(), "--groups", group, name);
                 if (result.getExitStatus() == CommandResult.ExitStatus.FAILURE) {
-                    throw new IllegalStateException("the user " + name + " was not made: " + result.getOutput());
+                    throw new IllegalStateException("the user " + name + " was not created: " + result.getOutput());
                 }
             } finally {
                 Files.delete(file);

@@ -3,8 +3,11 @@ package io.github.backstop.demo.queues.separate;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.demo.queues.SampleMessage;
 import jakarta.jms.Connection;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
@@ -53,6 +56,21 @@ final class ClientSender {
             Throwable reason = failed.getLinkedException() == null ? failed : failed.getLinkedException();
             throw new IllegalStateException("messages could not be sent to " + destination + ": " + reason.getMessage(),
                     failed);
+        }
+    }
+
+    void sendSamples(String queue, List<SampleMessage> messages) {
+        try (JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
+            for (SampleMessage message : messages) {
+                JMSProducer producer = context.createProducer().setJMSCorrelationID(message.correlationId());
+                message.properties().forEach(producer::setProperty);
+                if (message instanceof SampleMessage.Text text) {
+                    producer.send(context.createQueue(queue), text.body());
+                } else if (message instanceof SampleMessage.Bytes bytes) {
+                    producer.send(context.createQueue(queue), bytes.body().array());
+                }
+            }
+            context.commit();
         }
     }
 }

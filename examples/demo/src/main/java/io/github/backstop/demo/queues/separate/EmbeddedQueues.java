@@ -6,6 +6,7 @@ import io.github.backstop.demo.queues.Branch;
 import io.github.backstop.demo.queues.LargeMessages;
 import io.github.backstop.demo.queues.QueuedText;
 import io.github.backstop.demo.queues.Queues;
+import io.github.backstop.demo.queues.SampleMessage;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.record.Verb;
 import java.util.List;
@@ -35,6 +36,11 @@ public final class EmbeddedQueues implements Queues {
     @Override
     public void send(String queue, List<String> texts) {
         withOwnLoader(() -> sender.send("queue:///" + queue, texts, 0));
+    }
+
+    @Override
+    public void sendSamples(String queue, List<SampleMessage> messages) {
+        withOwnLoader(() -> sender.sendSamples(queue, messages));
     }
 
     @Override
