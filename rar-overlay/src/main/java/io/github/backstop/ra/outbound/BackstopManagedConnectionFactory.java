@@ -5,6 +5,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.ConnectionBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.xa.BranchCompleter;
 import io.github.backstop.ra.xa.CrashRecoveryGate;
 import jakarta.resource.ResourceException;
@@ -69,8 +70,23 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     public ManagedConnection createManagedConnection(Subject subject, ConnectionRequestInfo request)
             throws ResourceException {
         ConnectionSettings settings = settings(subject, request);
-        CrashRecoveryGate.shared().pass(settings);
+        if (CrashRecoveryGate.shared().isRecovering()) {
+            return CrashRecoveryGate.shared().connect(settings, () -> withXaResource(settings),
+                    connection -> MqConnections.queueManagerId(connection.physical().client().get()));
+        }
         return new ManagedMqConnection(this, settings);
+    }
+
+    /** Recovery asks for the resource next, and that must not fail either. */
+    private ManagedMqConnection withXaResource(ConnectionSettings settings) throws ResourceException {
+        ManagedMqConnection connection = new ManagedMqConnection(this, settings);
+        try {
+            connection.getXAResource();
+            return connection;
+        } catch (ResourceException e) {
+            connection.destroy();
+            throw e;
+        }
     }
 
     @Override

@@ -63,6 +63,10 @@ public final class BranchGuard {
         return open;
     }
 
+    ConnectionSettings settings() {
+        return settings;
+    }
+
     String qmid() {
         return qmid;
     }

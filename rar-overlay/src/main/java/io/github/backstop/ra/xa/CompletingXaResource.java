@@ -201,7 +201,8 @@ public final class CompletingXaResource implements XAResource {
 
     @Override
     public Xid[] recover(int flag) throws XAException {
-        Xid[] found = resource.recover(flag);
+        Xid[] found = (flag & TMSTARTRSCAN) == 0 ? resource.recover(flag)
+                : CrashRecoveryGate.shared().scan(guard.settings(), guard.qmid(), () -> resource.recover(flag));
         List<BranchId> completed = (flag & TMSTARTRSCAN) == 0 ? List.of() : completer.unacknowledged(guard.qmid());
         return completed.isEmpty() ? found
                 : Stream.concat(Stream.ofNullable(found).flatMap(Arrays::stream), completed.stream())

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.loader.ContextLoader.Call;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
@@ -13,9 +14,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 
 /**
  * Holds Payara's recovery after a crash until the queue manager is reachable. Payara asks each pool once, forgets its
@@ -37,9 +45,23 @@ public final class CrashRecoveryGate {
     private final Optional<Path> directory;
     /** The markers of this run, by QMID. */
     private final Map<String, Path> own = new ConcurrentHashMap<>();
+    /** The markers that a crash left, until recovery has connected to their queue manager. */
+    private final Set<Path> unreached = ConcurrentHashMap.newKeySet();
+    /** The same, until recovery has its list of branches. */
+    private final Set<Path> unscanned = ConcurrentHashMap.newKeySet();
 
     CrashRecoveryGate(Optional<Path> directory) {
         this.directory = directory;
+        directory.ifPresent(this::findMarkers);
+    }
+
+    private void findMarkers(Path root) {
+        try (Stream<Path> files = Files.list(root)) {
+            files.filter(file -> file.toString().endsWith(SUFFIX)).forEach(unreached::add);
+            unscanned.addAll(unreached);
+        } catch (IOException ignored) {
+            // no run has prepared a branch yet
+        }
     }
 
     /** Returns the gate of this copy of the adapter. */
@@ -47,42 +69,67 @@ public final class CrashRecoveryGate {
         return SHARED;
     }
 
-    /** Call before a pool connects. Returns at once unless the caller is Payara's recovery after a crash. */
-    public void pass(ConnectionSettings settings) {
+    /** Returns whether the caller is Payara's recovery after a crash. */
+    public boolean isRecovering() {
         // nothing in the Connectors contract distinguishes recovery's connections from an application's
-        if (directory.isPresent() && StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(RECOVERY)))) {
-            awaitQueueManager(settings);
-        }
+        return !unreached.isEmpty() && StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(RECOVERY)));
     }
 
-    void awaitQueueManager(ConnectionSettings settings) {
-        for (int attempt = 0; !leftByCrash(settings).isEmpty(); attempt++) {
-            try (XAConnection connection = new MqConnections(settings.withoutClientId()).xaConnection()) {
-                mark(MqConnections.queueManagerId(connection));
-                return;
-            } catch (JMSException e) {
-                if (attempt % ATTEMPTS_PER_WARNING == 0) {
-                    XaMessage.RECOVERY_WAITS.log(settings, XaErrors.describe(e), leftByCrash(settings));
-                }
-            }
-            try {
-                TimeUnit.SECONDS.sleep(1);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
-        }
-    }
-
-    private List<Path> leftByCrash(ConnectionSettings settings) {
+    /** Repeats an attempt to connect for as long as the queue manager may hold branches of the crashed server. */
+    public <T, E extends Exception> T connect(ConnectionSettings settings, Call<T, E> attempt, Function<T, String> qmid)
+            throws E {
         String name = settings.queueManager();
         boolean any = name.isBlank() || name.startsWith("*");
-        try (Stream<Path> files = Files.list(directory.orElseThrow())) {
-            return files.filter(file -> any ? file.toString().endsWith(SUFFIX) : file.equals(marker(name)))
-                    .filter(file -> !own.containsValue(file)).toList();
-        } catch (IOException noMarkers) {
-            return List.of();
+        T connection = repeat(settings, attempt,
+                () -> unreached.stream().filter(file -> any || file.equals(marker(name))));
+        mark(qmid.apply(connection));
+        unreached.remove(markerOf(qmid.apply(connection)));
+        return connection;
+    }
+
+    /** Lists the prepared branches. The first scan after a crash is repeated on new connections until it succeeds. */
+    Xid[] scan(ConnectionSettings settings, String qmid, Call<Xid[], XAException> first) throws XAException {
+        if (unscanned.isEmpty() || !unscanned.contains(markerOf(qmid))) {
+            return first.call();
+        }
+        Xid[] found;
+        try {
+            found = first.call();
+        } catch (XAException broken) {
+            found = repeat(settings, () -> rescan(settings, qmid), () -> Stream.of(markerOf(qmid)));
+        }
+        unscanned.remove(markerOf(qmid));
+        return found;
+    }
+
+    private static Xid[] rescan(ConnectionSettings settings, String qmid) throws XAException {
+        try (XAConnection connection = new MqConnections(settings.withoutClientId()).xaConnection()) {
+            if (!qmid.equals(MqConnections.queueManagerId(connection))) {
+                throw new JMSException("the queue manager that answers is not " + qmid);
+            }
+            return connection.createXASession().getXAResource()
+                    .recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
+        } catch (JMSException e) {
+            throw (XAException) new XAException(XAException.XAER_RMFAIL).initCause(e);
+        }
+    }
+
+    private static <T, E extends Exception> T repeat(ConnectionSettings settings, Call<T, E> call,
+                                                     Supplier<Stream<Path>> markers) throws E {
+        for (int attempt = 0;; attempt++) {
+            try {
+                return call.call();
+            } catch (Exception e) {
+                List<Path> left = markers.get().filter(Files::exists).toList();
+                if (left.isEmpty() || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                if (attempt % ATTEMPTS_PER_WARNING == 0) {
+                    XaMessage.RECOVERY_WAITS.log(settings, XaErrors.describe(e), left);
+                }
+            }
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         }
     }
 
@@ -94,7 +141,7 @@ public final class CrashRecoveryGate {
     }
 
     private Path createMarker(String qmid) {
-        Path marker = marker(qmid.replaceFirst("_\\d{4}-.*", ""));
+        Path marker = markerOf(qmid);
         try {
             DecisionFile.create(marker.getParent());
             if (marker.toFile().createNewFile()) {
@@ -104,6 +151,10 @@ public final class CrashRecoveryGate {
             XaMessage.MARKER_FAILED.log(marker, e);
         }
         return marker;
+    }
+
+    private Path markerOf(String qmid) {
+        return marker(qmid.replaceFirst("_\\d{4}-.*", ""));
     }
 
     private Path marker(String name) {

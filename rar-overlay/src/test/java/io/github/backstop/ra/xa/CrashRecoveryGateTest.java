@@ -2,18 +2,25 @@
 package io.github.backstop.ra.xa;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.loader.ContextLoader.Call;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
+import jakarta.jms.JMSException;
+import jakarta.jms.XAConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,16 +49,28 @@ class CrashRecoveryGateTest {
         log.close();
     }
 
-    private CompletableFuture<Void> recover(String name) {
+    private ConnectionSettings settings(String name) {
         BackstopResourceAdapter adapter = new BackstopResourceAdapter();
         adapter.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
         adapter.setQueueManager(name);
-        return CompletableFuture.runAsync(() -> new CrashRecoveryGate(Optional.of(directory))
-                .awaitQueueManager(ConnectionSettings.of(adapter, null)));
+        return ConnectionSettings.of(adapter, null);
     }
 
-    private CompletableFuture<Void> waitingRecovery(String name) {
-        CompletableFuture<Void> recovery = recover(name);
+    /** Completes with whether it connected. */
+    private CompletableFuture<Boolean> recover(String name) {
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                new CrashRecoveryGate(Optional.of(directory)).connect(settings(name),
+                        new MqConnections(settings(name))::xaConnection, MqConnections::queueManagerId).close();
+                return true;
+            } catch (JMSException unreachable) {
+                return false;
+            }
+        });
+    }
+
+    private CompletableFuture<Boolean> waitingRecovery(String name) {
+        CompletableFuture<Boolean> recovery = recover(name);
         await().atMost(PATIENCE).until(() -> log.lines().stream().anyMatch(line -> line.startsWith("BSTP0441W")));
         assertThat(recovery).isNotDone();
         return recovery;
@@ -59,14 +78,14 @@ class CrashRecoveryGateTest {
 
     @Test
     void waitsForTheQueueManagerAfterACrash() {
-        CompletableFuture<Void> recovery = waitingRecovery("QM1");
+        CompletableFuture<Boolean> recovery = waitingRecovery("QM1");
         queueManager.mqsc("START CHANNEL(SYSTEM.DEF.SVRCONN)");
-        assertThat(recovery).succeedsWithin(PATIENCE);
+        assertThat(recovery).succeedsWithin(PATIENCE).isEqualTo(true);
     }
 
     @Test
     void deletingTheMarkerEndsTheWait() throws IOException {
-        CompletableFuture<Void> recovery = waitingRecovery("");
+        CompletableFuture<Boolean> recovery = waitingRecovery("");
         Files.delete(directory.resolve("QM1.active"));
         assertThat(recovery).succeedsWithin(PATIENCE);
     }
@@ -76,5 +95,20 @@ class CrashRecoveryGateTest {
         assertThat(recover("QM2")).succeedsWithin(PATIENCE);
         lastRun.stop();
         assertThat(recover("QM1")).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void onlyTheFirstScanAfterACrashIsRepeated() throws Exception {
+        queueManager.mqsc("START CHANNEL(SYSTEM.DEF.SVRCONN)");
+        CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory));
+        Call<Xid[], XAException> broken = () -> {
+            throw new XAException(XAException.XAER_RMFAIL);
+        };
+        try (XAConnection connection = new MqConnections(settings("QM1")).xaConnection()) {
+            String qmid = MqConnections.queueManagerId(connection);
+
+            assertThat(gate.scan(settings("QM1"), qmid, broken)).isNullOrEmpty();
+            assertThatThrownBy(() -> gate.scan(settings("QM1"), qmid, broken)).isInstanceOf(XAException.class);
+        }
     }
 }
