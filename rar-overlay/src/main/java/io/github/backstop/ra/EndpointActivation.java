@@ -23,6 +23,7 @@ import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.delegate.JmsMessages;
 import io.github.backstop.ra.delegate.JmsQueueProbe;
+import io.github.backstop.ra.delegate.TimeLimitedDelegate;
 import io.github.backstop.ra.delegate.WrappedAdapter;
 import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.InboundEngine;
@@ -103,7 +104,8 @@ final class EndpointActivation implements AutoCloseable {
                     + "it on, or let it fail"));
         }
         Delegate delegate = config.delegate().isPresent()
-                ? new WrappedAdapter(name, application, delegateSource(), adapters, gated)
+                ? new TimeLimitedDelegate(name,
+                        new WrappedAdapter(name, application, delegateSource(), adapters, gated), threads.work())
                 : engine(source(name, application, threads), gated);
         bean = new SharedPort.Bean(application, delegate, gated, sameQueue);
         shared = neighbour.map(other -> other.shared).orElseGet(() -> new SharedPort(

@@ -49,10 +49,6 @@ record PortRules(ActivationConfig config) {
     }
 
     private static void checkWrapped(PortSettings settings) {
-        if (!settings.connectTimeout().equals(PortSettings.defaults().connectTimeout())) {
-            throw new InvalidPropertyException(PortProperties.CONNECT_TIMEOUT.name(),
-                    String.valueOf(settings.connectTimeout().toSeconds()), "set the wrapped adapter's own timeout");
-        }
         if (settings.stopScope() != StopScope.SERVER) {
             throw new InvalidPropertyException(PortProperties.STOP_SCOPE.name(), settings.stopScope().name(),
                     StopScope.SERVER + " with " + AdapterProperties.DELEGATE_CLASS.name() + ": servers that come later "

@@ -6,14 +6,20 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
 
-/** Warnings about a wrapped adapter's settings. */
+/** Warnings about a wrapped adapter. */
 enum DelegateMessage {
     SESSIONS_NOT_PASSED("BSTP0340W", "port %s: maximumSessions=%s cannot be passed to %s; message order and exact "
             + "retry counts need a single session: set that adapter's own concurrency property"),
     SESSIONS_OVERRIDDEN("BSTP0341W", "port %s: maximumSessions=%s has no effect, because "
             + "delegateActivationProperties sets %s=%s; remove that and set maximumSessions"),
     THRESHOLD_UNKNOWN("BSTP0342W", "port %s: cannot read BOTHRESH of %s: %s; check that it is 0 or above "
-            + "backoutThreshold, or IBM's client will move messages before the port does");
+            + "backoutThreshold, or IBM's client will move messages before the port does"),
+    CLOSE_TIMED_OUT("BSTP1670W", "port %s: the wrapped adapter did not stop within %s s (drainTimeout); it delivers "
+            + "nothing more, and the next start waits for it; check the network and that adapter's timeouts"),
+    FAILURES_ARE_LOST("BSTP1671W", "port %s: bean %s has no transaction, so the wrapped adapter drops a message on "
+            + "which it fails; use a container-managed transaction, or set backoutThreshold and backoutRequeueQueue"),
+    NOT_RESCUED("BSTP1672E", "port %s: message %s failed without a transaction, no queue took a copy, and the wrapped "
+            + "adapter drops it; have it sent again, and give the bean a container-managed transaction");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 
@@ -26,6 +32,6 @@ enum DelegateMessage {
     }
 
     void log(Object... arguments) {
-        LOG.log(Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
+        LOG.log(id.endsWith("E") ? Level.ERROR : Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
     }
 }

@@ -109,6 +109,11 @@ public final class DelegateSource {
         return provider.comesAgainWithoutTransaction();
     }
 
+    /** Whether the provider is known to drop a message after a bean without transaction has thrown. */
+    boolean acknowledgesFailures() {
+        return provider == Provider.ACTIVEMQ;
+    }
+
     /** How the provider's factory must be used. */
     AnsweredSend sending() {
         return provider.sending();

@@ -80,8 +80,8 @@ public final class JmsMessages implements QueuedMessages {
         return on((factory, fate) -> {
             JmsPlace from = places.of(place);
             try (Connection connection = factory.createConnection()) {
-                List<Message> found = from.look(from.session(connection), from.one(messageId), 1);
-                return found.isEmpty() ? Optional.empty() : Optional.of(facts.content(found.get(0), longestBody));
+                Optional<Message> found = from.only(from.session(connection), messageId);
+                return found.isEmpty() ? Optional.empty() : Optional.of(facts.content(found.get(), longestBody));
             }
         });
     }

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param all selector of the messages that concern the port; null: each does
  */
 record JmsPlace(String queue, String all) {
+    private static final int MAX_CANDIDATES = 20;
 
     /** Others may use the queue as well. */
     static JmsPlace ofThoseFrom(String property, String value, String queue) {
@@ -84,10 +85,16 @@ record JmsPlace(String queue, String all) {
 
     /** @throws MessageRefusedException if several have the id, as is possible on IBM MQ */
     Optional<Message> only(Session session, String messageId) throws JMSException {
-        List<Message> found = look(session, one(messageId), 2);
+        List<Message> found = look(session, one(messageId), MAX_CANDIDATES);
         if (found.size() > 1) {
-            throw new MessageRefusedException("the id is ambiguous: several messages on queue " + queue + " have it, "
-                    + "and JMS cannot select one of them; on IBM MQ use backstop dlq with --id");
+            List<String> candidates = new ArrayList<>();
+            for (Message message : found) {
+                candidates.add("put " + Instant.ofEpochMilli(message.getJMSTimestamp()) + ", priority "
+                        + message.getJMSPriority());
+            }
+            throw new MessageRefusedException("the id is ambiguous: several messages on queue " + queue + " have it ("
+                    + String.join("; ", candidates)
+                    + "), and JMS cannot select one of them; on IBM MQ use backstop dlq with --id");
         }
         return found.stream().findFirst();
     }

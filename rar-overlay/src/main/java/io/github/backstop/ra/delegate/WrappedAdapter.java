@@ -7,6 +7,7 @@ import io.github.backstop.port.policy.PendingRejections;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.overlay.BackoutRequeue;
+import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.requeue.MessageCopy;
 import io.github.backstop.requeue.RequeueConnection;
@@ -50,12 +51,23 @@ public final class WrappedAdapter implements Delegate {
         ResourceAdapter adapter = source.adapter(adapters);
         ActivationSpec spec = source.activationSpec(adapter, activation.settings());
         source.check(origin.port(), spec, activation.settings());
-        factory.requeueWith(requeue(activation));
+        factory.requeueWith(rescuing(requeue(activation), activation.settings()));
         ContextLoader.callAs(adapter.getClass(), () -> {
             adapter.endpointActivation(factory, spec);
             return null;
         });
         active = new Active(adapter, spec);
+    }
+
+    private BackoutRequeue rescuing(BackoutRequeue requeue, PortSettings settings) throws NoSuchMethodException {
+        if (!source.acknowledgesFailures()) {
+            return requeue;
+        }
+        boolean hasQueue = JmsRequeue.isWanted(settings) && JmsRequeue.needsConnection(settings);
+        if (!hasQueue && !factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE)) {
+            DelegateMessage.FAILURES_ARE_LOST.log(origin.port(), origin.bean());
+        }
+        return new RescuingRequeue(origin.port(), requeue, hasQueue);
     }
 
     private BackoutRequeue requeue(Activation activation) {

@@ -6,11 +6,10 @@ import io.github.backstop.port.Delegate;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import io.github.backstop.ra.overlay.TimeLimits;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
@@ -19,9 +18,6 @@ import java.util.function.Function;
  * client cannot be interrupted, so a call that takes too long is left behind and cleans up when it returns.
  */
 public final class InboundEngine implements Delegate {
-
-    /** Also the least that a close may take, so that drainTimeout=0 still closes the handle first. */
-    private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final MessageSource source;
     private final GatedEndpointFactory factory;
@@ -53,7 +49,7 @@ public final class InboundEngine implements Delegate {
         consumer = type.name();
         BackgroundThreads.start("connect", source.port(), opening);
         try {
-            awaitOpen(opening, activation);
+            TimeLimits.awaitOpen(opening, activation);
             loop = fresh;
         } catch (ExecutionException e) {
             close(fresh);
@@ -66,21 +62,6 @@ public final class InboundEngine implements Delegate {
             }
             throw source.notStarted(e);
         }
-    }
-
-    /** A stop waits behind the start, so it shortens the start's time to drainTimeout. */
-    private static void awaitOpen(Future<Void> opening, Activation activation)
-            throws ExecutionException, InterruptedException, TimeoutException {
-        long limit = activation.settings().connectTimeout().toSeconds();
-        for (long left = limit; left > 0; left--) {
-            if (completes(opening, SECOND)) {
-                return;
-            }
-            if (!activation.isCurrent()) {
-                left = Math.min(left, activation.settings().drainTimeout().toSeconds());
-            }
-        }
-        throw new TimeoutException("no answer within " + limit + " s (connectTimeout)");
     }
 
     @Override
@@ -96,19 +77,9 @@ public final class InboundEngine implements Delegate {
         old.stopDelivering();
         FutureTask<Void> closing = new FutureTask<>(old::close, null);
         BackgroundThreads.start("close", old.source().port(), closing);
-        Duration limit = old.settings().drainTimeout().isZero() ? SECOND : old.settings().drainTimeout();
-        if (!completes(closing, limit)) {
+        Duration limit = TimeLimits.toClose(old.settings());
+        if (!TimeLimits.completes(closing, limit)) {
             InboundMessage.CLOSE_TIMED_OUT.log(old.source().port(), limit.toSeconds());
-        }
-    }
-
-    private static boolean completes(Future<Void> call, Duration limit)
-            throws ExecutionException, InterruptedException {
-        try {
-            call.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
         }
     }
 

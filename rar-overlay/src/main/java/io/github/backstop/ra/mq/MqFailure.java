@@ -53,7 +53,12 @@ public record MqFailure(Kind kind, int reason, String text) {
                 codes.add(jms.getErrorCode());
             }
         }
-        return new MqFailure(kind(reason, codes), reason, text(thrown, reason));
+        return new MqFailure(kind(reason, codes), reason, text(thrown, reason) + remedy(reason));
+    }
+
+    private static String remedy(int reason) {
+        return reason == MQConstants.MQRC_MSG_TOO_BIG_FOR_CHANNEL || reason == MQConstants.MQRC_DATA_LENGTH_ERROR
+                ? "; raise MAXMSGL of the channel, in the CCDT too if there is one" : "";
     }
 
     private static String text(Throwable thrown, int reason) {

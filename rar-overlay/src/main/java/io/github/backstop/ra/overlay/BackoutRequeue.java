@@ -53,7 +53,7 @@ public interface BackoutRequeue {
     }
 
     /** Saves a copy of a failed message that the provider is about to acknowledge, if there is a queue for it. */
-    default void rescue(Message message) { }
+    default void rescue(Message message, String messageId) { }
 
     /** One attempt. */
     interface Move {

@@ -334,7 +334,7 @@ final class ObservedEndpoint implements GatedEndpoint {
                 requeue.failed(failure.get());
             }
             if (unreturnable != null && outcome == DeliveryOutcome.ROLLED_BACK) {
-                requeue.rescue(unreturnable);
+                requeue.rescue(unreturnable, messageId);
             }
             unreturnable = null;
         } else {

@@ -8,6 +8,7 @@ import jakarta.resource.spi.ResourceAdapterInternalException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAResource;
 
 /** A foreign adapter that notes what is asked of it. */
@@ -18,6 +19,7 @@ public class FakeAdapter implements ResourceAdapter {
     final List<FakeActivationSpec> active = new ArrayList<>();
     MessageEndpointFactory factory;
     boolean stopped;
+    volatile CompletableFuture<Void> network = CompletableFuture.completedFuture(null);
     private String host = "";
     private int port;
 
@@ -57,12 +59,14 @@ public class FakeAdapter implements ResourceAdapter {
 
     @Override
     public void endpointActivation(MessageEndpointFactory endpoints, ActivationSpec spec) {
+        network.join();
         factory = endpoints;
         active.add((FakeActivationSpec) spec);
     }
 
     @Override
     public void endpointDeactivation(MessageEndpointFactory endpoints, ActivationSpec spec) {
+        network.join();
         active.remove(spec);
     }
 

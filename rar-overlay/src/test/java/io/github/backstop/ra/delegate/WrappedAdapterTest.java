@@ -14,10 +14,13 @@ import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A foreign adapter behind a port: its classes, its properties and its life. */
 class WrappedAdapterTest {
@@ -207,5 +210,28 @@ class WrappedAdapterTest {
         FakeAdapter.failsToStart = true;
         assertThat(adapter.getXAResources(new ActivationSpec[] {spec("down", spec ->
                 spec.setDelegateProperties("port=9"))})).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stopAndStartEndWhileTheAdapterHangs(boolean inStop) throws Exception {
+        ListenerPortMXBean port = activate("wrapped", spec -> {
+            spec.setDrainTimeout("0");
+            spec.setConnectTimeout("1");
+        });
+        FakeAdapter fake = FakeAdapter.STARTED.get(0);
+        CompletableFuture<Void> silent = new CompletableFuture<>();
+        fake.network = inStop ? silent : fake.network;
+        port.stop();
+        Ports.awaitState("wrapped", "STOPPED");
+
+        fake.network = silent;
+        port.start();
+        assertThat(Ports.awaitState("wrapped", "RECOVERING").getReason()).contains("1 s (connectTimeout)");
+
+        silent.complete(null);
+        port.start();
+        Ports.awaitState("wrapped", "STARTED");
+        assertThat(fake.active).as("the late consumer is closed, and the new one is not").hasSize(1);
     }
 }

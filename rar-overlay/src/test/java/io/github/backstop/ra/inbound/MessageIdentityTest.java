@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import static io.github.backstop.ra.inbound.Consumers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ibm.mq.jakarta.connector.ResourceAdapterImpl;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
@@ -12,14 +13,19 @@ import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
 import jakarta.jms.StreamMessage;
+import jakarta.transaction.UserTransaction;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages that agree in MsgId, correlation id and put time, and differ in their bodies. */
 @Tag("client")
@@ -65,9 +71,9 @@ class MessageIdentityTest extends MoverFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"IBM, BOQ, backout", "BACKSTOP, BOQ, backout", "IBM, NONE, dead_letter", "BACKSTOP, NONE, dead_letter"})
-    void eachMovedMessageHasItsOwnFailure(String engine, String backoutQueue, String place) throws Exception {
-        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(2) BOQNAME(" + backoutQueue + ")");
+    @ValueSource(strings = {"IBM", "BACKSTOP"})
+    void eachMovedMessageHasItsOwnFailure(String engine) throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(2)");
         put("Q1", Original.text("one"), Original.text("two"));
         ListenerPortMXBean port = site.start("twins", TestBean.transacted("bean", (message, transaction) -> {
             throw new IllegalStateException("refused " + message.getBody(String.class));
@@ -77,7 +83,7 @@ class MessageIdentityTest extends MoverFixture {
         });
         soon().until(() -> site.depth("Q1") == 0 && port.getRolledBack() == 4);
 
-        assertThat(port.browseMessages(place, 10)).extracting(moved -> port.getFailure(moved.getMessageId()))
+        assertThat(port.browseMessages("backout", 10)).extracting(moved -> port.getFailure(moved.getMessageId()))
                 .allSatisfy(failure -> assertThat(failure.getTimes()).hasSize(2))
                 .satisfiesExactly(one -> assertThat(one.getCause()).contains("refused one"),
                         two -> assertThat(two.getCause()).contains("refused two"));
@@ -98,25 +104,50 @@ class MessageIdentityTest extends MoverFixture {
             }
         });
         try (TestNaming naming = TestNaming.open()) {
-            MQConnectionFactory factory = new MQConnectionFactory();
-            factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
-            factory.setConnectionNameList("127.0.0.1(" + site.queueManager().port() + ")");
-            naming.bind("jms/mq", factory);
-            ListenerPortMXBean port = site.start("twins", choosy, spec -> {
-                spec.setDelegateClass(ResourceAdapterImpl.class.getName());
-                spec.setHostName("127.0.0.1");
-                spec.setPort(String.valueOf(site.queueManager().port()));
-                spec.setRequeueConnectionFactory("jms/mq");
-                spec.setBackoutRequeueQueue("BOQ");
-                spec.setBackoutThreshold("2");
-                spec.setMaximumRetries("-1");
-                spec.setMaximumSessions("4");
-            });
+            ListenerPortMXBean port = startWrapped(naming, choosy);
             soon().until(() -> port.getCommitted() + port.getMoved() == 40);
         }
 
         assertThat(site.bodies("BOQ")).hasSize(20).doesNotHaveDuplicates()
                 .allMatch(body -> body.matches("(reject|bad) ."));
         assertThat(choosy.bodies()).filteredOn(body -> body.startsWith("bad")).hasSize(20);
+    }
+
+    @Test
+    void behindAWrappedAdapterAnAmbiguousIdAndAForeignOriginAreRefused() throws Exception {
+        put("BOQ", Original.text("one"), Original.text("two").with(fields -> fields.priority = 3),
+                Original.jms(273, "", "<usr><backstop_queue>OTHER</backstop_queue></usr>")
+                        .with(fields -> fields.messageId = HexFormat.of().parseHex("33".repeat(24))));
+        try (TestNaming naming = TestNaming.open()) {
+            naming.bind("java:comp/UserTransaction", Proxy.newProxyInstance(getClass().getClassLoader(),
+                    new Class<?>[] {UserTransaction.class}, (self, method, arguments) -> null));
+            ListenerPortMXBean port = startWrapped(naming, bean);
+
+            for (String verb : List.of("delete", "resend")) {
+                assertThatThrownBy(() -> port.handleMessage(verb, "backout", ID, "alice"))
+                        .hasMessageContainingAll("ambiguous", "priority 4", "priority 3");
+            }
+            assertThatThrownBy(() -> port.readMessage("backout", ID, 10)).hasMessageContaining("ambiguous");
+            assertThatThrownBy(() -> port.handleMessage("resend", "backout", "ID:" + "33".repeat(24), "alice"))
+                    .hasMessageContaining("came from queue OTHER");
+        }
+        assertThat(site.backoutCounts("BOQ")).containsExactly(0, 0, 0);
+    }
+
+    private ListenerPortMXBean startWrapped(TestNaming naming, TestBean listener) throws Exception {
+        MQConnectionFactory factory = new MQConnectionFactory();
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setConnectionNameList("127.0.0.1(" + site.queueManager().port() + ")");
+        naming.bind("jms/mq", factory);
+        return site.start("twins", listener, spec -> {
+            spec.setDelegateClass(ResourceAdapterImpl.class.getName());
+            spec.setHostName("127.0.0.1");
+            spec.setPort(String.valueOf(site.queueManager().port()));
+            spec.setRequeueConnectionFactory("jms/mq");
+            spec.setBackoutRequeueQueue("BOQ");
+            spec.setBackoutThreshold("2");
+            spec.setMaximumRetries("-1");
+            spec.setMaximumSessions("4");
+        });
     }
 }

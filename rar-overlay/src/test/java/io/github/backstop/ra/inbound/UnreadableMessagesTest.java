@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** No damaged message stalls a port or costs a good one. Set backstop.seed and backstop.damaged for other runs. */
 @Tag("client")
@@ -146,18 +147,35 @@ class UnreadableMessagesTest {
         assertThat(site.backoutCounts("Q1")).containsExactly(0);
     }
 
-    @Test
-    void aMessageTooLongForTheChannelStopsASelectingPortWithTheReason() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aMessageTooLongForTheChannelStopsThePortWithTheRemedy(Consumers consumer) throws Exception {
         site.queueManager().mqsc("DEFINE CHANNEL(SMALL) CHLTYPE(SVRCONN) MAXMSGL(40000)");
         site.send("x".repeat(100_000), "good");
 
-        ListenerPortMXBean port = site.activate("port", bean(true), Consumers.SELECTING.with(spec -> {
+        ListenerPortMXBean port = site.activate("port", bean(true), consumer.with(spec -> {
             spec.setChannel("SMALL");
-            spec.setMessageRetention("false");
+            spec.setMessageRetention(consumer == Consumers.SELECTING ? "false" : null);
         }));
 
         soon().until(() -> port.getStoppedBy().equals("CONSUMER_FAILED"));
-        assertThat(port.getReason()).contains("TOO_BIG");
+        assertThat(port.getReason()).contains("TOO_BIG", "raise MAXMSGL");
         assertThat(site.backoutCounts("Q1")).containsExactly(0, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ASF, 2", "NON_ASF, 2", "NON_ASF, 0"})
+    void anUnreadablePublicationIsMovedAtBothreshOrStopsThePort(Consumers consumer, int threshold) throws Exception {
+        site.queueManager().mqsc("DELETE QLOCAL(Q1)\nDEFINE TOPIC(NEWS) TOPICSTR('news')\n"
+                + "DEFINE QALIAS(Q1) TARGTYPE(TOPIC) TARGET(NEWS)\n"
+                + "ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOQNAME(BOQ) BOTHRESH(" + threshold + ")");
+        ListenerPortMXBean port = site.subscribe("port", bean(true), "news",
+                Site.durable("server", "news", consumer.with(spec -> { })));
+
+        put(site, EMPTY_EXPIRY, Original.text("good"));
+
+        soon().until(() -> threshold == 0 ? port.getReason().contains("BOTHRESH") : port.getCommitted() == 1);
+        assertThat(site.depth("BOQ")).isEqualTo(threshold == 0 ? 0 : 1);
+        assertThat(log.lines()).anyMatch(line -> line.contains("BSTP0371W") && line.contains("NumberFormat"));
     }
 }

@@ -8,7 +8,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** What the adapter logs, from its making until it is closed. */
-public final class AdapterLog extends Handler {
+public final class AdapterLog extends Handler implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger("io.github.backstop.ra");
 
     private final List<String> lines = new CopyOnWriteArrayList<>();

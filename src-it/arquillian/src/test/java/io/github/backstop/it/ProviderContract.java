@@ -301,8 +301,7 @@ abstract class ProviderContract {
         soon().untilAsserted(() -> assertThat(texts("UNMANAGED.REJECTS")).isEmpty());
 
         assertThat(Book.deliveriesOf("UNMANAGED.REJECTS", "reject this")).isEqualTo(1);
-        soon().untilAsserted(() -> assertThat(texts("UNMANAGED.REJECTS.BOQ"))
-                .isEqualTo(redeliversWithoutTransaction() ? List.of("reject this") : List.of()));
+        soon().untilAsserted(() -> assertThat(texts("UNMANAGED.REJECTS.BOQ")).containsExactly("reject this"));
         if (!redeliversWithoutTransaction()) {
             assertThat(port.text("LastFailure")).contains("does not deliver the message again");
         }
@@ -317,6 +316,6 @@ abstract class ProviderContract {
         soon().untilAsserted(() -> assertThat(texts(queue)).isEmpty());
 
         assertThat(Book.deliveriesOf(queue, "throw")).isEqualTo(redeliversWithoutTransaction() ? 3 : 1);
-        assertThat(texts(queue + ".BOQ")).isEqualTo(redeliversWithoutTransaction() ? List.of("throw") : List.of());
+        assertThat(texts(queue + ".BOQ")).containsExactly("throw");
     }
 }

@@ -106,8 +106,7 @@ public final class PortProperties {
     public static final PropertyDefinition<Integer> CONNECT_TIMEOUT = PropertyDefinition
             .of("connectTimeout", Integer.class, 60, "How long a start waits for the queue manager to answer.")
             .withAllowed(AllowedValues.range(1, 3600)).withUnit("seconds")
-            .withInteraction("A timeout is a failed attempt to connect: see recoveryRetries. Refused behind a wrapped "
-                    + "adapter, which has its own timeouts.");
+            .withInteraction("A timeout is a failed attempt to connect: see recoveryRetries.");
 
     public static final PropertyDefinition<Integer> HUNG_DELIVERY_THRESHOLD = PropertyDefinition
             .of("hungDeliveryThreshold", Integer.class, 600, "How long a delivery may run before it is reported as "

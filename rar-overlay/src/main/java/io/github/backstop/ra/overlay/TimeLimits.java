@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.overlay;
+
+import io.github.backstop.port.Activation;
+import io.github.backstop.port.settings.PortSettings;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** How long a port waits for a consumer to open or close. A provider's calls cannot be interrupted. */
+public final class TimeLimits {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private TimeLimits() { }
+
+    /** Waits for connectTimeout. A stop waits behind the start, so it shortens the start's time to drainTimeout. */
+    public static void awaitOpen(Future<?> opening, Activation activation)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        long limit = activation.settings().connectTimeout().toSeconds();
+        for (long left = limit; left > 0; left--) {
+            if (completes(opening, SECOND)) {
+                return;
+            }
+            if (!activation.isCurrent()) {
+                left = Math.min(left, activation.settings().drainTimeout().toSeconds());
+            }
+        }
+        throw new TimeoutException("no answer within " + limit + " s (connectTimeout)");
+    }
+
+    /** At least a second, so that drainTimeout=0 still closes the handle first. */
+    public static Duration toClose(PortSettings settings) {
+        return settings.drainTimeout().isZero() ? SECOND : settings.drainTimeout();
+    }
+
+    public static boolean completes(Future<?> call, Duration limit) throws ExecutionException, InterruptedException {
+        try {
+            call.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+}
