@@ -14,7 +14,7 @@ import javax.transaction.xa.Xid;
 
 /**
  * Tracks the branches of one session, and hands a prepared branch to the {@link BranchCompleter} when its commit or
- * rollback gets no answer. Branches that were never prepared need no help: they roll back with their connection.
+ * rollback gets no answer. Branches that were never prepared roll back with their session.
  */
 public final class CompletingXaResource implements XAResource {
     private final XAResource resource;
@@ -56,6 +56,9 @@ public final class CompletingXaResource implements XAResource {
             resource.start(xid, flags);
         } catch (XAException | RuntimeException e) {
             if (added) {
+                if (flags == TMNOFLAGS) {
+                    rollBackIfBroken(xid, XaErrors.checked(e));
+                }
                 abandon(branch);
             }
             throw XaErrors.checked(e);
@@ -69,12 +72,33 @@ public final class CompletingXaResource implements XAResource {
         } catch (XAException | RuntimeException e) {
             XAException failure = XaErrors.checked(e);
             if (failure.errorCode != XAException.XAER_PROTO) {
+                rollBackIfBroken(xid, failure);
                 abandon(BranchId.of(xid));
             }
             throw failure;
         }
         if (!joined.isEmpty() && flags != TMSUSPEND && joined.contains(BranchId.of(xid))) {
             release(BranchId.of(xid));
+        }
+    }
+
+    /**
+     * When one socket of a connection breaks, IBM's client fails the calls of sessions on its other sockets too, and
+     * closes those without disconnecting. Their branches would keep their messages locked, since Liberty sends no
+     * rollback after a failed end. The calls still arrive, and a branch that is not prepared may always roll back.
+     */
+    private void rollBackIfBroken(Xid xid, XAException failure) {
+        if (failure.errorCode != XAException.XAER_RMERR && failure.errorCode != XAException.XAER_RMFAIL) {
+            return;
+        }
+        try {
+            try {
+                resource.end(xid, TMFAIL);
+            } finally {
+                resource.rollback(xid);
+            }
+        } catch (XAException | RuntimeException ignored) {
+            // reported as failed whether it arrived or not
         }
     }
 

@@ -48,6 +48,40 @@ class OneSocketCutTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"ASF, true", "ASF, false", "NON_ASF, true", "NON_ASF, false", "MARKING, true", "MARKING, false"})
+    void noMessageStaysLockedOnASocketThatSurvives(Consumers consumer, boolean xa) throws Exception {
+        try (Site site = new Site("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1)\nDEFINE QLOCAL(Q1)");
+                Wire wire = new Wire(site.queueManager().port())) {
+            site.adapter().setPort(String.valueOf(wire.port()));
+            site.adapter().setQueueWatchInterval("0");
+            CompletableFuture<Void> cut = new CompletableFuture<>();
+            TestBean.Handler waiting = (message, transaction) -> {
+                if (xa) {
+                    transaction.skipRollbackAfterFailedEnd();
+                }
+                cut.join();
+            };
+            TestBean bean = xa ? TestBean.transacted("bean", waiting) : TestBean.withoutTransaction("bean", waiting);
+            site.start("port", bean, consumer.with(spec -> {
+                spec.setMaximumSessions("4");
+                spec.setMaximumRetries("-1");
+                spec.setDrainTimeout("0");
+            }));
+            try {
+                site.send("1", "2", "3");
+                await().atMost(PATIENCE).until(() -> bean.seen().size() == 3);
+                long before = receivers(wire);
+                wire.cut(0);
+                await().atMost(PATIENCE).until(() -> receivers(wire) < before);
+            } finally {
+                cut.complete(null);
+            }
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(site.depth("Q1")).isZero());
+        }
+    }
+
     /** The client has a thread for each socket that it believes to be open. */
     private static long receivers(Wire wire) {
         return Thread.getAllStackTraces().keySet().stream().map(Thread::getName)

@@ -16,6 +16,7 @@ public final class TestTransaction {
     private final List<Branch> branches = new ArrayList<>();
     private final List<Consumer<Boolean>> whenOver = new ArrayList<>();
     private boolean rollbackOnly;
+    private boolean rollsBackAfterFailedEnd = true;
 
     public void enlist(XAResource resource) {
         TestXid branch = new TestXid(xid.transaction(), branches.size() + 1);
@@ -39,6 +40,11 @@ public final class TestTransaction {
         }).join();
         branches.clear();
         rollbackOnly = true;
+    }
+
+    /** Leaves the branch to its resource manager, as Liberty does. */
+    public void skipRollbackAfterFailedEnd() {
+        rollsBackAfterFailedEnd = false;
     }
 
     public void setRollbackOnly() {
@@ -76,7 +82,9 @@ public final class TestTransaction {
         try {
             each(branch -> branch.resource().end(branch.xid(), XAResource.TMSUCCESS));
         } catch (XAException e) {
-            rollBackWhatIsLeft();
+            if (rollsBackAfterFailedEnd) {
+                rollBackWhatIsLeft();
+            }
             throw e;
         }
         if (rollbackOnly) {
