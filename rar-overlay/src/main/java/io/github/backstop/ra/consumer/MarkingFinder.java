@@ -184,7 +184,7 @@ final class MarkingFinder implements Finder {
                 return received;
             } finally {
                 asked = true;
-                if (direct && (received == null || !message.messageId().equals(received.getJMSMessageID()))) {
+                if (direct && (received == null || !message.isSameMessage(loop.requeue().reference(received)))) {
                     times.recheck(message); // it may still be there, and marked
                 }
             }

@@ -11,9 +11,11 @@ import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
 import java.util.ArrayList;
+import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,47 @@ class BacklogTest {
         List<String> expected = new ArrayList<>(List.of(sent));
         site.bodies("BOQ").forEach(poison -> expected.addAll(List.of(poison, poison)));
         assertThat(bean.bodies()).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void aDelayedMessageIsRetriedBeforeTheBacklogEnds() throws Exception {
+        site.send("slow");
+        site.send(good(1000));
+        TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
+            LockSupport.parkNanos(20_000_000); // the backlog outlasts many turns
+            if (message.getBody(String.class).equals("slow") && !message.getJMSRedelivered()) {
+                transaction.setRollbackOnly();
+            }
+        });
+
+        site.start("port", bean, spec -> {
+            spec.setMaximumSessions("2");
+            spec.setMaximumRetries("-1");
+            spec.setRedeliveryDelay("500");
+        });
+
+        soon().until(() -> bean.seen().stream().anyMatch(TestBean.Seen::redelivered));
+        assertThat(bean.bodies().lastIndexOf("slow")).isLessThan(900);
+    }
+
+    @Test
+    void aMarkedMessageIsNotForgottenWhenOneWithItsIdOvertakesIt() throws Exception {
+        site.queueManager().mqsc("ALTER QMGR MARKINT(NOLIMIT)");
+        Consumers.put(site, Original.text("marked"));
+        CompletableFuture<Void> overtaken = new CompletableFuture<>();
+        TestBean bean = bean(true);
+        bean.whenBegun(overtaken::join);
+        ListenerPortMXBean port = site.start("port", bean, Consumers.MARKING.with(spec -> { }));
+        soon().until(() -> !bean.transactions().isEmpty());
+
+        Consumers.put(site, Original.text("urgent").with(fields -> {
+            fields.priority = 9;
+            fields.putDateTime = new GregorianCalendar(2001, 1, 1);
+        }));
+        overtaken.complete(null);
+
+        soon().until(() -> port.getCommitted() == 2);
+        assertThat(bean.bodies()).containsExactly("urgent", "marked");
     }
 
     @Test

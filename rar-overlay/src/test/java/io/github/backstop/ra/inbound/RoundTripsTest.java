@@ -128,8 +128,8 @@ class RoundTripsTest {
     }
 
     private static boolean marks(RecordedCall call) {
-        return call.verb() == Verb.DELIVER
-                || (call.verb() == Verb.MQGET && !call.failed() && (call.options() & GetOptions.MARK_BROWSE_CO_OP) != 0);
+        return call.verb() == Verb.DELIVER || (call.verb() == Verb.MQGET && !call.failed()
+                && (call.options() & GetOptions.MARK_BROWSE_CO_OP) != 0);
     }
 
     private static boolean waits(RecordedCall call) {
