@@ -39,7 +39,7 @@ record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action actio
     /** Fills the queue, lets the receiver empty it, and returns good messages per second. */
     double drain(Testbed bed, int messages) throws Exception {
         int poison = (int) IntStream.range(0, messages).filter(i -> actionOf(i) == MeteredBean.Action.THROW).count();
-        boolean replying = action == MeteredBean.Action.REPLY || action == MeteredBean.Action.REPLY_WITH_PRODUCER;
+        boolean replying = action.name().startsWith("REPLY");
         int left = bed.depth(receiver.queue()) + (action == MeteredBean.Action.ROLL_BACK ? messages : 0);
         int backedOut = bed.depth("BACKOUT") + poison;
         int replies = bed.depth("REPLIES") + (replying ? messages : 0);

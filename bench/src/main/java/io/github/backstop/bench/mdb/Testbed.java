@@ -22,6 +22,9 @@ final class Testbed implements AutoCloseable {
             create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
             --transactionsupport XATransaction --steadypoolsize 0 replies
             create-connector-resource --poolname replies jms/replies
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 --property producerCacheSize=8 caching
+            create-connector-resource --poolname caching jms/caching
             """;
     private static final String ACTIVEMQ = """
             create-resource-adapter-config --property ServerUrl=tcp\\://127.0.0.1\\:%d activemq

@@ -28,6 +28,7 @@ final class Workloads implements Experiment {
             new Comparison("reply by JMSContext", DEFAULT.with(MeteredBean.Action.REPLY), DEFAULT, 0),
             new Comparison("reply by createProducer(queue)", DEFAULT.with(MeteredBean.Action.REPLY_WITH_PRODUCER),
                     DEFAULT, 0),
+            new Comparison("reply by a cached producer", DEFAULT.with(MeteredBean.Action.REPLY_WITH_CACHE), DEFAULT, 0),
             new Comparison("selector", variant(DEFAULT, "SELECTOR", SELECTOR), DEFAULT, 0),
             new Comparison("directReceive=false", variant(DEFAULT, "MARKS", Map.of("directReceive", "false")),
                     DEFAULT, 0),

@@ -30,6 +30,14 @@ public final class AdapterProperties {
     /** How to reach a queue manager: on the adapter, inherited by activation specifications and factories. */
     public static final PropertyTable CONNECTION = ConnectionProperties.TABLE.and(IbmProperties.CONNECTION);
 
+    public static final PropertyDefinition<Integer> PRODUCER_CACHE_SIZE = PropertyDefinition
+            .of("producerCacheSize", Integer.class, 0, "How many closed producers each pooled connection keeps open "
+                    + "for reuse. This saves three network round trips for each createProducer(destination).")
+            .withAllowed(AllowedValues.range(0, 100))
+            .withInteraction("The queues stay open, so a cluster queue with DEFBIND(OPEN) is not balanced again.");
+
+    public static final PropertyTable FACTORY_ONLY = PropertyTable.of(PRODUCER_CACHE_SIZE);
+
     public static final PropertyDefinition<String> DESTINATION = PropertyDefinition
             .of("destination", String.class, "", "Queue or topic to consume from: a queue name, a topic string "
                     + "(wildcards are allowed), a queue:// or topic:// URI, or a JNDI name (see useJNDI).")

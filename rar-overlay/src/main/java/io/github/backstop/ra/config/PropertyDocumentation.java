@@ -39,6 +39,7 @@ public final class PropertyDocumentation {
                 + section("Connection", CONNECTION_SCOPE, ConnectionProperties.BASIC)
                 + section("TLS and exits", CONNECTION_SCOPE + " See [TLS](tls.md).", SecurityProperties.TABLE)
                 + section("Advanced connection properties", CONNECTION_SCOPE, ConnectionProperties.ADVANCED)
+                + section("Connection factory", "Set this on a connection factory.", AdapterProperties.FACTORY_ONLY)
                 + section("Queue", "Set these on a `jakarta.jms.Queue` object.", DestinationProperties.QUEUE)
                 + section("Topic", "A `jakarta.jms.Topic` object has these instead of a queue's two base names.",
                         DestinationProperties.TOPIC.without(DestinationProperties.COMMON))

@@ -94,7 +94,7 @@ public final class RaXml {
                       <connection-definition>
                         <managedconnectionfactory-class>%s</managedconnectionfactory-class>
                 """.formatted(OUT + "BackstopManaged" + domain + "ConnectionFactory"));
-        properties("        ", AdapterProperties.CONNECTION);
+        properties("        ", AdapterProperties.CONNECTION.and(AdapterProperties.FACTORY_ONLY));
         xml.append("""
                         <connectionfactory-interface>jakarta.jms.%2$sConnectionFactory</connectionfactory-interface>
                         <connectionfactory-impl-class>%1$sBackstop%2$sConnectionFactory</connectionfactory-impl-class>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.config.AdapterProperties;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -13,6 +14,7 @@ import jakarta.resource.Referenceable;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
 import java.io.Serializable;
+import java.util.HashMap;
 import java.util.Map;
 import javax.naming.Reference;
 
@@ -33,7 +35,9 @@ public class BackstopConnectionFactory
 
     /** What was given for its queue manager, by name. Contains the password: not for logs. */
     public Map<String, String> given() {
-        return factory.given();
+        Map<String, String> given = new HashMap<>(factory.given());
+        AdapterProperties.FACTORY_ONLY.names().forEach(given::remove);
+        return Map.copyOf(given);
     }
 
     @Override

@@ -2,6 +2,9 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.ConnectionBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
@@ -133,6 +136,24 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
             configuration = known;
         }
         return known.settings();
+    }
+
+    public String getProducerCacheSize() {
+        return get(AdapterProperties.PRODUCER_CACHE_SIZE);
+    }
+
+    public void setProducerCacheSize(String value) {
+        set(AdapterProperties.PRODUCER_CACHE_SIZE, value);
+    }
+
+    ProducerCache newProducerCache() throws ResourceException {
+        try {
+            return new ProducerCache(PropertyValues.of(AdapterProperties.FACTORY_ONLY)
+                    .set(AdapterProperties.PRODUCER_CACHE_SIZE.name(), getProducerCacheSize(), SettingSource.DEFAULT)
+                    .build().get(AdapterProperties.PRODUCER_CACHE_SIZE));
+        } catch (InvalidPropertyException e) {
+            throw new jakarta.resource.spi.InvalidPropertyException(e.getMessage(), e);
+        }
     }
 
     /** Whether the server has shown that this pool supports transactions. No contract tells the adapter directly. */

@@ -27,6 +27,10 @@ final class Lease implements AutoCloseable {
         return managed.physical();
     }
 
+    ProducerCache producers() {
+        return managed.producers();
+    }
+
     boolean isUsable() {
         return valid && managed.isUsable();
     }

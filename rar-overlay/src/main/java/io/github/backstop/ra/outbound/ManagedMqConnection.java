@@ -29,6 +29,7 @@ final class ManagedMqConnection implements ManagedConnection {
     private final BackstopManagedConnectionFactory factory;
     private final ConnectionSettings settings;
     private final PhysicalConnection physical;
+    private final ProducerCache producers;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
     private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean broken = new AtomicBoolean();
@@ -39,6 +40,7 @@ final class ManagedMqConnection implements ManagedConnection {
             throws ResourceException {
         this.factory = factory;
         this.settings = settings;
+        producers = factory.newProducerCache();
         logWriter = factory.getLogWriter();
         try {
             physical = new PhysicalConnection(settings, factory::transaction, this::lost, this::retire);
@@ -56,6 +58,10 @@ final class ManagedMqConnection implements ManagedConnection {
     /** A queue manager that quiesces lets an open transaction finish. */
     boolean isUsable() {
         return !broken.get() || physical.hasOpenTransaction();
+    }
+
+    ProducerCache producers() {
+        return producers;
     }
 
     PhysicalConnection physical() {

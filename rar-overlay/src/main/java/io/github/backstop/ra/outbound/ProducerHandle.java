@@ -20,7 +20,7 @@ import jakarta.jms.TopicPublisher;
 final class ProducerHandle implements QueueSender, TopicPublisher {
     private final SessionBinding binding;
     private final Destination destination; // null = named at each send
-    private final PerSession<MessageProducer> producers;
+    private final PerSession<ProducerCache.Entry> producers;
     private volatile boolean closed;
 
     private boolean disableMessageId;
@@ -30,7 +30,7 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
     private long timeToLive = Message.DEFAULT_TIME_TO_LIVE;
     private long deliveryDelay = Message.DEFAULT_DELIVERY_DELAY;
 
-    ProducerHandle(SessionBinding binding, Destination destination, PerSession<MessageProducer> producers)
+    ProducerHandle(SessionBinding binding, Destination destination, PerSession<ProducerCache.Entry> producers)
             throws JMSException {
         this.binding = binding;
         this.destination = destination;
@@ -45,13 +45,18 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
     private void onProducer(ProducerCall call) throws JMSException {
         checkOpen();
         binding.call(lease -> {
-            call.run(ready(lease));
+            ProducerCache.Entry entry = producers.get(lease);
+            try {
+                call.run(ready(entry.producer()));
+            } catch (JMSException e) {
+                entry.failed();
+                throw e;
+            }
             return null;
         });
     }
 
-    private MessageProducer ready(Lease lease) throws JMSException {
-        MessageProducer producer = producers.get(lease);
+    private MessageProducer ready(MessageProducer producer) throws JMSException {
         producer.setDisableMessageID(disableMessageId);
         producer.setDisableMessageTimestamp(disableTimestamp);
         producer.setDeliveryDelay(deliveryDelay);

@@ -57,6 +57,11 @@ final class SessionBinding {
         return present.isUsable() ? inquiry.run(present) : call(inquiry);
     }
 
+    /** Use it only inside {@link #call}. */
+    ProducerCache producers() {
+        return lease.producers();
+    }
+
     /** Whether the next call will keep the present lease. */
     boolean keepsLease() {
         return fits(factory.transaction());

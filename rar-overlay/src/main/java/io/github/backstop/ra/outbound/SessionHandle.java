@@ -8,7 +8,6 @@ import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.Destination;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
-import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.QueueReceiver;
@@ -35,7 +34,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     private final Api api;
     private final int acknowledgeMode;
     // shared, because a JMSProducer has no close and applications create one per message
-    private final PerSession<MessageProducer> anonymous = new PerSession<>(session -> session.createProducer(null));
+    private final PerSession<ProducerCache.Entry> anonymous = producers(null);
 
     SessionHandle(ConnectionHandle connection, SessionBinding binding, Api api, int acknowledgeMode) {
         this.connection = connection;
@@ -98,8 +97,11 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
 
     @Override
     public ProducerHandle createProducer(Destination destination) throws JMSException {
-        return new ProducerHandle(binding, destination, destination == null ? anonymous
-                : new PerSession<>(session -> session.createProducer(unwrap(destination))));
+        return new ProducerHandle(binding, destination, destination == null ? anonymous : producers(destination));
+    }
+
+    private PerSession<ProducerCache.Entry> producers(Destination destination) {
+        return new PerSession<>(session -> binding.producers().borrow(session, unwrap(destination)));
     }
 
     @Override

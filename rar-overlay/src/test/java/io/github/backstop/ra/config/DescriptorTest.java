@@ -39,7 +39,7 @@ class DescriptorTest {
         return List.of(
                 Arguments.of(BackstopResourceAdapter.class, "resourceadapter", AdapterProperties.RESOURCE_ADAPTER),
                 Arguments.of(BackstopManagedConnectionFactory.class, "connection-definition",
-                        AdapterProperties.CONNECTION),
+                        AdapterProperties.CONNECTION.and(AdapterProperties.FACTORY_ONLY)),
                 Arguments.of(BackstopActivationSpec.class, "activationspec", AdapterProperties.ACTIVATION_SPEC),
                 Arguments.of(ListenerPortSettings.class, "adminobject", AdapterProperties.PORT_OBJECT),
                 Arguments.of(BackstopQueue.class, "adminobject", DestinationProperties.QUEUE),

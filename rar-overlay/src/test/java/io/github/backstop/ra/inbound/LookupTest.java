@@ -35,6 +35,7 @@ class LookupTest {
     private void bindFactory(String host, int port) {
         BackstopManagedConnectionFactory managed = new BackstopManagedConnectionFactory();
         managed.setHostName(host);
+        managed.setProducerCacheSize("4"); // no property of a port
         managed.setPort(String.valueOf(port));
         managed.setQueueManager("QM1");
         naming.bind("jms/qm1", managed.createConnectionFactory(null));

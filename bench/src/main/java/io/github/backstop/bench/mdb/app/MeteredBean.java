@@ -16,13 +16,16 @@ import jakarta.jms.Session;
 public class MeteredBean implements MessageListener {
 
     /** What the bean does besides counting. */
-    public enum Action { NOTHING, THROW, ROLL_BACK, REPLY, REPLY_WITH_PRODUCER }
+    public enum Action { NOTHING, THROW, ROLL_BACK, REPLY, REPLY_WITH_PRODUCER, REPLY_WITH_CACHE }
 
     @Resource
     private MessageDrivenContext container;
 
     @Resource(lookup = "jms/replies")
     private ConnectionFactory replies;
+
+    @Resource(lookup = "jms/caching")
+    private ConnectionFactory caching;
 
     @Override
     public void onMessage(Message message) {
@@ -35,7 +38,9 @@ public class MeteredBean implements MessageListener {
             } else if (action == Action.REPLY) {
                 reply();
             } else if (action == Action.REPLY_WITH_PRODUCER) {
-                replyWithProducer();
+                replyWithProducer(replies);
+            } else if (action == Action.REPLY_WITH_CACHE) {
+                replyWithProducer(caching);
             }
             Meter.current().count(message);
         } catch (JMSException | InterruptedException e) {
@@ -50,8 +55,8 @@ public class MeteredBean implements MessageListener {
         }
     }
 
-    private void replyWithProducer() throws JMSException {
-        try (Connection connection = replies.createConnection()) {
+    private static void replyWithProducer(ConnectionFactory factory) throws JMSException {
+        try (Connection connection = factory.createConnection()) {
             Session session = connection.createSession();
             session.createProducer(session.createQueue("REPLIES")).send(session.createTextMessage("done"));
         }
