@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class DirectReceiver {
 
     /** See "Message descriptor fields as properties" in IBM's documentation. */
-    private static final String NEVER_BACKED_OUT = "Root.MQMD.BackoutCount = 0";
+    public static final String NEVER_BACKED_OUT = "Root.MQMD.BackoutCount = 0";
     private static final int MOST_OVERLOOKED = 3;
 
     private final DeliveryLoop loop;

@@ -4,6 +4,7 @@ package io.github.backstop.command.doctor;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.Reasons;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import jakarta.resource.ResourceException;
@@ -61,6 +62,7 @@ final class PoisonScenarios {
             report.accept(play(kind, queue.threshold(), true));
             report.accept(play(kind, queue.threshold(), false));
         }
+        report.accept(DirectReceiveCheck.run(manager, new MqConnector(connection), input));
     }
 
     /** A backout queue that refused the message would send it on to the real dead-letter queue. */
