@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
-import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.JournalStatus;
 import java.util.Map;
 

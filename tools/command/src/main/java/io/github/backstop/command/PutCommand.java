@@ -11,6 +11,7 @@ import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.MqConnectionOptions;
 import io.github.backstop.dlq.Reasons;
+import io.github.backstop.port.text.SafeText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -64,9 +65,9 @@ final class PutCommand implements Callable<Integer> {
                     : String.join(System.lineSeparator(), ids));
             return ExitCode.DONE.number();
         } catch (MQException failure) {
-            spec.commandLine().getErr().println("cannot put to " + queue + " (" + connector + "): "
+            spec.commandLine().getErr().println(SafeText.line("cannot put to " + queue + " (" + connector + "): "
                     + (failure instanceof ConnectFailure ? failure.getMessage()
-                    : Reasons.describe(failure.getReason())));
+                    : Reasons.describe(failure.getReason()))));
             return MqConnectionOptions.exitCode(failure);
         }
     }
