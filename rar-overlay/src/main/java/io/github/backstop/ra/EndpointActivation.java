@@ -13,6 +13,7 @@ import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
+import io.github.backstop.ra.access.QueueAccess;
 import io.github.backstop.ra.asf.AsfConsumer;
 import io.github.backstop.ra.cluster.ControlTopic;
 import io.github.backstop.ra.cluster.MemberName;
@@ -221,6 +222,8 @@ final class EndpointActivation implements AutoCloseable {
         startWatch.run();
         if (config.delegate().isEmpty()) {
             PortDeadLetters.register(port(), config.connection(), origin, threads);
+            QueueAccess.register(port(), new MqConnections(config.connection()), origin,
+                    hasQueue() ? config.destination() : "");
         }
     }
 

@@ -6,6 +6,8 @@ import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.dlq.rules.DeadLetter;
 import io.github.backstop.formats.DeadLetterHeader;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,7 +20,7 @@ import java.util.Optional;
 public record Letter(MQMessage descriptor, byte[] data, Optional<DeadLetterHeader> header) {
     private static final HexFormat HEX = HexFormat.of();
 
-    static Letter of(MQMessage got) {
+    public static Letter of(MQMessage got) {
         byte[] data = MessageCopies.data(got);
         return new Letter(got, data, MessageCopies.deadLetterHeader(got, data));
     }
@@ -26,6 +28,11 @@ public record Letter(MQMessage descriptor, byte[] data, Optional<DeadLetterHeade
     /** {@code ID:} and 48 hexadecimal digits. */
     public String messageId() {
         return "ID:" + HEX.formatHex(descriptor.messageId);
+    }
+
+    /** Returns the names and values of its descriptor and header fields, in reading order. */
+    public List<Map.Entry<String, String>> fields() {
+        return MessageDump.fields(this);
     }
 
     /** The same for the same message each time it is seen. */

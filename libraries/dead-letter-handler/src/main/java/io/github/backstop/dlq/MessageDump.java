@@ -3,7 +3,7 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.formats.DataRepresentation;
+import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.Feedback;
 import io.github.backstop.formats.Format;
@@ -19,37 +19,39 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 /** A message in words: its descriptor, its headers, and its body in hexadecimal and in its own code page. */
 final class MessageDump {
     private static final HexFormat HEX = HexFormat.of();
 
     private final Letter letter;
+    private final HeaderWalk walk;
+    private final List<Map.Entry<String, String>> fields = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
 
     private MessageDump(Letter letter) {
         this.letter = letter;
+        walk = MessageCopies.headers(letter.descriptor(), letter.data());
+        descriptor(letter.descriptor());
+        walk.headers().forEach(this::header);
+        walk.damage().ifPresent(damage -> field("", "damage", damage));
     }
 
     /** @param most bytes of the body, 0 or more */
     static List<String> of(Letter letter, int most) {
         MessageDump dump = new MessageDump(letter);
-        dump.descriptor(letter.descriptor());
-        HeaderWalk walk = HeaderWalk.of(letter.descriptor().format, dump.representation(), letter.data());
-        walk.headers().forEach(dump::header);
-        walk.damage().ifPresent(damage -> dump.field("", "damage", damage));
-        dump.body(walk, most);
+        dump.fields.forEach(field -> dump.lines.add(SafeText.line("  " + field.getKey() + ": " + field.getValue())));
+        dump.body(most);
         return dump.lines;
     }
 
-    private DataRepresentation representation() {
-        MQMessage md = letter.descriptor();
-        return new DataRepresentation(md.encoding, md.characterSet)
-                .inherit(new DataRepresentation(md.encoding, DataRepresentation.CCSID_LATIN_1));
+    static List<Map.Entry<String, String>> fields(Letter letter) {
+        return new MessageDump(letter).fields;
     }
 
     private void field(String structure, String name, Object value) {
-        lines.add(SafeText.line("  " + (structure.isEmpty() ? "" : structure + '.') + name + ": " + value));
+        fields.add(Map.entry((structure.isEmpty() ? "" : structure + '.') + name, String.valueOf(value)));
     }
 
     private void descriptor(MQMessage md) {
@@ -112,7 +114,7 @@ final class MessageDump {
         field("MQMDE", "Format", Format.nameOf(part.format()));
     }
 
-    private void body(HeaderWalk walk, int most) {
+    private void body(int most) {
         int total = Math.max(letter.descriptor().getTotalMessageLength(), letter.data().length);
         lines.add("  body: " + (total - walk.bodyOffset()) + " bytes, " + SafeText.line(Format.nameOf(walk.format()))
                 + ", CCSID " + walk.representation().codedCharSetId());

@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Lets so many a second through, evenly, until somebody cancels: that ends a wait at once. */
-final class Pace {
+public final class Pace {
     private static final double SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final CountDownLatch cancelled = new CountDownLatch(1);
@@ -13,21 +13,21 @@ final class Pace {
     private long next;
 
     /** @param perSecond 0: all */
-    Pace(double perSecond) {
+    public Pace(double perSecond) {
         nanoseconds = perSecond == 0 ? 0 : (long) (SECOND / perSecond);
         next = System.nanoTime();
     }
 
-    void cancel() {
+    public void cancel() {
         cancelled.countDown();
     }
 
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return cancelled.getCount() == 0;
     }
 
     /** Waits until it is the next one's turn; false if somebody has cancelled. */
-    boolean next() {
+    public boolean next() {
         if (nanoseconds == 0) {
             return !isCancelled();
         }

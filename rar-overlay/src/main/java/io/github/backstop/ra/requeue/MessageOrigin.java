@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Tells which queue a moved message came from, so that resending never feeds it to another application. */
-record MessageOrigin(MQQueueManager manager, String input, String backoutQueue) {
+public record MessageOrigin(MQQueueManager manager, String input, String backoutQueue) {
     private static final Pattern QUEUE_URI = Pattern.compile("queue://[^/]*/([\\w./%]{1,48})(\\?.*)?");
 
     /** Returns the queue that the message's headers name; empty if they name none but the backout queue. */
@@ -29,12 +29,16 @@ record MessageOrigin(MQQueueManager manager, String input, String backoutQueue) 
                 .filter(queue -> !queue.equals(backoutQueue)).findFirst().orElse("");
     }
 
+    /** Returns the queue in a JMS destination's URI; empty for a topic. */
+    public static Optional<String> queueOf(String destination) {
+        return Optional.of(QUEUE_URI.matcher(destination)).filter(Matcher::matches).map(uri -> uri.group(1));
+    }
+
     private static Optional<String> jmsDestination(PoisonedMessage message) {
         try {
             return HeaderWalk.of(message.format(), message.representation(), message.data()).header(Format.RF_HEADER_2)
                     .flatMap(header -> RulesAndFormattingHeader2.read(header.in(message.data())).folder("jms"))
-                    .map(folder -> folder.text("Dst")).map(QUEUE_URI::matcher).filter(Matcher::matches)
-                    .map(uri -> uri.group(1));
+                    .map(folder -> folder.text("Dst")).flatMap(MessageOrigin::queueOf);
         } catch (FormatException damaged) {
             return Optional.empty();
         }
@@ -60,8 +64,12 @@ record MessageOrigin(MQQueueManager manager, String input, String backoutQueue) 
                 + target + " --id ID (redrive a dead letter first)");
     }
 
-    /** Resolves an alias. Returns empty for a name that means nothing here, such as a sender's remote queue. */
     String resolve(String queue) throws MQException {
+        return resolve(manager, queue);
+    }
+
+    /** Resolves an alias. Returns empty for a name that means nothing here, such as a sender's remote queue. */
+    public static String resolve(MQQueueManager manager, String queue) throws MQException {
         try {
             return queue.isEmpty() ? "" : QueueInquiry.baseName(manager, queue);
         } catch (MQException e) {

@@ -31,7 +31,7 @@ import java.util.Optional;
  * Reads the same traits from a JMS message and from the bytes on the queue, so that the mover can find the message
  * that a bean saw.
  */
-final class MessageTraits {
+public final class MessageTraits {
     private static final DateTimeFormatter MQMD_TIME =
             DateTimeFormatter.ofPattern("uuuuMMddHHmmssSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -80,7 +80,7 @@ final class MessageTraits {
     }
 
     /** Returns what matches the fingerprint of the message's failures, also behind a dead-letter header. */
-    static Fingerprint fingerprint(MQMessage browsed) throws MQException {
+    public static Fingerprint fingerprint(MQMessage browsed) throws MQException {
         PoisonedMessage message = PoisonedMessage.of(browsed);
         byte[] data = message.data();
         DeadLetterHeader header = MessageCopies.deadLetterHeader(browsed, data).orElse(null);

@@ -67,7 +67,7 @@ public final class QueueInquiry {
     }
 
     /** QMID, which no two queue managers share. */
-    static String identifier(MQQueueManager queueManager) throws MQException {
+    public static String identifier(MQQueueManager queueManager) throws MQException {
         return queueManager.getAttributeString(CMQC.MQCA_Q_MGR_IDENTIFIER, CMQC.MQ_Q_MGR_IDENTIFIER_LENGTH).strip();
     }
 
@@ -94,7 +94,7 @@ public final class QueueInquiry {
         return "ALTER QLOCAL('" + queue + "') SHARE DEFSOPT(SHARED)";
     }
 
-    static String queueManagerName(MQQueueManager queueManager) throws MQException {
+    public static String queueManagerName(MQQueueManager queueManager) throws MQException {
         return queueManager.getAttributeString(CMQC.MQCA_Q_MGR_NAME, CMQC.MQ_Q_MGR_NAME_LENGTH).strip();
     }
 }

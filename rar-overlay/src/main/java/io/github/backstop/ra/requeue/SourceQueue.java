@@ -49,7 +49,7 @@ public final class SourceQueue {
         consumedAt = queueManagerId;
     }
 
-    String queueManagerId() {
+    public String queueManagerId() {
         return consumedAt;
     }
 

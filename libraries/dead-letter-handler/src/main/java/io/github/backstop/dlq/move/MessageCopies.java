@@ -8,9 +8,11 @@ import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.FormatException;
+import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.StructureInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -44,6 +46,19 @@ public final class MessageCopies {
         } catch (FormatException damaged) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the chain of headers at the start of the data. */
+    public static HeaderWalk headers(MQMessage message, byte[] data) {
+        return HeaderWalk.of(message.format, new DataRepresentation(message.encoding, message.characterSet)
+                .inherit(new DataRepresentation(message.encoding, DataRepresentation.CCSID_LATIN_1)), data);
+    }
+
+    static MQMessage withBody(MQMessage from, byte[] body) throws MQException {
+        byte[] data = data(from);
+        int offset = headers(from, data).bodyOffset();
+        return copy(from, from.format, from.encoding, from.characterSet,
+                ByteBuffer.allocate(offset + body.length).put(data, 0, offset).put(body).array());
     }
 
     static MQMessage unchanged(MQMessage from) throws MQException {

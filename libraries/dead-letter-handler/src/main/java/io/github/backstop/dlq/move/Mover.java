@@ -56,13 +56,29 @@ public final class Mover implements AutoCloseable {
 
     /** Moves the message to one target, opened first so that a missing queue does not raise the backout count. */
     public MoveResult moveTo(Target target, boolean keepDeadLetterHeader) throws MQException {
-        try {
-            open(target);
-        } catch (MQException e) {
-            return new MoveResult.Refused(refusal(e));
+        int reason = check(target);
+        if (reason != CMQC.MQRC_NONE) {
+            return new MoveResult.Refused(reason);
         }
         return move((message, output) -> output.put(target, keepDeadLetterHeader ? MessageCopies.unchanged(message)
                 : MessageCopies.withoutDeadLetterHeader(message), true));
+    }
+
+    /** Moves the message without its dead-letter header, and with another body behind its other headers. */
+    public MoveResult resendWithBody(Target target, byte[] body) throws MQException {
+        int reason = check(target);
+        return reason != CMQC.MQRC_NONE ? new MoveResult.Refused(reason) : move((message, output) ->
+                output.put(target, MessageCopies.withBody(MessageCopies.withoutDeadLetterHeader(message), body), true));
+    }
+
+    /** Opens the target. Returns MQRC_NONE, or the reason why it cannot be opened. */
+    public int check(Target target) throws MQException {
+        try {
+            open(target);
+            return CMQC.MQRC_NONE;
+        } catch (MQException e) {
+            return refusal(e);
+        }
     }
 
     public MoveResult move(Route route) throws MQException {

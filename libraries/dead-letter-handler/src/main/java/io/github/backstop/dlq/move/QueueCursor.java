@@ -161,6 +161,14 @@ public final class QueueCursor implements AutoCloseable {
         return false;
     }
 
+    /** Browses the message under the cursor again, for more of its data; empty if it has gone. */
+    public Optional<MQMessage> reread(int length) throws MQException {
+        MQGetMessageOptions options = new MQGetMessageOptions();
+        options.options = GET | CMQC.MQGMO_BROWSE_MSG_UNDER_CURSOR
+                | (length == WHOLE ? 0 : CMQC.MQGMO_ACCEPT_TRUNCATED_MSG);
+        return get(null, options, length);
+    }
+
     /** Returns the qualified name of the message under the cursor. */
     public MessageName currentName() {
         return MessageName.of(current, token);

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.access;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.Letter;
+import io.github.backstop.dlq.Reasons;
+import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.formats.Format;
+import io.github.backstop.formats.FormatException;
+import io.github.backstop.formats.HeaderWalk;
+import io.github.backstop.formats.NameValueFolder;
+import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.ra.requeue.MessageOrigin;
+import io.github.backstop.ra.requeue.MessageTraits;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** A message, or its start, with its headers parsed. A damaged header counts as body. */
+record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<String, String> properties) {
+    private static final DateTimeFormatter HEADER_TIME = DateTimeFormatter.ofPattern("uuuuMMddHHmmssSS", Locale.ROOT);
+
+    static BrowsedMessage of(MessageName name, MQMessage message) {
+        Letter letter = Letter.of(message);
+        HeaderWalk walk = MessageCopies.headers(message, letter.data());
+        return new BrowsedMessage(name, letter, walk, readProperties(walk, letter.data()));
+    }
+
+    private static Map<String, String> readProperties(HeaderWalk walk, byte[] data) {
+        Map<String, String> found = new HashMap<>();
+        for (HeaderWalk.Header header : walk.headers()) {
+            try {
+                if (header.format().equals(Format.RF_HEADER_2.text())) {
+                    RulesAndFormattingHeader2.read(header.in(data)).folders().stream().map(NameValueFolder::parse)
+                            .forEach(folder -> folder.values().forEach(value -> found.put(
+                                    folder.name() + '.' + value.name(), Objects.toString(value.text(), ""))));
+                }
+            } catch (FormatException ignored) {
+                // the message must still be listed; its detail view shows the damage
+            }
+        }
+        return found;
+    }
+
+    int length() {
+        return Math.max(letter.descriptor().getTotalMessageLength(), letter.data().length);
+    }
+
+    boolean isWhole() {
+        return letter.data().length == length();
+    }
+
+    boolean isText() {
+        return walk.format().equals(Format.STRING.text());
+    }
+
+    ByteBuffer body() {
+        return ByteBuffer.wrap(letter.data()).position(walk.bodyOffset()).slice();
+    }
+
+    Optional<Charset> charset() {
+        try {
+            Charset charset = walk.representation().charset();
+            // MQ takes the byte order of UTF-16 from the encoding
+            return Optional.of(charset.equals(StandardCharsets.UTF_16BE)
+                    && walk.representation().byteOrder().equals(ByteOrder.LITTLE_ENDIAN)
+                    ? StandardCharsets.UTF_16LE : charset);
+        } catch (FormatException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    String correlationId() {
+        byte[] id = letter.descriptor().correlationId;
+        return properties.getOrDefault("jms.Cid",
+                Arrays.equals(id, CMQC.MQCI_NONE) ? "" : "ID:" + HexFormat.of().formatHex(id));
+    }
+
+    String correlationText() {
+        return new String(letter.descriptor().correlationId, StandardCharsets.UTF_8);
+    }
+
+    ScannedMessage summary(boolean matches) throws MQException {
+        ScannedMessage.DeadLetterInfo dead = letter.header().map(header -> new ScannedMessage.DeadLetterInfo(
+                header.reason(), Reasons.name(header.reason()), Reasons.inWords(header.reason()),
+                header.destinationQueue().strip(), header.destinationQueueManager().strip())).orElse(null);
+        String fingerprint = MessageTraits.fingerprint(letter.descriptor()).text();
+        return new ScannedMessage(name.toString(), name.messageId(), fingerprint,
+                correlationId(), time(), length(), walk.format(), MessageOrigin.queueOf(property("jms.Dst")).orElse(""),
+                dead, property("usr.backstop_exception"), property("usr.backstop_at").split(" at ", 2)[0],
+                property("usr.backstop_message"), matches);
+    }
+
+    QueueAccessMXBean.MessageHeaders headers() {
+        List<Map.Entry<String, String>> fields = letter.fields();
+        return new QueueAccessMXBean.MessageHeaders(name.toString(), fields.stream().map(Map.Entry::getKey).toList(),
+                fields.stream().map(Map.Entry::getValue).toList(), walk.format(),
+                walk.representation().codedCharSetId(), charset().map(Charset::name).orElse(""),
+                length() - walk.bodyOffset());
+    }
+
+    private String property(String key) {
+        return properties.getOrDefault(key, "");
+    }
+
+    private long time() {
+        long put = letter.descriptor().putDateTime == null ? 0 : letter.descriptor().putDateTime.getTimeInMillis();
+        try {
+            return letter.header().map(header -> LocalDateTime.parse(header.putDate() + header.putTime(), HEADER_TIME)
+                    .toInstant(ZoneOffset.UTC).toEpochMilli()).orElse(put);
+        } catch (DateTimeException blank) {
+            return put;
+        }
+    }
+}

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.access;
+
+import io.github.backstop.dlq.DeadLetterQueue;
+import io.github.backstop.dlq.file.MessageFileFormat;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.port.ListenerPort;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.requeue.MessageOrigin;
+import io.github.backstop.ra.requeue.QueueInquiry;
+import io.github.backstop.ra.requeue.SourceQueue;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
+
+/** A port's {@link QueueAccessMXBean}. Thread safe. */
+public final class QueueAccess implements QueueAccessMXBean {
+    private final MqConnections connections;
+    private final SourceQueue source;
+    private final String inputQueue;
+    private final Supplier<String> backoutRequeueQueue;
+    private final QueueSessions sessions;
+
+    private QueueAccess(ListenerPort port, MqConnections connections, SourceQueue source, String inputQueue) {
+        this.connections = connections;
+        this.source = source;
+        this.inputQueue = inputQueue;
+        backoutRequeueQueue = () -> port.snapshot().settings().backoutRequeueQueue().strip();
+        sessions = new QueueSessions(() -> source.connect(connections));
+    }
+
+    /** Registers the MXBean until the port closes. A failure is only logged, so that the port still starts. */
+    public static void register(ListenerPort port, MqConnections connections, SourceQueue source, String inputQueue) {
+        QueueAccess access = new QueueAccess(port, connections, source, inputQueue);
+        try {
+            ObjectName name = new ObjectName("io.github.backstop:type=QueueAccess,name="
+                    + ObjectName.quote(port.identity().name()));
+            ManagementFactory.getPlatformMBeanServer()
+                    .registerMBean(new StandardMBean(access, QueueAccessMXBean.class, true), name);
+            port.onClose(() -> access.unregister(name));
+        } catch (JMException e) {
+            AccessMessage.NOT_REGISTERED.log(port.identity().name(), e);
+        }
+    }
+
+    private void unregister(ObjectName name) {
+        sessions.closeAll();
+        try {
+            ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
+        } catch (JMException ignored) {
+            // somebody else has removed it
+        }
+    }
+
+    @Override
+    public String getConnection() {
+        return connections + ", user '" + connections.user() + "', QMID '" + source.queueManagerId() + "'";
+    }
+
+    @Override
+    public String getInputQueue() {
+        return inputQueue;
+    }
+
+    @Override
+    public String getBackoutRequeueQueue() {
+        return backoutRequeueQueue.get();
+    }
+
+    @Override
+    public String open(double perSecond) {
+        if (!(perSecond >= 0)) {
+            throw new IllegalArgumentException("perSecond must be 0 or more.");
+        }
+        return sessions.open(perSecond);
+    }
+
+    @Override
+    public void close(String session) {
+        sessions.close(session);
+    }
+
+    @Override
+    public QueueManagerInfo queueManager(String session) {
+        return sessions.call(session, open -> new QueueManagerInfo(QueueInquiry.queueManagerName(open.manager()),
+                QueueInquiry.identifier(open.manager()), DeadLetterQueue.nameAt(open.manager())));
+    }
+
+    @Override
+    public String baseName(String session, String queue) {
+        return sessions.call(session, open -> MessageOrigin.resolve(open.manager(), queue));
+    }
+
+    @Override
+    public String backoutQueue(String session, String queue) {
+        return sessions.call(session, open -> QueueInquiry.rule(open.manager(), queue).backoutQueue());
+    }
+
+    @Override
+    public int depth(String session, String queue) {
+        return sessions.call(session, open -> open.browsing(queue).cursor().depth());
+    }
+
+    @Override
+    public boolean seek(String session, String queue, String name) {
+        return sessions.call(session, open -> {
+            boolean found = !name.isEmpty() && open.browsing(queue).find(parse(name)).isPresent();
+            if (!found) {
+                open.browsing(queue).cursor().rewind();
+            }
+            return found;
+        });
+    }
+
+    @Override
+    public List<ScannedMessage> scan(String session, String queue, ContentFilter filter) {
+        return sessions.call(session, open -> open.browsing(queue).scan(filter));
+    }
+
+    @Override
+    public List<String> names(String session, String queue, String messageId) {
+        return sessions.call(session, open -> open.browsing(queue).names(parse(messageId)));
+    }
+
+    @Override
+    public MessageHeaders read(String session, String queue, String name, int bodyBytes) {
+        Optional<MessageName> wanted = name.isEmpty() ? Optional.empty() : Optional.of(parse(name));
+        return sessions.call(session,
+                open -> open.read(queue, wanted, bodyBytes).map(BrowsedMessage::headers).orElse(null));
+    }
+
+    @Override
+    public byte[] body(String session, int offset, int length) {
+        if (offset < 0 || length < 0) {
+            throw new IllegalArgumentException("offset and length must be 0 or more.");
+        }
+        ByteBuffer body = sessions.call(session, open -> open.lastRead().body());
+        body.position(Math.min(offset, body.limit()));
+        byte[] part = new byte[Math.min(length, body.remaining())];
+        body.get(part);
+        return part;
+    }
+
+    @Override
+    public List<String> export(String session, String format) {
+        BrowsedMessage message = sessions.call(session, QueueSession::lastRead);
+        if (!message.isWhole()) {
+            throw new IllegalStateException("Read the whole message before exporting it.");
+        }
+        List<String> pieces = new ArrayList<>();
+        MessageFileFormat.of(format).write(message.letter().descriptor(), message.letter().data(), pieces::add);
+        return pieces;
+    }
+
+    @Override
+    public TransferResult transfer(String session, Transfer transfer) {
+        return sessions.call(session, open -> Transfers.perform(open, parse(transfer.name()), transfer));
+    }
+
+    @Override
+    public TransferResult edit(String session, Transfer transfer, byte[] body) {
+        return sessions.call(session, open -> Transfers.edit(open, parse(transfer.name()), transfer, body));
+    }
+
+    private static MessageName parse(String name) {
+        return MessageName.parse(name).orElseThrow(
+                () -> new IllegalArgumentException("A message id is ID: and 48 hexadecimal digits, not all 0."));
+    }
+}

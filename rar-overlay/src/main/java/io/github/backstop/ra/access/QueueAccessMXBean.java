@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.access;
+
+import java.util.List;
+
+/**
+ * Queue access with a port's credentials, whether or not the port runs:
+ * {@code io.github.backstop:type=QueueAccess,name="LP.ORDERS"}.
+ *
+ * <p>A session is one connection with a browse cursor for each queue. No unit of work stays open between calls. Bad
+ * arguments cause IllegalArgumentException, and refusals IllegalStateException.
+ */
+public interface QueueAccessMXBean {
+    /** Returns a description that is equal for ports that reach the same queue manager as the same user. */
+    String getConnection();
+
+    /** Returns the port's queue as configured; empty for a topic. */
+    String getInputQueue();
+
+    /** Returns the port's backoutRequeueQueue; empty if it has none. */
+    String getBackoutRequeueQueue();
+
+    /** Connects and returns the session's id. It moves at most {@code perSecond} messages; 0 sets no limit. */
+    String open(double perSecond);
+
+    /** Ends a wait for the rate limit at once, and disconnects after the current call. */
+    void close(String session);
+
+    QueueManagerInfo queueManager(String session);
+
+    /** Resolves an alias. Returns an empty string for a name that the queue manager does not know. */
+    String baseName(String session, String queue);
+
+    /** Returns the queue's BOQNAME. */
+    String backoutQueue(String session, String queue);
+
+    int depth(String session, String queue);
+
+    /** Puts the cursor on a message and returns true. Otherwise, as for an empty name, rewinds the cursor. */
+    boolean seek(String session, String queue, String name);
+
+    /** Returns the next few messages, marking those that match; none at the end of the queue. */
+    List<ScannedMessage> scan(String session, String queue, ContentFilter filter);
+
+    /** Returns the exact names of the messages that have this MsgId. */
+    List<String> names(String session, String queue, String messageId);
+
+    /** Reads the named message or, for an empty name, the next. Returns null if there is none. */
+    MessageHeaders read(String session, String queue, String name, int bodyBytes);
+
+    /** Returns a part of the body that was last read; no bytes past its end. */
+    byte[] body(String session, int offset, int length);
+
+    /** Returns the message that was last read, whole, as the pieces of a message file. */
+    List<String> export(String session, String format);
+
+    /** Resends, moves or deletes one message in one unit of work, and logs its id. */
+    TransferResult transfer(String session, Transfer transfer);
+
+    /** Resends a message with another body. Requires the system property {@code backstop.messages.edit=true}. */
+    TransferResult edit(String session, Transfer transfer, byte[] body);
+
+    /** Identifies the queue manager that a session has reached. */
+    record QueueManagerInfo(String name, String id, String deadLetterQueue) {
+    }
+
+    /** The fields of a message as parallel lists, and how its body is written. */
+    record MessageHeaders(String name, List<String> names, List<String> values, String format, int ccsid,
+            String charset, int bodyLength) {
+    }
+
+    /** What to do with one message. A dry run finds it and opens the target. */
+    record Transfer(Action action, String queue, String name, String target, String targetManager, boolean dryRun,
+            String operator) {
+    }
+
+    /** A resend removes the dead-letter header; a move keeps it. */
+    enum Action { RESEND, MOVE, DELETE }
+
+    /** How a transfer ended, with the reason for a refusal. */
+    record TransferResult(Status status, String reason) {
+    }
+
+    /** Only DONE changes a queue. */
+    enum Status { DONE, GONE, REFUSED, CANCELLED }
+}

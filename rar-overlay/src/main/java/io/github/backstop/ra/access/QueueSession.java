@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.access;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.Pace;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.move.QueueCursor;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** One connection and its open queues. Calls run one at a time; any thread may close it. */
+final class QueueSession {
+    private static final int MAX_OPEN_QUEUES = 16;
+
+    interface Call<T> {
+        T on(QueueSession session) throws MQException;
+    }
+
+    private record Handle(String queue, int options) {
+    }
+
+    private final MQQueueManager manager;
+    private final Pace pace;
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile long lastUsed = System.nanoTime();
+    // guarded by lock; least recently used first
+    private final Map<Handle, OpenQueue> queues = new LinkedHashMap<>(MAX_OPEN_QUEUES, 1, true);
+    private Optional<BrowsedMessage> lastRead = Optional.empty();
+
+    QueueSession(MQQueueManager manager, double perSecond) {
+        this.manager = manager;
+        pace = new Pace(perSecond);
+    }
+
+    <T> T call(Call<T> call) throws MQException {
+        lock.lock();
+        try {
+            return call.on(this);
+        } finally {
+            lastUsed = System.nanoTime();
+            lock.unlock();
+            if (pace.isCancelled()) {
+                close();
+            }
+        }
+    }
+
+    MQQueueManager manager() {
+        return manager;
+    }
+
+    /** Waits for the rate limit; false once the session is closed. */
+    boolean awaitTurn() {
+        return pace.next();
+    }
+
+    OpenQueue browsing(String queue) throws MQException {
+        return open(new Handle(queue, CMQC.MQOO_INQUIRE));
+    }
+
+    OpenQueue getting(String queue) throws MQException {
+        return open(new Handle(queue, QueueCursor.INPUT));
+    }
+
+    private OpenQueue open(Handle handle) throws MQException {
+        if (!queues.containsKey(handle)) {
+            if (queues.size() == MAX_OPEN_QUEUES) {
+                queues.remove(queues.keySet().iterator().next()).close();
+            }
+            queues.put(handle, new OpenQueue(manager, handle.queue(), handle.options()));
+        }
+        return queues.get(handle);
+    }
+
+    /** Keeps the message, because MQ cannot read from an offset. */
+    Optional<BrowsedMessage> read(String queue, Optional<MessageName> name, int bodyBytes) throws MQException {
+        lastRead = Optional.empty();
+        lastRead = name.isEmpty() ? browsing(queue).next(bodyBytes) : browsing(queue).read(name.get(), bodyBytes);
+        return lastRead;
+    }
+
+    BrowsedMessage lastRead() {
+        return lastRead.orElseThrow(() -> new IllegalStateException("No message has been read in this session."));
+    }
+
+    boolean isIdleFor(Duration time) {
+        return !lock.isLocked() && System.nanoTime() - lastUsed > time.toNanos();
+    }
+
+    /** Leaves the disconnect to a call that is under way: in the middle of a move it would commit the get alone. */
+    void close() {
+        pace.cancel();
+        if (lock.tryLock()) {
+            try {
+                manager.disconnect();
+            } catch (MQException ignored) {
+                // the connection is already broken
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+}

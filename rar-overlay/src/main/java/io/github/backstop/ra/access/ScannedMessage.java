@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.access;
+
+/**
+ * What the console indexes of a message. It includes no part of the body.
+ *
+ * @param name           the MsgId with the qualifier that tells it from duplicates
+ * @param time           of the dead-letter header, else of the put, in epoch milliseconds; 0 if it has neither
+ * @param jmsDestination the queue in {@code jms.Dst}, which the sender controls
+ * @param deadLetter     null without a dead-letter header
+ * @param exceptionClass from the properties that {@code failureDetails} adds, as are the next two
+ */
+public record ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+        int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+        String frame, String detail, boolean matches) {
+
+    /** The fields of a dead-letter header. */
+    public record DeadLetterInfo(int reasonCode, String reason, String advice, String queue, String queueManager) {
+    }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.access;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.Reasons;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.move.MoveResult;
+import io.github.backstop.dlq.move.Mover;
+import io.github.backstop.dlq.move.Target;
+import io.github.backstop.formats.Format;
+import io.github.backstop.formats.MessageDescriptorExtension;
+import io.github.backstop.ra.access.QueueAccessMXBean.Action;
+import io.github.backstop.ra.access.QueueAccessMXBean.Status;
+import io.github.backstop.ra.access.QueueAccessMXBean.Transfer;
+import io.github.backstop.ra.access.QueueAccessMXBean.TransferResult;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Carries out an operator's request for one message with the {@link Mover}. */
+final class Transfers {
+    private static final String EDIT_PROPERTY = "backstop.messages.edit";
+
+    private Transfers() {
+    }
+
+    static TransferResult perform(QueueSession session, MessageName name, Transfer transfer) throws MQException {
+        Target target = target(transfer);
+        if (!transfer.dryRun() && !session.awaitTurn()) {
+            return new TransferResult(Status.CANCELLED, "");
+        }
+        OpenQueue queue = transfer.dryRun() ? session.browsing(transfer.queue()) : session.getting(transfer.queue());
+        if (queue.find(name).isEmpty()) {
+            return new TransferResult(Status.GONE, "");
+        }
+        boolean delete = transfer.action() == Action.DELETE;
+        if (transfer.dryRun()) {
+            int reason = delete ? CMQC.MQRC_NONE : queue.mover().check(target);
+            return reason == CMQC.MQRC_NONE ? new TransferResult(Status.DONE, "") : refused(transfer, reason);
+        }
+        return result(delete ? queue.mover().delete() : queue.mover().moveTo(target, transfer.action() == Action.MOVE),
+                transfer.action().name().toLowerCase(Locale.ROOT), transfer);
+    }
+
+    static TransferResult edit(QueueSession session, MessageName name, Transfer transfer, byte[] body)
+            throws MQException {
+        if (!Boolean.getBoolean(EDIT_PROPERTY)) {
+            throw new IllegalStateException("Editing is off. Set the system property " + EDIT_PROPERTY + "=true.");
+        }
+        if (transfer.action() != Action.RESEND || transfer.dryRun()) {
+            throw new IllegalArgumentException("An edit must be a resend, and has no dry run.");
+        }
+        OpenQueue queue = session.getting(transfer.queue());
+        Optional<BrowsedMessage> message = queue.read(name, 0);
+        if (message.isEmpty()) {
+            return new TransferResult(Status.GONE, "");
+        }
+        if (message.get().walk().isDamaged() || isSegment(message.get())) {
+            return new TransferResult(Status.REFUSED, "a segment or a message with a damaged header cannot be edited");
+        }
+        return result(queue.mover().resendWithBody(target(transfer), body), "edit and resend", transfer);
+    }
+
+    private static boolean isSegment(BrowsedMessage message) {
+        int flags = message.walk().header(Format.MD_EXTENSION)
+                .map(header -> MessageDescriptorExtension.read(header.in(message.letter().data())).messageFlags())
+                .orElse(message.letter().descriptor().messageFlags);
+        return (flags & (CMQC.MQMF_SEGMENT | CMQC.MQMF_LAST_SEGMENT)) != 0;
+    }
+
+    private static Target target(Transfer transfer) {
+        if (transfer.target().isBlank() != (transfer.action() == Action.DELETE)) {
+            throw new IllegalArgumentException("A resend or move needs a target, and a delete takes none.");
+        }
+        return new Target(transfer.target(), transfer.targetManager(), Optional.empty());
+    }
+
+    private static TransferResult result(MoveResult result, String verb, Transfer transfer) {
+        if (result instanceof MoveResult.Refused refusal) {
+            return refused(transfer, refusal.reason());
+        }
+        if (result instanceof MoveResult.Gone) {
+            return new TransferResult(Status.GONE, "");
+        }
+        AccessMessage.TRANSFERRED.log(transfer.operator(), verb, transfer.name(), transfer.queue(),
+                transfer.target().isEmpty() ? "" : " to " + target(transfer));
+        return new TransferResult(Status.DONE, "");
+    }
+
+    private static TransferResult refused(Transfer transfer, int reason) {
+        return new TransferResult(Status.REFUSED,
+                (transfer.target().isEmpty() ? "" : target(transfer) + ": ") + Reasons.describe(reason));
+    }
+}
