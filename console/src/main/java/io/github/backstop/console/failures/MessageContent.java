@@ -11,7 +11,7 @@ import java.util.List;
  * @param headers    descriptor, header and property fields in reading order, such as {@code MQMD.Priority}
  * @param text       whether the sender declared the body to be text
  * @param charset    Java's name for {@code ccsid}; empty if Java has none
- * @param bodyLength of the whole body, in bytes
+ * @param bodyLength of the whole body, in bytes; -1 if a wrapped adapter shows only its start
  * @param body       as much of it as was asked for
  */
 public record MessageContent(String id, List<Header> headers, String format, boolean text, int ccsid, String charset,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-/** A failed message and what is in it. */
-public record MessageDetail(FailedMessage message, MessageContent content) {
+import io.github.backstop.console.journal.MessageKey;
+
+/** A failed message with its content, and the key to its failures in the journal. */
+public record MessageDetail(FailedMessage message, MessageContent content, MessageKey journalKey) {
 }

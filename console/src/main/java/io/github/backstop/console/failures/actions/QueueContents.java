@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.MessageContent;
+import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.failures.MessageDetail;
+import io.github.backstop.console.failures.QueueRange;
+import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.failures.index.IndexedMessage;
+import io.github.backstop.console.failures.index.Indexer;
+import io.github.backstop.console.failures.index.TrackedQueue;
+import io.github.backstop.console.failures.query.SelectedMessages;
+import io.github.backstop.console.failures.query.Selector;
+import io.github.backstop.console.failures.queues.PortDirectory;
+import io.github.backstop.console.failures.queues.PortRoute;
+import io.github.backstop.console.failures.queues.QueueSession;
+import io.github.backstop.console.failures.queues.SessionGroup;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.MessageKey;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads messages from their queues, one at a time, and audits each body that leaves the server. */
+public final class QueueContents implements MessageContents {
+    private final Indexer indexer;
+    private final Selector selector;
+    private final PortDirectory ports;
+    private final Journal journal;
+
+    /** Handles one message and returns its name; empty if there is none. */
+    private interface Visitor<E extends Exception> {
+        Optional<String> next(QueueSession session) throws E;
+    }
+
+    public QueueContents(Indexer indexer, Selector selector, PortDirectory ports, Journal journal) {
+        this.indexer = indexer;
+        this.selector = selector;
+        this.ports = ports;
+        this.journal = journal;
+    }
+
+    @Override
+    public MessageDetail read(String id, int bodyBytes, Requester requester) {
+        checkLength(bodyBytes);
+        IndexedMessage row = selector.one(id);
+        TrackedQueue queue = indexer.queueOf(row);
+        try (QueueSession session = ports.open(queue.reader().route(), 0); AuditTrail audit = audit(requester)) {
+            MessageContent content = session.read(queue.readerName(), row.message().id(),
+                    requester.operator() ? bodyBytes : 0).orElseThrow(() -> Selector.notFound(id));
+            if (content.body().hasRemaining()) {
+                audit.add(row.message(), "read the body on " + row.message().queue());
+            }
+            return new MessageDetail(row.message(), content,
+                    new MessageKey(row.message().messageId(), row.fingerprint()));
+        }
+    }
+
+    @Override
+    public void download(String id, OutputStream out, Requester requester) throws IOException {
+        requester.requireOperator("download message bodies");
+        IndexedMessage row = selector.one(id);
+        TrackedQueue queue = indexer.queueOf(row);
+        try (QueueSession session = ports.open(queue.reader().route(), 0); AuditTrail audit = audit(requester)) {
+            audit.add(row.message(), "requested a download from " + row.message().queue());
+            if (!session.download(queue.readerName(), row.message().id(), out)) {
+                throw Selector.notFound(id);
+            }
+        }
+    }
+
+    @Override
+    public int export(Selection selection, String format, OutputStream out, Requester requester) throws IOException {
+        requester.requireOperator("export messages");
+        checkFormat(format);
+        SelectedMessages selected = selector.select(selection, requester);
+        selected.rows().forEach(row -> requireMq(indexer.queueOf(row).reader().route(), "Export"));
+        int count = 0;
+        try (SessionGroup sessions = new SessionGroup(ports, 0); AuditTrail audit = audit(requester)) {
+            for (Iterator<IndexedMessage> rows = selected.rows().iterator(); rows.hasNext();) {
+                IndexedMessage row = rows.next();
+                TrackedQueue queue = indexer.queueOf(row);
+                if (sessions.of(queue.reader().route()).export(queue.readerName(), row.message().id(), format, out)
+                        .isPresent()) {
+                    audit.add(row.message(), "exported from " + row.message().queue());
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
+    @Override
+    public int exportQueue(QueueRange range, String format, OutputStream out, Requester requester) throws IOException {
+        requester.requireOperator("export messages");
+        checkFormat(format);
+        return visit(range, "exported from ", requester,
+                session -> session.export(range.queue(), range.messageId(), format, out));
+    }
+
+    @Override
+    public int browseQueue(QueueRange range, int bodyBytes, Consumer<MessageContent> each, Requester requester) {
+        requester.requireOperator("browse any queue");
+        checkLength(bodyBytes);
+        return visit(range, "browsed on ", requester, session -> {
+            Optional<MessageContent> content = session.read(range.queue(), range.messageId(), bodyBytes);
+            content.ifPresent(each);
+            return content.map(MessageContent::id);
+        });
+    }
+
+    private <E extends Exception> int visit(QueueRange range, String verb, Requester requester, Visitor<E> visitor)
+            throws E {
+        ports.requirePort(range.port());
+        PortRoute route = ports.route(range.port());
+        requireMq(route, "Reading a queue by name");
+        try (QueueSession session = ports.open(route, 0); AuditTrail audit = audit(requester)) {
+            int limit = range.messageId().isEmpty() ? session.depth(range.queue()) : 1;
+            int count = 0;
+            for (; count < limit && (range.most() == 0 || count < range.most()); count++) {
+                Optional<String> name = visitor.next(session);
+                if (name.isEmpty()) {
+                    break;
+                }
+                audit.add(range.port(), verb + range.queue(), name.get().split("-", 2)[0]);
+            }
+            return count;
+        }
+    }
+
+    private AuditTrail audit(Requester requester) {
+        return new AuditTrail(journal, requester, "");
+    }
+
+    private static void requireMq(PortRoute route, String feature) {
+        if (route.wrapped()) {
+            throw route.unsupported(feature);
+        }
+    }
+
+    private static void checkLength(int bodyBytes) {
+        if (bodyBytes < 0 || bodyBytes > MAX_BODY_BYTES) {
+            throw new IllegalArgumentException("The body length must be from 0 to " + MAX_BODY_BYTES + " bytes.");
+        }
+    }
+
+    private static void checkFormat(String format) {
+        if (Stream.of("backstop", "dmpmqmsg").noneMatch(format::equalsIgnoreCase)) {
+            throw new IllegalArgumentException("format must be backstop or dmpmqmsg.");
+        }
+    }
+}

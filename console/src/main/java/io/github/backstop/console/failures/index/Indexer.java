@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.index;
+
+import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.queues.FailureQueue;
+import io.github.backstop.console.failures.queues.PortDirectory;
+import io.github.backstop.console.failures.queues.SessionGroup;
+import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.journal.Journal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * Reconciles the index with the queues on one thread: often while somebody is looking, and rarely otherwise. No queue
+ * stays open between passes, because an open handle would make CLEAR QLOCAL fail.
+ */
+public final class Indexer implements AutoCloseable {
+    private static final Duration MAX_AGE = Duration.ofSeconds(2);
+    /** Requests wait for a pass only while it is younger than this. */
+    private static final Duration SHORT_PASS = Duration.ofSeconds(2);
+    private static final Duration UNATTENDED_INTERVAL = Duration.ofMinutes(5);
+
+    private final PortDirectory ports;
+    private final QueueDiscovery discovery;
+    private final ScheduledExecutorService thread;
+    private final Map<String, TrackedQueue> queues = new ConcurrentSkipListMap<>();
+    private volatile IndexContext context;
+    private volatile Optional<Instant> lastPass = Optional.empty();
+    private volatile String problem = "";
+    // guarded by this
+    private CompletableFuture<Void> pass = CompletableFuture.completedFuture(null);
+    private long busySince;
+    private boolean expired;
+    private boolean urgentPassQueued;
+
+    public Indexer(PortDirectory ports, Journal journal, Path directory, InstantSource clock, ThreadFactory threads) {
+        this.ports = ports;
+        discovery = new QueueDiscovery(ports);
+        context = new IndexContext(new MessageIndex(IndexFile.in(directory)), journal, clock);
+        thread = Executors.newSingleThreadScheduledExecutor(threads);
+        Future<?> unused = thread.scheduleWithFixedDelay(this::startIfStale, UNATTENDED_INTERVAL.toSeconds(),
+                UNATTENDED_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** Returns the index, brought up to date if that is quick. */
+    public MessageIndex current() {
+        await(startIfStale(), SHORT_PASS.minus(busyFor()));
+        return index();
+    }
+
+    /** Waits for a pass that starts after this call, and returns whether it ended in time. */
+    public boolean refresh(Duration timeout) {
+        return await(requestRefresh(), timeout);
+    }
+
+    public synchronized CompletableFuture<Void> requestRefresh() {
+        if (!urgentPassQueued) {
+            urgentPassQueued = true;
+            start(true);
+        }
+        return pass;
+    }
+
+    /** Makes the next request look at the queues, however recent the last pass is. */
+    public synchronized void expire() {
+        expired = true;
+    }
+
+    private synchronized CompletableFuture<Void> startIfStale() {
+        boolean recent = lastPass.filter(end -> Duration.between(end, now()).abs().compareTo(MAX_AGE) < 0).isPresent();
+        if (pass.isDone() && (expired || !recent)) {
+            start(false);
+        }
+        return pass;
+    }
+
+    private void start(boolean urgent) {
+        expired = false;
+        busySince = pass.isDone() ? System.nanoTime() : busySince;
+        pass = CompletableFuture.runAsync(() -> run(urgent), thread);
+    }
+
+    private synchronized Duration busyFor() {
+        return pass.isDone() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - busySince);
+    }
+
+    private void run(boolean urgent) {
+        synchronized (this) {
+            urgentPassQueued &= !urgent;
+        }
+        try (SessionGroup sessions = new SessionGroup(ports, 0)) {
+            if (thread.isShutdown()) {
+                return;
+            }
+            if (index().hasFailed()) {
+                replaceIndex();
+            }
+            track(discovery.discover(sessions, now()));
+            queues.values().forEach(queue -> queue.update(sessions, urgent));
+            problem = "";
+        } catch (RuntimeException e) {
+            problem = thread.isShutdown() ? "" : FailuresMessage.report("indexing", e);
+        } finally {
+            lastPass = Optional.of(now());
+        }
+    }
+
+    private void replaceIndex() {
+        index().close();
+        queues.clear();
+        context = new IndexContext(new MessageIndex(IndexFile.inMemory("the file failed; is the disk full?")),
+                context.journal(), context.clock());
+    }
+
+    private void track(List<FailureQueue> found) {
+        Set<String> unused = new HashSet<>(queues.keySet());
+        for (FailureQueue queue : found) {
+            unused.remove(queue.key());
+            queues.computeIfAbsent(queue.key(), key -> new TrackedQueue(queue, context)).describe(queue);
+        }
+        unused.forEach(key -> queues.remove(key).forget());
+    }
+
+    /** Returns whether the task ended in time. */
+    public static boolean await(Future<?> task, Duration timeout) {
+        try {
+            task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // tasks report their own failures
+        }
+        return task.isDone();
+    }
+
+    public MessageIndex index() {
+        return context.index();
+    }
+
+    public Instant now() {
+        return context.clock().instant();
+    }
+
+    public List<TrackedQueue> queues() {
+        return List.copyOf(queues.values());
+    }
+
+    public TrackedQueue queueOf(IndexedMessage row) {
+        return Optional.ofNullable(queues.get(row.queueKey())).orElseThrow(
+                () -> new PortRefusedException("No port uses queue " + row.message().queue() + " any more."));
+    }
+
+    /** Call this before reading the index, so that an incomplete answer is never labelled complete. */
+    public Freshness freshness() {
+        boolean indexing = lastPass.isEmpty() || busyFor().compareTo(SHORT_PASS) >= 0;
+        return new Freshness(Stream.concat(lastPass.stream(), queues().stream().flatMap(q -> q.checkedAt().stream()))
+                .min(Comparator.naturalOrder()), indexing, Warnings.of(problem, discovery.problems(), queues()));
+    }
+
+    /** A running pass ends at its next write. */
+    @Override
+    public void close() {
+        thread.shutdown();
+        index().close();
+    }
+}

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.index;
+
+import io.github.backstop.console.failures.FailedMessage;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.h2.mvstore.Cursor;
+import org.h2.mvstore.MVMap;
+
+/** The rows, on disk. The heap holds a cache, the buckets and one bit per row and queue. Guarded by this. */
+public final class MessageIndex implements AutoCloseable {
+    private static final char SEPARATOR = '\n';
+    private static final Pattern CURSOR = Pattern.compile("|[ab][0-9a-f]{24}");
+    private static final Pattern HEX_ID = Pattern.compile("(?i)ID:([0-9a-f]{2,48})");
+
+    /** A page of a list. */
+    public record Slice(List<FailedMessage> messages, long total, long offset, String previous, String next) {
+    }
+
+    private final IndexFile file;
+    private final MVMap<Integer, String[]> rows;
+    private final MVMap<String, Integer> ids;
+    private final MVMap<String, Integer> correlationIds;
+    private final Timeline timeline;
+    private final Map<String, BitSet> queues = new HashMap<>();
+    private int nextNumber;
+
+    MessageIndex(IndexFile file) {
+        this.file = file;
+        rows = file.store().openMap("rows");
+        ids = file.store().openMap("ids");
+        correlationIds = file.store().openMap("correlationIds");
+        timeline = new Timeline(file.store().openMap("timeline"));
+    }
+
+    /** Adds or updates a row, and returns its number. */
+    synchronized int put(String queueKey, String fingerprint, FailedMessage message, Instant now) {
+        Optional<IndexedMessage> old = numberOf(queueKey, message.id()).flatMap(this::get);
+        IndexedMessage row = new IndexedMessage(old.map(IndexedMessage::number).orElseGet(() -> nextNumber++), queueKey,
+                old.map(IndexedMessage::indexedAt).orElse(now), fingerprint, message);
+        if (!old.equals(Optional.of(row))) {
+            old.ifPresent(known -> remove(known.number()));
+            rows.put(row.number(), row.encode());
+            idKeys(row).forEach(key -> ids.put(key, row.number()));
+            correlationKey(row).ifPresent(key -> correlationIds.put(key, row.number()));
+            timeline.add(row);
+            queues.computeIfAbsent(queueKey, any -> new BitSet()).set(row.number());
+        }
+        return row.number();
+    }
+
+    public synchronized void remove(int number) {
+        get(number).ifPresent(row -> {
+            rows.remove(number);
+            idKeys(row).forEach(ids::remove);
+            correlationKey(row).ifPresent(correlationIds::remove);
+            timeline.remove(row);
+            queues.get(row.queueKey()).clear(number);
+        });
+    }
+
+    public synchronized Optional<IndexedMessage> get(int number) {
+        return Optional.ofNullable(rows.get(number)).map(fields -> IndexedMessage.decode(number, fields));
+    }
+
+    public synchronized Optional<Integer> numberOf(String queueKey, String id) {
+        return Optional.ofNullable(ids.get(plain(id) + SEPARATOR + queueKey));
+    }
+
+    public synchronized BitSet onQueue(String queueKey) {
+        return (BitSet) queues.getOrDefault(queueKey, new BitSet()).clone();
+    }
+
+    /** Returns how many rows have ever been added. */
+    public synchronized int arrivals() {
+        return nextNumber;
+    }
+
+    public synchronized BitSet withIdPrefix(String prefix) {
+        return startingWith(ids, plain(prefix));
+    }
+
+    /** Takes an exact name or a whole JMSMessageID. */
+    public synchronized BitSet withId(String id) {
+        BitSet exact = startingWith(ids, plain(id) + SEPARATOR);
+        return exact.isEmpty() && plain(id).matches("[0-9a-f]{48}") ? startingWith(ids, plain(id) + '-') : exact;
+    }
+
+    public synchronized BitSet withCorrelationId(String id) {
+        return startingWith(correlationIds, correlationDigits(id) + SEPARATOR);
+    }
+
+    public synchronized BitSet select(IndexFilter filter) {
+        return timeline.numbers(filter, Timeline.Range.of(filter));
+    }
+
+    public synchronized List<Bucket.Totals> totals() {
+        return timeline.buckets().stream().map(bucket -> new Bucket.Totals(bucket,
+                timeline.count(bucket, Timeline.Range.ALL), message(timeline.first(bucket)).time(),
+                message(timeline.last(bucket)))).toList();
+    }
+
+    /** A cursor names the position that the page is after or before, so changes elsewhere do not shift it. */
+    public synchronized Slice page(IndexFilter filter, String cursor, int size) {
+        if (!CURSOR.matcher(cursor).matches()) {
+            throw new IllegalArgumentException("cursor must be the next or previous value of a page.");
+        }
+        Timeline.Range all = Timeline.Range.of(filter);
+        boolean backwards = cursor.startsWith("b");
+        String position = cursor.isEmpty() ? "" : cursor.substring(1);
+        Timeline.Range range = cursor.isEmpty() ? all : backwards ? all.before(position) : all.after(position);
+        List<String> found = timeline.positions(filter, range, backwards, size);
+        long total = timeline.count(filter, all);
+        if (found.isEmpty()) {
+            return backwards ? page(filter, "", size)
+                    : new Slice(List.of(), total, total, total == 0 ? "" : "b" + "f".repeat(position.length()), "");
+        }
+        long offset = timeline.count(filter, all.before(found.get(0)));
+        return new Slice(found.stream().map(Timeline::number).map(this::message).toList(), total, offset,
+                offset == 0 ? "" : "b" + found.get(0),
+                offset + found.size() == total ? "" : "a" + found.get(found.size() - 1));
+    }
+
+    private FailedMessage message(int number) {
+        return get(number).orElseThrow().message();
+    }
+
+    private static BitSet startingWith(MVMap<String, Integer> map, String prefix) {
+        BitSet found = new BitSet();
+        Cursor<String, Integer> cursor = map.cursor(prefix);
+        while (cursor.hasNext() && cursor.next().startsWith(prefix)) {
+            found.set(cursor.getValue());
+        }
+        return found;
+    }
+
+    /** A copy behind a wrapped adapter is also found by the id under which it failed. */
+    private static List<String> idKeys(IndexedMessage row) {
+        String own = plain(row.message().id()) + SEPARATOR + row.queueKey();
+        return row.message().id().startsWith(row.message().messageId()) ? List.of(own)
+                : List.of(own, plain(row.message().messageId()) + SEPARATOR + row.number());
+    }
+
+    private static String plain(String id) {
+        String lower = id.toLowerCase(Locale.ROOT);
+        return lower.startsWith("id:") ? lower.substring("id:".length()) : lower;
+    }
+
+    private static Optional<String> correlationKey(IndexedMessage row) {
+        return Optional.of(row.message().correlationId()).filter(id -> !id.isEmpty())
+                .map(id -> correlationDigits(id) + SEPARATOR + row.number());
+    }
+
+    /** Makes text equal to its bytes in a CorrelId, which senders pad with zeros or blanks. */
+    private static String correlationDigits(String id) {
+        Matcher hex = HEX_ID.matcher(id);
+        String digits = hex.matches() ? hex.group(1).toLowerCase(Locale.ROOT)
+                : HexFormat.of().formatHex(id.getBytes(StandardCharsets.UTF_8));
+        int end = digits.length();
+        while (digits.startsWith("00", end - 2) || digits.startsWith("20", end - 2)) {
+            end -= 2;
+        }
+        return digits.substring(0, end);
+    }
+
+    boolean hasFailed() {
+        return file.store().isClosed() || file.store().getPanicException() != null;
+    }
+
+    @Override
+    public synchronized void close() {
+        file.close();
+    }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.index;
+
+import io.github.backstop.console.failures.queues.ContentFilter;
+import io.github.backstop.console.failures.queues.QueueSession;
+import io.github.backstop.console.failures.queues.ScannedMessage;
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.journal.MessageKey;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One read of a queue into the index, from the session's cursor to the end. */
+final class QueueScan {
+    /** How far past the initial depth to read, so that a queue that keeps filling cannot hold the scan for ever. */
+    private static final int OVERRUN = 1000;
+
+    private final String queueKey;
+    private final RowFactory rows;
+    private final IndexContext context;
+    private final BitSet seen = new BitSet();
+    private Optional<String> last = Optional.empty();
+    private boolean journalFailed;
+    private boolean causeMissing;
+
+    QueueScan(String queueKey, RowFactory rows, IndexContext context) {
+        this.queueKey = queueKey;
+        this.rows = rows;
+        this.context = context;
+    }
+
+    void run(QueueSession session, String queue, int depth) {
+        for (long count = 0; count < (long) depth + OVERRUN;) {
+            List<ScannedMessage> batch = session.scan(queue, ContentFilter.NONE);
+            if (batch.isEmpty()) {
+                return;
+            }
+            Map<MessageKey, JournalEntry> causes = causes(batch);
+            batch.forEach(message -> store(message, Optional.ofNullable(causes.get(key(message))), session));
+            count += batch.size();
+        }
+    }
+
+    private void store(ScannedMessage message, Optional<JournalEntry> failure, QueueSession session) {
+        Optional<Integer> known = context.index().numberOf(queueKey, message.name());
+        causeMissing |= known.isEmpty() && failure.isEmpty();
+        // An outage of the journal must not erase a cause that is already known.
+        seen.set(known.filter(any -> journalFailed).orElseGet(() -> context.index().put(queueKey,
+                message.fingerprint(), rows.row(message, failure, session), context.clock().instant())));
+        last = Optional.of(message.name());
+    }
+
+    private Map<MessageKey, JournalEntry> causes(List<ScannedMessage> batch) {
+        journalFailed |= !context.journal().status().available();
+        if (journalFailed) {
+            return Map.of();
+        }
+        try {
+            Map<MessageKey, JournalEntry> found = context.journal().causes(batch.stream().map(QueueScan::key).toList());
+            context.journal().retain(found.keySet());
+            return found;
+        } catch (JournalUnavailableException e) {
+            journalFailed = true;
+            return Map.of();
+        }
+    }
+
+    private static MessageKey key(ScannedMessage message) {
+        return new MessageKey(message.messageId(), message.fingerprint());
+    }
+
+    /** After a scan of the whole queue. */
+    void removeUnseen() {
+        BitSet unseen = context.index().onQueue(queueKey);
+        unseen.andNot(seen);
+        unseen.stream().forEach(context.index()::remove);
+    }
+
+    Optional<String> last() {
+        return last;
+    }
+
+    boolean journalFailed() {
+        return journalFailed;
+    }
+
+    /** Returns whether a new message had no journal entry, which another server may be about to write. */
+    boolean causeMissing() {
+        return causeMissing;
+    }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.index;
+
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.h2.mvstore.MVMap;
+
+/**
+ * Row numbers by bucket and time. A key is the bucket's prefix and a position, which is the time and the row's number.
+ * The B-tree knows each key's rank, so a range is counted without reading it. Not thread safe.
+ */
+final class Timeline {
+    private static final HexFormat HEX = HexFormat.of();
+    private static final int PREFIX_DIGITS = 8;
+    private static final int TIME_DIGITS = 16;
+    private static final String END = "~";
+    private static final Instant LATEST = Instant.ofEpochMilli(Long.MAX_VALUE);
+
+    /** The positions from {@code from} up to but excluding {@code to}. */
+    record Range(String from, String to) {
+        static final Range ALL = new Range("", END);
+
+        static Range of(IndexFilter filter) {
+            return new Range(filter.from().map(Timeline::digits).orElse(""),
+                    filter.to().map(Timeline::digits).orElse(END));
+        }
+
+        Range before(String position) {
+            return position.compareTo(to) < 0 ? new Range(from, position) : this;
+        }
+
+        Range after(String position) {
+            return position.compareTo(from) >= 0 ? new Range(position + END, to) : this;
+        }
+    }
+
+    private final MVMap<String, Boolean> keys;
+    private final Map<Bucket, String> prefixes = new HashMap<>();
+    private int nextPrefix;
+
+    Timeline(MVMap<String, Boolean> keys) {
+        this.keys = keys;
+    }
+
+    void add(IndexedMessage row) {
+        keys.put(prefixes.computeIfAbsent(Bucket.of(row), any -> HEX.toHexDigits(nextPrefix++)) + position(row), true);
+    }
+
+    void remove(IndexedMessage row) {
+        Bucket bucket = Bucket.of(row);
+        keys.remove(prefixes.get(bucket) + position(row));
+        if (count(bucket, Range.ALL) == 0) {
+            prefixes.remove(bucket);
+        }
+    }
+
+    Set<Bucket> buckets() {
+        return prefixes.keySet();
+    }
+
+    long count(Bucket bucket, Range range) {
+        return Math.max(0, rank(prefixes.get(bucket) + range.to()) - rank(prefixes.get(bucket) + range.from()));
+    }
+
+    long count(IndexFilter filter, Range range) {
+        return filter.numbers().isPresent() ? numbers(filter, range).cardinality()
+                : buckets().stream().filter(filter.buckets()).mapToLong(bucket -> count(bucket, range)).sum();
+    }
+
+    int first(Bucket bucket) {
+        return number(keys.ceilingKey(prefixes.get(bucket)).substring(PREFIX_DIGITS));
+    }
+
+    int last(Bucket bucket) {
+        return number(keys.floorKey(prefixes.get(bucket) + END).substring(PREFIX_DIGITS));
+    }
+
+    BitSet numbers(IndexFilter filter, Range range) {
+        BitSet found = new BitSet();
+        visit(filter, range, false, position -> {
+            found.set(number(position));
+            return true;
+        });
+        return found;
+    }
+
+    /** Returns the first or last matching positions of a range, in ascending order. */
+    List<String> positions(IndexFilter filter, Range range, boolean last, int limit) {
+        TreeSet<String> best = new TreeSet<>();
+        visit(filter, range, last, position -> {
+            best.add(position);
+            return best.size() <= limit || !position.equals(last ? best.pollFirst() : best.pollLast());
+        });
+        return List.copyOf(best);
+    }
+
+    /** Goes on to the next bucket when the visitor returns false. */
+    private void visit(IndexFilter filter, Range range, boolean reverse, Predicate<String> visitor) {
+        for (Bucket bucket : buckets().stream().filter(filter.buckets()).toList()) {
+            String prefix = prefixes.get(bucket);
+            Iterator<String> cursor = reverse ? keys.keyIteratorReverse(keys.lowerKey(prefix + range.to()))
+                    : keys.keyIterator(prefix + range.from());
+            for (long left = count(bucket, range); left > 0; left--) {
+                String position = cursor.next().substring(PREFIX_DIGITS);
+                if (filter.numbers().map(rows -> rows.get(number(position))).orElse(true) && !visitor.test(position)) {
+                    break;
+                }
+            }
+        }
+    }
+
+    private long rank(String key) {
+        long index = keys.getKeyIndex(key);
+        return index < 0 ? -index - 1 : index;
+    }
+
+    static int number(String position) {
+        return HexFormat.fromHexDigits(position, TIME_DIGITS, position.length());
+    }
+
+    private static String position(IndexedMessage row) {
+        return digits(row.message().time()) + HEX.toHexDigits(row.number());
+    }
+
+    private static String digits(Instant time) {
+        return time.isAfter(LATEST) ? END : HEX.toHexDigits(time.isBefore(Instant.EPOCH) ? 0 : time.toEpochMilli());
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.index;
+
+import io.github.backstop.console.failures.queues.PortRoute;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says what the index is missing. One outage gives one sentence, however many queues it affects. */
+final class Warnings {
+    private static final int MAX_NAMES = 3;
+
+    private Warnings() {
+    }
+
+    static List<String> of(String indexProblem, Map<String, String> portProblems, List<TrackedQueue> queues) {
+        List<String> warnings = new ArrayList<>();
+        if (!indexProblem.isEmpty()) {
+            warnings.add("The queues could not be indexed: " + indexProblem);
+        }
+        byProblem(portProblems.entrySet().stream()).forEach((problem, names) ->
+                warnings.add("Cannot find the queues of " + list(names) + ": " + problem + "."));
+        byProblem(queues.stream().map(queue -> Map.entry(queue.queue().name(), queue.problem())))
+                .forEach((problem, names) -> warnings.add("Cannot read " + list(names) + ": " + problem
+                        + ". Messages there may be missing or out of date."));
+        if (queues.stream().anyMatch(TrackedQueue::causesMissing)) {
+            warnings.add("Some causes are missing because the journal was unavailable.");
+        }
+        queues.stream().filter(queue -> queue.queue().isWrapped() && queue.size() >= PortRoute.WRAPPED_LIMIT)
+                .forEach(queue -> warnings.add("Only the first " + PortRoute.WRAPPED_LIMIT + " messages of "
+                        + queue.queue().name() + " are shown, because it is behind a wrapped adapter."));
+        return warnings;
+    }
+
+    private static Map<String, List<String>> byProblem(Stream<Map.Entry<String, String>> problems) {
+        return problems.filter(entry -> !entry.getValue().isEmpty()).collect(Collectors.groupingBy(Map.Entry::getValue,
+                TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+    }
+
+    private static String list(List<String> names) {
+        return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+    }
+}

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.query;
+
+import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.FailureGroup;
+import io.github.backstop.console.failures.FailureGroups;
+import io.github.backstop.console.failures.FailureOverview;
+import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.console.failures.index.Bucket;
+import io.github.backstop.console.failures.index.IndexFilter;
+import io.github.backstop.console.failures.index.Indexer;
+import io.github.backstop.console.failures.index.MessageIndex;
+import io.github.backstop.console.failures.index.TrackedQueue;
+import io.github.backstop.console.failures.queues.FailureQueue;
+import io.github.backstop.console.failures.queues.PortQueues;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Counts and groups come from the buckets, so their cost does not grow with the number of messages. */
+public final class IndexedFailedMessages implements FailedMessages {
+    private static final Duration SHORT_SEARCH = Duration.ofMillis(300);
+
+    private final Indexer indexer;
+    private final Selector selector;
+    private final Searches searches;
+
+    public IndexedFailedMessages(Indexer indexer, Selector selector, Searches searches) {
+        this.indexer = indexer;
+        this.selector = selector;
+        this.searches = searches;
+    }
+
+    @Override
+    public FailureOverview overview() {
+        MessageIndex index = indexer.current();
+        Freshness freshness = indexer.freshness();
+        Map<Boolean, List<FailureQueue>> read = indexer.queues().stream().collect(Collectors.partitioningBy(
+                queue -> queue.checkedAt().isPresent(), Collectors.mapping(TrackedQueue::queue, Collectors.toList())));
+        List<Bucket.Totals> totals = index.totals();
+        Map<String, FailureOverview.PortCounts> ports = new TreeMap<>();
+        List<FailureOverview.QueueCounts> queues = new ArrayList<>();
+        for (FailureQueue queue : read.get(true)) {
+            List<String> users = queue.users().stream().map(PortQueues::port).toList();
+            users.forEach(port -> ports.computeIfAbsent(port, name -> counts(name, totals)));
+            queues.add(new FailureOverview.QueueCounts(queue.queueManager(), queue.name(), queue.isDeadLetterQueue(),
+                    sum(totals, bucket -> bucket.queueKey().equals(queue.key())), users));
+        }
+        // A zero would make a port whose backout queue has not been read look healthy.
+        read.get(false).forEach(queue -> queue.backoutUsers().forEach(user -> ports.remove(user.port())));
+        return new FailureOverview(ports, queues, freshness);
+    }
+
+    private FailureOverview.PortCounts counts(String port, List<Bucket.Totals> totals) {
+        Predicate<Bucket> own = bucket -> bucket.port().equals(port);
+        Predicate<Bucket> unattributed = selector.unattributedOf(port);
+        return new FailureOverview.PortCounts(sum(totals, own.and(bucket -> !bucket.deadLetter())),
+                sum(totals, own.and(Bucket::deadLetter)), sum(totals, unattributed),
+                totals.stream().filter(each -> own.or(unattributed).test(each.bucket())).map(Bucket.Totals::oldest)
+                        .min(Comparator.naturalOrder()));
+    }
+
+    @Override
+    public FailureGroups groups(String port) {
+        MessageIndex index = indexer.current();
+        Freshness freshness = indexer.freshness();
+        Predicate<Bucket> wanted = selector.filter(MessageQuery.of(port, "")).buckets();
+        return new FailureGroups(index.totals().stream().filter(totals -> wanted.test(totals.bucket()))
+                .collect(Collectors.groupingBy(totals -> totals.bucket().cause().groupId())).values().stream()
+                .map(IndexedFailedMessages::group)
+                .sorted(Comparator.comparingLong(FailureGroup::count).reversed().thenComparing(FailureGroup::id))
+                .toList(), freshness);
+    }
+
+    private static FailureGroup group(List<Bucket.Totals> parts) {
+        FailedMessage newest = parts.stream().map(Bucket.Totals::newest).max(Comparator.comparing(FailedMessage::time))
+                .orElseThrow();
+        return new FailureGroup(newest.cause().groupId(), newest.cause(), sum(parts, any -> true),
+                parts.stream().map(Bucket.Totals::oldest).min(Comparator.naturalOrder()).orElseThrow(), newest.time(),
+                newest.detail(), names(parts, Bucket::port), names(parts, Bucket::queue));
+    }
+
+    private static List<String> names(List<Bucket.Totals> parts, Function<Bucket, String> name) {
+        return parts.stream().map(Bucket.Totals::bucket).map(name).filter(text -> !text.isEmpty()).distinct().sorted()
+                .toList();
+    }
+
+    private static long sum(List<Bucket.Totals> totals, Predicate<Bucket> wanted) {
+        return totals.stream().filter(each -> wanted.test(each.bucket())).mapToLong(Bucket.Totals::count).sum();
+    }
+
+    @Override
+    public MessagePage page(MessageQuery query, String cursor, int size, Requester requester) {
+        if (size < 1 || size > MAX_PAGE_SIZE) {
+            throw new IllegalArgumentException("The page size must be from 1 to " + MAX_PAGE_SIZE + ".");
+        }
+        MessageIndex index = indexer.current();
+        Freshness freshness = indexer.freshness();
+        IndexFilter filter = selector.filter(query);
+        Optional<SearchProgress> progress = Optional.empty();
+        if (query.needsSearch()) {
+            Search search = searches.of(query, requester, () -> selector.filter(query),
+                    known -> !cursor.isEmpty() || known.isRecent());
+            search.await(SHORT_SEARCH);
+            progress = Optional.of(search.progress());
+            filter = selector.filter(query).within(search.matches()); // the search has refreshed the index
+        }
+        MessageIndex.Slice slice = index.page(filter, cursor, size);
+        return new MessagePage(slice.messages(), slice.total(), slice.offset(), slice.previous(), slice.next(),
+                progress, freshness);
+    }
+
+    @Override
+    public void cancelSearch(String searchId, Requester requester) {
+        searches.cancel(searchId, requester);
+    }
+
+    @Override
+    public void refresh() {
+        indexer.refresh(Selector.PATIENCE);
+    }
+}

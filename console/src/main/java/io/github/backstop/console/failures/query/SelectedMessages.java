@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.query;
+
+import io.github.backstop.console.failures.index.IndexedMessage;
+import io.github.backstop.console.failures.index.MessageIndex;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A fixed set of rows. A message that comes back after a resend gets a new row, so it is never in the set again.
+ *
+ * @param missing how many of the requested ids are on no queue
+ */
+public record SelectedMessages(MessageIndex index, BitSet numbers, int missing, Instant asOf) {
+    /** Returns the rows that still exist, in the order in which they were found on their queues. */
+    public Stream<IndexedMessage> rows() {
+        return numbers.stream().mapToObj(index::get).flatMap(Optional::stream);
+    }
+
+    /** Keeps the first {@code most}; 0 keeps all. */
+    public SelectedMessages limit(int most) {
+        return most == 0 ? this : new SelectedMessages(index,
+                numbers.stream().limit(most).collect(BitSet::new, BitSet::set, BitSet::or), missing, asOf);
+    }
+
+    public int count() {
+        return numbers.cardinality() + missing;
+    }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.query;
+
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.failures.index.Bucket;
+import io.github.backstop.console.failures.index.IndexFilter;
+import io.github.backstop.console.failures.index.IndexedMessage;
+import io.github.backstop.console.failures.index.Indexer;
+import io.github.backstop.console.failures.index.MessageIndex;
+import io.github.backstop.console.failures.index.TrackedQueue;
+import io.github.backstop.console.failures.queues.FailureQueue;
+import io.github.backstop.console.failures.queues.PortDirectory;
+import io.github.backstop.console.jmx.PortRefusedException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Turns ids and queries into rows of the index. */
+public final class Selector {
+    static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final int MAX_CANDIDATES = 10;
+
+    private final Indexer indexer;
+    private final PortDirectory ports;
+    private final Searches searches;
+
+    public Selector(Indexer indexer, PortDirectory ports, Searches searches) {
+        this.indexer = indexer;
+        this.ports = ports;
+        this.searches = searches;
+    }
+
+    public IndexedMessage one(String id) {
+        return byIds(new Selection.Ids(List.of(id))).rows().findFirst().orElseThrow(() -> notFound(id));
+    }
+
+    public static NoSuchElementException notFound(String id) {
+        return new NoSuchElementException("Message " + id + " is not on a backout or dead-letter queue.");
+    }
+
+    /** Refuses while the answer would be incomplete: acting on part of a group would look like success. */
+    public SelectedMessages select(Selection selection, Requester requester) {
+        return selection instanceof Selection.Matching matching ? byQuery(matching, requester)
+                : byIds((Selection.Ids) selection);
+    }
+
+    private SelectedMessages byIds(Selection.Ids selection) {
+        // A bare JMSMessageID is only known to be unambiguous after a look at the queues.
+        if (!selection.ids().stream().allMatch(this::isIndexedName)) {
+            refresh();
+        }
+        MessageIndex index = indexer.index();
+        BitSet numbers = new BitSet();
+        int missing = 0;
+        for (String id : Set.copyOf(selection.ids())) {
+            BitSet found = index.withId(id);
+            if (found.cardinality() > 1) {
+                throw new PortRefusedException(found.cardinality() + " messages have the id " + id + ". Choose one: "
+                        + found.stream().limit(MAX_CANDIDATES).mapToObj(index::get).flatMap(Optional::stream)
+                                .map(row -> row.message().id() + " on " + row.message().queue())
+                                .collect(Collectors.joining(", ")));
+            }
+            missing += found.isEmpty() ? 1 : 0;
+            numbers.or(found);
+        }
+        if (numbers.isEmpty()) {
+            throw notFound(selection.ids().get(0));
+        }
+        return new SelectedMessages(index, numbers, missing, indexer.now());
+    }
+
+    private boolean isIndexedName(String id) {
+        return indexer.index().get(indexer.index().withId(id).nextSetBit(0))
+                .filter(row -> row.message().id().equals(id)).isPresent();
+    }
+
+    private SelectedMessages byQuery(Selection.Matching selection, Requester requester) {
+        MessageQuery query = selection.query();
+        if (selection.asOf().isEmpty()) {
+            refresh();
+        }
+        Instant asOf = selection.asOf().orElseGet(indexer::now);
+        MessageIndex index = indexer.index();
+        BitSet numbers = index.select(filter(query));
+        if (query.needsSearch()) {
+            Search search = searches.of(query, requester, () -> filter(query), known ->
+                    known.progress().state() == JobState.DONE && (selection.asOf().isPresent() || known.isRecent()));
+            search.await(PATIENCE);
+            SearchProgress progress = search.progress();
+            if (progress.state() != JobState.DONE) {
+                throw new PortRefusedException(("The search has read only " + progress.scanned() + " of "
+                        + progress.total() + " messages. Try again when it is done. " + progress.problem()).strip());
+            }
+            numbers.and(search.matches());
+        }
+        // Numbers grow with time, so the late arrivals are at the end.
+        while (!numbers.isEmpty()
+                && index.get(numbers.length() - 1).filter(row -> !row.indexedAt().isAfter(asOf)).isEmpty()) {
+            numbers.clear(numbers.length() - 1);
+        }
+        if (numbers.isEmpty() && !indexer.freshness().warnings().isEmpty()) {
+            throw new PortRefusedException("No message matches. " + String.join(" ", indexer.freshness().warnings()));
+        }
+        return new SelectedMessages(index, numbers, 0, asOf);
+    }
+
+    private void refresh() {
+        if (!indexer.refresh(PATIENCE)) {
+            throw new PortRefusedException("The queues are still being read. Try again shortly.");
+        }
+    }
+
+    /** Covers everything but the conditions that need a search. */
+    IndexFilter filter(MessageQuery query) {
+        if (!query.queue().isEmpty() && !indexer.freshness().indexing()
+                && indexer.queues().stream().noneMatch(queue -> queue.queue().hasName(query.queue()))) {
+            throw new NoSuchElementException(query.queue() + " is not a port's backout or dead-letter queue.");
+        }
+        Set<String> named = keys(queue -> query.queue().isEmpty() || queue.hasName(query.queue()));
+        IndexFilter filter = new IndexFilter(ofPort(query.port()).and(bucket -> named.contains(bucket.queueKey())
+                && (query.place().isEmpty() || bucket.deadLetter() == query.place().equals("DEAD_LETTER"))
+                && (query.group().isEmpty() || bucket.cause().groupId().equals(query.group()))),
+                query.from(), query.to(), Optional.empty());
+        if (!query.messageId().isEmpty()) {
+            filter = filter.within(indexer.index().withIdPrefix(query.messageId()));
+        }
+        return query.correlationId().isEmpty() ? filter
+                : filter.within(indexer.index().withCorrelationId(query.correlationId()));
+    }
+
+    private Predicate<Bucket> ofPort(String port) {
+        if (port.isEmpty()) {
+            return bucket -> true;
+        }
+        ports.requirePort(port);
+        return unattributedOf(port).or(bucket -> bucket.port().equals(port));
+    }
+
+    /** Matches the messages on a port's backout queue that might be its own. */
+    Predicate<Bucket> unattributedOf(String port) {
+        Set<String> backout = keys(queue -> queue.users().stream()
+                .anyMatch(user -> user.port().equals(port) && user.backsOutTo(queue.name())));
+        return bucket -> bucket.port().isEmpty() && !bucket.deadLetter() && backout.contains(bucket.queueKey());
+    }
+
+    private Set<String> keys(Predicate<FailureQueue> condition) {
+        return indexer.queues().stream().map(TrackedQueue::queue).filter(condition).map(FailureQueue::key)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.queues;
+
+import io.github.backstop.console.jmx.PortRefusedException;
+
+/**
+ * What a port's settings say about its queues, without asking the provider.
+ *
+ * @param connection equal for ports that reach the same provider as the same user
+ * @param input      empty for a topic on IBM MQ
+ */
+public record PortRoute(String port, boolean wrapped, String connection, String input, String backoutQueue,
+        String deadLetterQueue) {
+    /** How many messages of a queue a port lists behind a wrapped adapter. */
+    public static final int WRAPPED_LIMIT = 1000;
+
+    /** Returns what the ports that can share a session have in common. */
+    public String sessionKey() {
+        return wrapped ? port : connection;
+    }
+
+    public PortRefusedException unsupported(String feature) {
+        return new PortRefusedException(feature + " is not available for port " + port
+                + ", which runs behind a wrapped adapter. Use the provider's own tools.");
+    }
+}

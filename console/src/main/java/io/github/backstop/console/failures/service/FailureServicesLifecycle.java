@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.service;
+
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.journal.Journal;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.servlet.ServletContext;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.InstantSource;
+
+/** Makes the services injectable. */
+@ApplicationScoped
+public class FailureServicesLifecycle {
+    @Inject
+    Journal journal;
+
+    private FailureServices services;
+
+    /** Observing the event creates this bean: causes must be kept from retention even if nobody opens a page. */
+    void deployed(@Observes @Initialized(ApplicationScoped.class) ServletContext console) { }
+
+    @PostConstruct
+    void start() {
+        services = new FailureServices(ManagementFactory.getPlatformMBeanServer(), journal,
+                Path.of(System.getProperty("java.io.tmpdir")), InstantSource.system());
+    }
+
+    @Produces
+    FailedMessages messages() {
+        return services.messages();
+    }
+
+    @Produces
+    MessageContents contents() {
+        return services.contents();
+    }
+
+    @Produces
+    BulkJobs jobs() {
+        return services.jobs();
+    }
+
+    @PreDestroy
+    void stop() {
+        services.close();
+    }
+}
