@@ -60,7 +60,33 @@ final class FailureMatches {
                 }
             }
         }
+        List<MessageKey> unknown = keys.stream()
+                .filter(key -> !matches.containsKey(key) && !key.putTimeHash().isEmpty()).toList();
+        for (List<MessageKey> part : Sql.partition(unknown, IDS_PER_QUERY)) {
+            matchByContent(connection, part, matches);
+        }
         return matches;
+    }
+
+    /**
+     * IBM's client gives a dead letter a new id, and keeps its put time and content. These must then agree exactly, and
+     * fit one message only: no cause is better than another message's.
+     */
+    private static void matchByContent(Connection connection, List<MessageKey> keys,
+                                       Map<MessageKey, List<Long>> matches) throws SQLException {
+        Object[] putTimes = keys.stream().map(MessageKey::putTimeHash).distinct().toArray();
+        Map<String, List<Candidate>> byPutTime = Sql.query(connection, SELECT + "put_time_hash in ("
+                + Sql.placeholders(putTimes.length) + ")", Candidate::read, putTimes).stream()
+                .collect(Collectors.groupingBy(Candidate::putTime));
+        for (MessageKey key : keys) {
+            Map<String, String> traits = key.traits();
+            List<Candidate> same = byPutTime.getOrDefault(key.putTimeHash(), List.of()).stream()
+                    .filter(one -> one.differences(traits) == 0
+                            && one.traits().keySet().stream().filter(traits::containsKey).count() > 1).toList();
+            if (same.stream().map(Candidate::messageId).distinct().count() == 1) {
+                matches.put(key, closest(key, same));
+            }
+        }
     }
 
     /** For senders that give all their messages the same id. */

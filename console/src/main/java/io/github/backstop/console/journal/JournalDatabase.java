@@ -8,12 +8,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Transactions on the journal's database. Only the writer's thread opens it, so requests fail fast in an outage. */
-public final class JournalDatabase {
+final class JournalDatabase {
 
     private static final Duration FIRST_OPEN = Duration.ofSeconds(30);
 
     /** Must neither commit nor close the connection. */
-    public interface Work<T> {
+    interface Work<T> {
         T run(Connection connection) throws SQLException;
     }
 
@@ -35,7 +35,7 @@ public final class JournalDatabase {
      *
      * @throws JournalUnavailableException if the database is not open, and for every SQLException
      */
-    public <T> T transaction(Work<T> work) {
+    <T> T transaction(Work<T> work) {
         awaitFirstOpen();
         Exception reason = closedBy;
         if (reason != null) {

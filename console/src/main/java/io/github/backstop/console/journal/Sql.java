@@ -16,16 +16,16 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Runs statements with parameters that mean the same on H2 and PostgreSQL. */
-public final class Sql {
+final class Sql {
 
     /** Reads the current row. */
-    public interface RowMapper<T> {
+    interface RowMapper<T> {
         T map(ResultSet row) throws SQLException;
     }
 
     private Sql() { }
 
-    public static <T> List<T> query(Connection connection, String sql, RowMapper<T> mapper, Object... parameters)
+    static <T> List<T> query(Connection connection, String sql, RowMapper<T> mapper, Object... parameters)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
@@ -40,7 +40,7 @@ public final class Sql {
     }
 
     /** Returns the number of rows changed. */
-    public static int update(Connection connection, String sql, Object... parameters) throws SQLException {
+    static int update(Connection connection, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
             return statement.executeUpdate();
@@ -48,7 +48,7 @@ public final class Sql {
     }
 
     /** Runs the statement once for each array of parameters. */
-    public static void batch(Connection connection, String sql, List<Object[]> rows) throws SQLException {
+    static void batch(Connection connection, String sql, List<Object[]> rows) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (Object[] row : rows) {
                 bind(statement, row);
@@ -62,7 +62,7 @@ public final class Sql {
     }
 
     /** Returns {@code ?, ?, ?} for a count of three. */
-    public static String placeholders(int count) {
+    static String placeholders(int count) {
         return String.join(", ", Collections.nCopies(count, "?"));
     }
 

@@ -25,6 +25,7 @@ create index if not exists backstop_entry_kind on backstop_entry (kind, id desc)
 create index if not exists backstop_entry_port on backstop_entry (port, kind, id desc);
 create index if not exists backstop_entry_job on backstop_entry (job, kind, id desc);
 create index if not exists backstop_entry_message on backstop_entry (message_id, kind, put_time_hash);
+create index if not exists backstop_entry_put_time on backstop_entry (put_time_hash);
 
 -- The last batch of each running console, so that a commit whose answer was lost is not repeated.
 create table if not exists backstop_writer (

@@ -91,6 +91,18 @@ abstract class JournalContract {
     }
 
     @Test
+    void findsADeadLetterWithANewIdByItsPutTimeAndContent() {
+        console.ports.failed(key("ID:1", "10", "a"), 1, "a");
+        console.ports.failed(key("ID:2", "10", "twin"), 1, "one twin");
+        console.ports.failed(key("ID:3", "10", "twin"), 1, "other twin");
+        MessageKey letter = key("ID:new", "10", "a");
+
+        assertThat(console.deploy().written().causes(List.of(letter, key("ID:new", "10", "twin"),
+                key("ID:new", "10", "b"), key("ID:new", "20", "a")))).containsOnlyKeys(letter)
+                .extractingByKey(letter).extracting(JournalEntry::messageId).isEqualTo("ID:1");
+    }
+
+    @Test
     void auditsEveryIdAndPagesThroughThem() {
         List<String> ids = IntStream.range(0, 250).mapToObj(i -> "ID:" + i).toList();
         console.deploy().journal.audit(new OperatorAction("olga", "LP.ORDERS", "job-1", "deleted", ids));

@@ -41,7 +41,7 @@ final class TestConsole implements AutoCloseable {
     }
 
     static MessageKey key(int number) {
-        return key("ID:" + number, "2026010100000000", "body");
+        return key("ID:" + number, "2026010100000000", "body " + number);
     }
 
     static MessageKey key(String id, String putTime, String body) {

@@ -37,14 +37,14 @@ CREATE TABLE public.backstop_writer (
     batch bigint NOT NULL,
     written_at timestamp with time zone NOT NULL
 );
-INSERT INTO public.backstop_entry VALUES (1, 'FAILURE', '2026-01-01 00:00:00+00', 'one', 'LP.ORDERS', 'BSTP0011I', 'java.lang.IllegalStateException: no stock', '', '', 'ID:1', 'a368a59449631a3c.2f5319e1263fc950', '49631a3c', 'ORDERS', 'shop.OrderBean', 2, 'java.lang.IllegalStateException', 'shop.Stock.take(Stock.java:7)', 'java.lang.IllegalStateException: no stock
+INSERT INTO public.backstop_entry VALUES (1, 'FAILURE', '2026-01-01 00:00:00+00', 'one', 'LP.ORDERS', 'BSTP0011I', 'java.lang.IllegalStateException: no stock', '', '', 'ID:1', 'a368a59449631a3c.2f5319e1378fb2d0', '49631a3c', 'ORDERS', 'shop.OrderBean', 2, 'java.lang.IllegalStateException', 'shop.Stock.take(Stock.java:7)', 'java.lang.IllegalStateException: no stock
 	at shop.Stock.take(Stock.java:7)
 	at shop.OrderBean.onMessage(OrderBean.java:3)', NULL);
 INSERT INTO public.backstop_entry VALUES (2, 'MOVE', '2026-01-01 00:00:00+00', 'one', 'LP.ORDERS', 'BSTP0018W', 'moved', '', '', '', '', '', '', '', 0, '', '', '', NULL);
 INSERT INTO public.backstop_entry VALUES (3, 'EVENT', '2026-01-01 00:00:00+00', 'one', 'LP.ORDERS', 'BSTP0003I', 'stopped', '', '', '', '', '', '', '', 0, '', '', '', NULL);
 INSERT INTO public.backstop_entry VALUES (4, 'ACTION', '2026-01-01 00:00:00+00', 'one', 'LP.ORDERS', 'BSTP0753I', 'deleted', 'operator', 'job-1', 'ID:1', '', '', '', '', 0, '', '', '', NULL);
-INSERT INTO public.backstop_schema VALUES (1, '2026-12-25 12:03:49.00071+00');
-INSERT INTO public.backstop_writer VALUES ('0b733c91-80db-43ce-a4b3-f486d0726152', 2, '2026-12-25 12:03:49.076082+00');
+INSERT INTO public.backstop_schema VALUES (1, '2026-12-25 12:19:23.519438+00');
+INSERT INTO public.backstop_writer VALUES ('a8403087-4856-47dd-97d9-c78718fe9b0e', 2, '2026-12-25 12:19:23.742491+00');
 SELECT pg_catalog.setval('public.backstop_entry_id_seq', 4, true);
 ALTER TABLE ONLY public.backstop_entry
     ADD CONSTRAINT backstop_entry_pkey PRIMARY KEY (id);
@@ -56,3 +56,4 @@ CREATE INDEX backstop_entry_job ON public.backstop_entry USING btree (job, kind,
 CREATE INDEX backstop_entry_kind ON public.backstop_entry USING btree (kind, id DESC);
 CREATE INDEX backstop_entry_message ON public.backstop_entry USING btree (message_id, kind, put_time_hash);
 CREATE INDEX backstop_entry_port ON public.backstop_entry USING btree (port, kind, id DESC);
+CREATE INDEX backstop_entry_put_time ON public.backstop_entry USING btree (put_time_hash);

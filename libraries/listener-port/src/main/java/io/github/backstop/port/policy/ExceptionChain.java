@@ -47,7 +47,7 @@ public record ExceptionChain(List<Link> links) {
                 next = next.getCause()) {
             links.add(new Link(next.getClass().getName(), message(next), ApplicationFrames.of(next)));
         }
-        while (links.size() > 1 && isContainerWrapper(links.get(0))) {
+        while (links.size() > 1 && isContainerWrapper(links.get(0), links.get(1))) {
             links.remove(0);
         }
         if (links.size() > MAX_LINKS) {
@@ -56,9 +56,11 @@ public record ExceptionChain(List<Link> links) {
         return new ExceptionChain(links);
     }
 
-    private static boolean isContainerWrapper(Link link) {
+    private static boolean isContainerWrapper(Link link, Link cause) {
+        // Open Liberty gives its wrapper the stack of the cause.
+        boolean borrowedStack = link.frames().equals(cause.frames()) && link.message().contains("nested exception");
         return !ApplicationFrames.isApplication(link.exceptionClass())
-                && link.frames().stream().noneMatch(ApplicationFrames::isApplication);
+                && (borrowedStack || link.frames().stream().noneMatch(ApplicationFrames::isApplication));
     }
 
     private static String message(Throwable thrown) {

@@ -82,4 +82,11 @@ class ExceptionChainTest {
 
         assertThat(FailureCause.of(broken).message()).contains("getMessage threw");
     }
+
+    @Test
+    void dropsAWrapperThatBorrowedTheStackOfItsCause() {
+        Throwable liberty = at(new IllegalStateException("See nested exception", booking), "com.acme.OrderBean");
+
+        assertThat(ExceptionChain.of(liberty)).isEqualTo(ExceptionChain.of(booking));
+    }
 }
