@@ -14,10 +14,19 @@
   <name>Backstop :: Console</name>
   <description>One page and a small REST API over the listener ports of this server. It reads them by JMX alone.</description>
 
+  <properties>
+    <jte.version>3.2.5</jte.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-listener-port</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>gg.jte</groupId>
+      <artifactId>jte-runtime</artifactId>
+      <version>${jte.version}</version>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -122,6 +131,23 @@
               </artifactItems>
               <outputDirectory>${project.build.outputDirectory}/io/github/backstop/console/journal</outputDirectory>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-maven-plugin</artifactId>
+        <version>${jte.version}</version>
+        <configuration>
+          <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+          <contentType>Html</contentType>
+          <packageName>io.github.backstop.console.pages.templates</packageName>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

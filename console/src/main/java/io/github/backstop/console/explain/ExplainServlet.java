@@ -1,45 +1,50 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.explain;
 
-import io.github.backstop.console.pages.Page;
+import io.github.backstop.console.pages.html.View;
+import io.github.backstop.console.pages.html.ViewServlet;
+import io.github.backstop.console.pages.html.Visit;
 import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What would happen to poison, for a port or for values typed in. It changes nothing, so it is read by GET. */
 @WebServlet("/explain")
-public class ExplainServlet extends HttpServlet {
+public class ExplainServlet extends ViewServlet {
+
+    /** In the order of the form; the port has more, which {@code explainWith} of its MXBean takes too. */
+    public static final List<String> FIELDS = List.of("BOTHRESH", "BOQNAME", "backoutQueueReason", "DEADQ",
+            "deadLetterQueueReason", "maximumRetries", "retryCounting", "maxSequentialDeliveryFailures",
+            "maximumSessions", "engine", "backoutThreshold", "backoutRequeueQueue", "persistent", "discard",
+            "transacted", "nonASFTimeout", "MARKINT", "longestOnMessage");
 
     private static final long serialVersionUID = 1L;
 
     private final transient Explanations explanations;
 
+    /** @param answer empty until something is asked */
+    public record Page(Visit visit, Optional<Explanations.Answer> answer) {
+
+        public String inForce(String name) {
+            return answer.map(known -> known.values().get(name)).orElse("");
+        }
+    }
+
     public ExplainServlet() {
         this(Explanations.ofThisServer());
     }
 
-    ExplainServlet(Explanations explanations) {
+    public ExplainServlet(Explanations explanations) {
         this.explanations = explanations;
     }
 
     @Override
-    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String port = text(request.getParameter("port"));
+    protected View view(Visit visit) {
         Map<String, String> typed = new LinkedHashMap<>();
-        boolean asked = !port.isEmpty();
-        for (String name : ExplainPage.FIELDS) {
-            String value = request.getParameter(name);
-            asked |= value != null;
-            typed.put(name, text(value));
-        }
-        Page.send(response, ExplainPage.of(port, typed, asked ? explanations.ask(port, typed) : null));
-    }
-
-    private static String text(String parameter) {
-        return parameter == null ? "" : parameter.strip();
+        FIELDS.forEach(name -> typed.put(name, visit.get(name)));
+        return new View("explain", new Page(visit, visit.link().parameters().isEmpty() ? Optional.empty()
+                : Optional.of(explanations.ask(visit.get("port"), typed))));
     }
 }

@@ -2,6 +2,8 @@
 package io.github.backstop.console.pages;
 
 import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.pages.html.Templates;
+import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
 import io.github.backstop.console.security.Login;
@@ -24,6 +26,9 @@ public class LoginServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
 
+    /** @param problem why the last attempt failed; empty at first */
+    public record Form(String token, String problem) { }
+
     @Override
     public void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         show(request, response, "");
@@ -40,14 +45,14 @@ public class LoginServlet extends HttpServlet {
         // else another site could log a browser in as somebody whom it watches
         if (ConsoleSession.existing(request).filter(session -> session.accepts(request.getParameter("token")))
                 .isEmpty() || SameOrigin.objection(request).isPresent()) {
-            show(request, response, "This page was too old. Try again.");
+            show(request, response, "The login form has expired. Try again.");
             return;
         }
         Optional<Caller> caller = Login.with(request, text(request, "user"), text(request, "password"));
         if (caller.isEmpty()) {
             response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
-            show(request, response, "That did not work: the user is unknown, the password is another one, or the user "
-                    + "has neither of the console's roles. The server's log says which (BSTP0258W).");
+            show(request, response, "Login failed. Check the user name, the password and the user's groups. "
+                    + "The server log has the reason (BSTP0258W).");
             return;
         }
         ConsoleMessage.LOGIN.log(caller.get().at(request), caller.get().role());
@@ -63,6 +68,6 @@ public class LoginServlet extends HttpServlet {
 
     private static void show(HttpServletRequest request, HttpServletResponse response, String problem)
             throws IOException {
-        Page.send(response, LoginPage.of(ConsoleSession.of(request).token(), problem));
+        Templates.send(response, new View("login", new Form(ConsoleSession.of(request).token(), problem)));
     }
 }

@@ -50,13 +50,13 @@ public final class PortStory {
             case "OPERATOR" -> "stopped by an operator";
             case "POISON" -> "stopped by a poison message";
             case "SEQUENTIAL_FAILURES" -> "stopped: too many deliveries in a row failed";
-            case "RECOVERY_EXHAUSTED" -> "stopped: the queue manager could not be reached again";
+            case "RECOVERY_EXHAUSTED" -> "stopped: the queue manager is unreachable";
             case "INITIAL_STATE" -> "not started yet (initial state)";
-            case "NO_PLACE_FOR_MESSAGE" -> "stopped: no queue took the failing message";
-            case "CONSUMER_FAILED" -> "stopped: messages could not be got from the queue";
+            case "NO_PLACE_FOR_MESSAGE" -> "stopped: no queue accepted the failing message";
+            case "CONSUMER_FAILED" -> "stopped: cannot read from the queue";
             case "BEAN" -> "stopped by its own bean";
             case "MEMBER" -> "stopped with its cluster, by another server";
-            case "CONFIGURATION" -> "stopped: a setting is wrong";
+            case "CONFIGURATION" -> "stopped: a setting is invalid";
             case "ADAPTER_STOPPED" -> "stopped with its adapter";
             default -> "stopped by " + port.stoppedBy().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
         };
@@ -73,17 +73,15 @@ public final class PortStory {
             return capital(port.advice());
         }
         return switch (port.stoppedBy()) {
-            case "POISON" -> "Start delivers the failing message once more. If it fails again the port stops again, "
-                    + "unless its backout threshold is reached first and it is moved. Messages behind it wait. To go "
-                    + "on without it, move, skip or delete it first.";
+            case "POISON" -> "Fix the cause, or move, skip or delete the message. Then start the port. If the message "
+                    + "fails again, the port stops again.";
             case "OPERATOR", "INITIAL_STATE" -> "Messages wait on the queue until the port is started.";
             case "RECOVERY_EXHAUSTED" -> "When the queue manager is back, start the port. Messages wait meanwhile.";
             case "NO_PLACE_FOR_MESSAGE" -> "Make room on the backout or dead-letter queue, then start the port.";
             case "CONSUMER_FAILED" -> "Remove the cause that the reason code names, then start the port.";
-            case "MEMBER" -> "Look at the server that the reason names, and remove the cause there. Start starts the "
-                    + "port on this server only; on all that were stopped with it: start everywhere.";
+            case "MEMBER" -> "Fix the cause on the server that stopped first. Then start the port here, or everywhere.";
             case "CONFIGURATION" -> "Correct the setting, then start the port.";
-            case "SEQUENTIAL_FAILURES" -> "Look for what makes every message fail, then start the port.";
+            case "SEQUENTIAL_FAILURES" -> "Fix what makes every message fail, then start the port.";
             default -> "";
         };
     }

@@ -3,11 +3,7 @@ package io.github.backstop.console.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.lang.reflect.Proxy;
+import io.github.backstop.console.testing.Http;
 import java.util.Map;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -78,16 +74,10 @@ class ExplainServletTest {
     }
 
     private String get(Map<String, String> parameters) throws Exception {
-        StringWriter body = new StringWriter();
-        PrintWriter writer = new PrintWriter(body);
-        HttpServletRequest request = (HttpServletRequest) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {HttpServletRequest.class}, (self, method, arguments) ->
-                        method.getName().equals("getParameter") ? parameters.get((String) arguments[0]) : null);
-        HttpServletResponse response = (HttpServletResponse) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {HttpServletResponse.class}, (self, method, arguments) ->
-                        method.getName().equals("getWriter") ? writer : null);
-        new ExplainServlet(new Explanations(server)).doGet(request, response);
-        return body.toString();
+        Http http = Http.get("/explain", null).as(Http.VIEWER);
+        parameters.forEach(http::parameter);
+        new ExplainServlet(new Explanations(server)).doGet(http.request(), http.response());
+        return http.body.toString();
     }
 
     @Test
@@ -103,7 +93,7 @@ class ExplainServletTest {
         assertThat(get(Map.of("port", "LP: \"1\"", "BOTHRESH", "3", "BOQNAME", " ")))
                 .contains("<li>The message &lt;b&gt; goes</li>", "<li>{BOTHRESH=3}</li>",
                         "<li>NO_BACKOUT_QUEUE: none; name one</li>", "Assumed: persistent=true",
-                        "value=\"3\"", "value=\"LP: &quot;1&quot;\"", "placeholder=\"7\"");
+                        "value=\"3\"", "value=\"LP: &#34;1&#34;\"", "placeholder=\"7\"");
     }
 
     @Test

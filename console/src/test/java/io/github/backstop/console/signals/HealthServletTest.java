@@ -4,11 +4,9 @@ package io.github.backstop.console.signals;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.console.pages.PortCard;
 import io.github.backstop.console.ports.PortStory;
 import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
-import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import java.nio.charset.StandardCharsets;
@@ -45,8 +43,6 @@ class HealthServletTest {
         assertThat(http.status).isEqualTo(503);
         assertThat(http.body.toString()).contains("STALLED: the bean <b> fails");
         assertThat(Readiness.of("NONE").down(ports.list())).isEmpty();
-        assertThat(PortCard.of(ports.list().get(0), new Caller("alice", true), ""))
-                .contains("Stalled", "bean &lt;b&gt; fails");
         assertThat(Scrapes.at(ports, Instant.EPOCH))
                 .contains("backstop_port_stalled{port=\"orders\"} 1");
     }
@@ -107,8 +103,6 @@ class HealthServletTest {
                 + "again: asadmin disable shop; asadmin enable shop\"");
         PortView port = ports.list().get(0);
         assertThat(port.mayStart()).as("there is nothing to start").isFalse();
-        assertThat(PortCard.of(port, new Caller("alice", true), "")).contains("<b>Next:</b> Deploy the application "
-                + "again: asadmin disable shop; asadmin enable shop");
     }
 
     @Test

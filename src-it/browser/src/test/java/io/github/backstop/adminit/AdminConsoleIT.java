@@ -4,8 +4,6 @@ package io.github.backstop.adminit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.ibm.mq.jakarta.jms.MQConnectionFactory;
-import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.cli.BackstopCommand;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
@@ -20,61 +18,47 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An administrator who has the server's own tools, asadmin and the admin console, and Backstop's command line. */
+@ExtendWith(Installation.Shared.class)
 class AdminConsoleIT {
-    private static final Path TARGET = Path.of(System.getProperty("it.target"));
-    private static final Path ARCHIVES = TARGET.resolve("archives");
+    private static final Path TARGET = Installation.TARGET;
+    private static final Path ARCHIVES = Installation.ARCHIVES;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String PORT = "LP.ORDERS";
 
+    private static Installation installation;
     private static EmbeddedQueueManager queueManager;
     private static FullPayara server;
     private static Browser browser;
     private static Path password;
 
     @BeforeAll
-    static void install() throws Exception {
-        browser = Browser.open(TARGET.resolve("browser")); // first: it says at once what is missing
-        queueManager = EmbeddedQueueManager.named("QM1").mqsc("""
+    static void install(Installation shared) throws Exception {
+        installation = shared;
+        browser = shared.browser();
+        server = shared.server();
+        queueManager = shared.queueManager();
+        queueManager.mqsc("""
                 DEFINE QLOCAL(ORDERS)
                 DEFINE QLOCAL(ORDERS.IN)
                 DEFINE QLOCAL(ORDERS.REPLY)
-                DEFINE QLOCAL(DLQ)
-                ALTER QMGR DEADQ(DLQ)
                 DEFINE QLOCAL(RATES) MAXDEPTH(1)
                 DEFINE SUB(RATES) TOPICSTR('rates') DEST(RATES)
-                """).start();
-        server = FullPayara.start();
-        String secret = UUID.randomUUID().toString();
-        password = Files.writeString(TARGET.resolve("password.txt"), secret);
-        Path forAsadmin = Files.writeString(TARGET.resolve("asadmin.txt"), "AS_ADMIN_USERPASSWORD=" + secret);
-        server.asadmin("--passwordfile", forAsadmin.toString(), "create-file-user", "--groups", "backstop-operator",
-                "alice");
-        server.asadmin("create-resource-adapter-config", "--property", "hostName=127.0.0.1:queueManager=QM1:port="
-                + queueManager.port(), "backstop");
-        server.asadmin("deploy", ARCHIVES.resolve("backstop.rar").toString());
+                """);
+        password = Files.writeString(TARGET.resolve("password.txt"), shared.password());
         server.asadmin("create-admin-object", "--raname", "backstop", "--restype",
                 "io.github.backstop.ra.ListenerPortSettings", "--property", "maximumRetries=1", "lp/orders");
-        server.asadmin("deploy", ARCHIVES.resolve("backstop-no-rar.ear").toString());
         server.asadmin("deploy", "--type", "ejb", TARGET.resolve("backstop-admin-console-it.jar").toString());
     }
 
     @AfterAll
     static void remove() throws Exception {
-        if (server != null) {
-            server.close();
-        }
-        if (queueManager != null) {
-            queueManager.close();
-        }
-        if (browser != null) {
-            browser.close();
-        }
+        server.asadmin("undeploy", "backstop-admin-console-it");
     }
 
     private static String backstop(String... words) throws Exception {
@@ -94,12 +78,7 @@ class AdminConsoleIT {
     }
 
     private static void send(String destination, String text) throws Exception {
-        MQConnectionFactory factory = new MQConnectionFactory();
-        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
-        factory.setHostName("127.0.0.1");
-        factory.setPort(queueManager.port());
-        factory.setChannel("SYSTEM.DEF.SVRCONN");
-        try (JMSContext context = factory.createContext()) {
+        try (JMSContext context = installation.connect()) {
             context.createProducer().send(destination.startsWith("topic:") ? context.createTopic(destination)
                     : context.createQueue(destination), text);
         }
@@ -178,7 +157,7 @@ class AdminConsoleIT {
             send("topic://rates", text);
         }
         assertThat(depths()).containsExactly(1, 2);
-        logIn();
+        installation.logIn(Installation.OPERATOR, "");
         DeadLettersScreen screen = new DeadLettersScreen(browser, TARGET);
         screen.visit("http://127.0.0.1:" + server.httpPort() + "/backstop/dead-letters?name=LP.ORDERS");
         screen.awaitLetters(2, "RATES at QM1: the queue was full", "MQRC_Q_FULL 2053");
@@ -211,22 +190,10 @@ class AdminConsoleIT {
         return List.of(queueManager.queue("RATES").depth(), queueManager.queue("DLQ").depth());
     }
 
-    /** Unless an earlier test has. */
-    private void logIn() throws Exception {
-        browser.visit("http://127.0.0.1:" + server.httpPort() + "/backstop/");
-        browser.awaitTrue("the form to log in, or the ports", "return document.getElementById('password') !== null"
-                + " || document.getElementById('live') !== null");
-        browser.run("const password = document.getElementById('password'); if (password) {"
-                + "document.getElementById('user').value = 'alice'; password.value = arguments[0];"
-                + "document.querySelector('form button').click(); }", Files.readString(password));
-        browser.awaitTrue("the ports", "return document.getElementById('live') !== null");
-    }
-
     private void startInBackstopsConsole() throws Exception {
-        logIn();
-        browser.awaitTrue("the port's button", START + "return start() !== undefined && !start().disabled");
+        installation.logIn(Installation.OPERATOR, "");
         browser.photograph(TARGET.resolve("backstop-stopped.png"));
-        browser.run(START + "start().click();");
+        browser.click("[aria-label='Start LP.ORDERS']");
     }
 
     private void setMaximumRetriesInThePage(String value) throws Exception {
@@ -246,7 +213,5 @@ class AdminConsoleIT {
         browser.photograph(TARGET.resolve("admin-object-saved.png"));
     }
 
-    private static final String START = "const start = () => [...document.querySelectorAll('button')]"
-            + ".find(e => e.textContent.trim() === 'Start');";
     private static final String NAMES = "const names = () => [...document.querySelectorAll('input[type=text]')];";
 }

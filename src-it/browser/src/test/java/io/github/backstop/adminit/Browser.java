@@ -4,110 +4,160 @@ package io.github.backstop.adminit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import jakarta.json.Json;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonString;
-import jakarta.json.JsonValue;
-import java.io.StringReader;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
+import org.awaitility.core.ConditionFactory;
+import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
 
-/** Chromium without a window, by the W3C's WebDriver protocol: a few JSON requests to Debian's chromedriver. */
-final class Browser {
+/** Headless Chromium under Selenium. Browser and driver are Debian's, so Selenium Manager never runs. */
+final class Browser implements AutoCloseable {
+
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
-    private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    private final HttpClient http = HttpClient.newHttpClient();
-    private final Process driver;
-    private final String session;
+    private final ChromeDriver driver;
+    private int clicks;
 
-    private Browser(Process driver, int port, Path profile) throws Exception {
+    private Browser(ChromeDriver driver) {
         this.driver = driver;
-        var arguments = Json.createArrayBuilder();
-        List.of("--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
-                "--disable-background-networking", "--disable-component-update", "--disable-sync",
-                "--disable-dev-shm-usage", "--window-size=1400,1000", "--user-data-dir=" + profile)
-                .forEach(arguments::add);
-        // the admin console embeds pages from its vendor's site
-        arguments.add("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1").add("--no-proxy-server");
-        if (System.getProperty("user.name").equals("root")) {
-            arguments.add("--no-sandbox"); // Chromium does not start as root with its sandbox
-        }
-        String root = "http://127.0.0.1:" + port + "/session";
-        JsonObject answer = send(root, Json.createObjectBuilder().add("capabilities", Json.createObjectBuilder()
-                .add("alwaysMatch", Json.createObjectBuilder().add("browserName", "chrome").add("goog:chromeOptions",
-                        Json.createObjectBuilder().add("binary", CHROMIUM.toString()).add("args", arguments)))).build())
-                .asJsonObject();
-        session = root + "/" + answer.getString("sessionId");
+        resize(1440, 900);
     }
 
-    /** @param directory receives its profile and its log */
-    static Browser open(Path directory) throws Exception {
+    /** @param directory receives the profile and the log */
+    static Browser open(Path directory) throws IOException {
         for (Path needed : List.of(CHROMIUM, DRIVER)) {
             assertThat(Files.isExecutable(needed)).as("%s is missing, and without it this profile cannot run: as root, "
                     + "apt-get install chromium chromium-driver", needed).isTrue();
         }
         Files.createDirectories(directory);
-        Path log = directory.resolve("chromedriver.log");
-        Process driver = new ProcessBuilder(DRIVER.toString(), "--port=0").redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start();
-        Matcher[] started = new Matcher[1];
-        await().atMost(PATIENCE).until(() -> (started[0] = STARTED.matcher(Files.readString(log))).find());
-        return new Browser(driver, Integer.parseInt(started[0].group(1)),
-                Files.createTempDirectory(directory, "profile"));
+        ChromeOptions options = new ChromeOptions().setBinary(CHROMIUM.toFile()).addArguments("--headless",
+                "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
+                "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
+                "--user-data-dir=" + Files.createTempDirectory(directory, "profile"));
+        // the admin console embeds pages from its vendor's site
+        options.addArguments("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--no-proxy-server");
+        if (System.getProperty("user.name").equals("root")) {
+            options.addArguments("--no-sandbox"); // Chromium does not start as root with its sandbox
+        }
+        return new Browser(new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER.toFile())
+                .withTimeout(PATIENCE).withLogFile(directory.resolve("chromedriver.log").toFile()).build(), options));
     }
 
-    void visit(String url) throws Exception {
-        send(session + "/url", Json.createObjectBuilder().add("url", url).build());
+    void visit(String url) {
+        driver.get(url);
+    }
+
+    void reload() {
+        driver.navigate().refresh();
+    }
+
+    String url() {
+        return driver.getCurrentUrl();
+    }
+
+    String title() {
+        return driver.getTitle();
+    }
+
+    String source() {
+        return driver.getPageSource();
+    }
+
+    void deleteCookies() {
+        driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+    }
+
+    void resize(int width, int height) {
+        driver.executeCdpCommand("Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    /** Returns the directory that receives downloads from now on. */
+    Path downloadBelow(Path parent) throws IOException {
+        Path directory = Files.createTempDirectory(parent, "downloads");
+        driver.executeCdpCommand("Browser.setDownloadBehavior",
+                Map.of("behavior", "allow", "downloadPath", directory.toString()));
+        return directory;
+    }
+
+    void click(String selector) {
+        click(By.cssSelector(selector));
+    }
+
+    /** Clicks with the mouse, once the element is visible, enabled and not covered. */
+    void click(By element) {
+        patiently("a click on " + element).untilAsserted(() -> {
+            assertThat(run("return document.readyState")).isEqualTo("complete");
+            WebElement found = driver.findElement(element);
+            assertThat(found.isEnabled()).isTrue();
+            found.click();
+        });
+        clicks++;
+    }
+
+    int clicks() {
+        return clicks;
+    }
+
+    /** Replaces the content of a field. */
+    void type(String selector, CharSequence... keys) {
+        patiently("the field " + selector).untilAsserted(() -> driver.findElement(By.cssSelector(selector)).clear());
+        driver.findElement(By.cssSelector(selector)).sendKeys(keys);
+    }
+
+    /** The text of each visible match, read in one step because the page refreshes itself. */
+    List<String> texts(String selector) {
+        return ((List<?>) run("return [...document.querySelectorAll(arguments[0])].filter(e => e.checkVisibility())"
+                + ".map(e => e.innerText.trim())", selector)).stream().map(String::valueOf).toList();
+    }
+
+    void awaitText(String selector, String... parts) {
+        patiently(selector).untilAsserted(() -> assertThat(String.join("\n", texts(selector))).contains(parts));
+    }
+
+    void awaitCount(String selector, int count) {
+        patiently(selector).untilAsserted(() -> assertThat(texts(selector)).hasSize(count));
     }
 
     /** The result of a function's body, in the page. */
-    JsonValue run(String script, String... arguments) throws Exception {
-        return send(session + "/execute/sync", Json.createObjectBuilder().add("script", script)
-                .add("args", Json.createArrayBuilder(List.of(arguments))).build());
+    Object run(String script, Object... arguments) {
+        return driver.executeScript(script, arguments);
     }
 
     /** Waits until the function's body returns true, whatever page the browser is on meanwhile. */
-    void awaitTrue(String what, String script, String... arguments) {
-        await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).ignoreExceptions()
-                .until(() -> run(script, arguments) == JsonValue.TRUE);
+    void awaitTrue(String what, String script, Object... arguments) {
+        patiently(what).until(() -> Boolean.TRUE.equals(run(script, arguments)));
     }
 
-    void photograph(Path file) throws Exception {
-        JsonValue image = request(HttpRequest.newBuilder(URI.create(session + "/screenshot")).GET());
-        Files.write(file, Base64.getDecoder().decode(((JsonString) image).getString()));
+    /** Script errors, policy violations and failed requests since the last call. */
+    List<String> errors() {
+        return driver.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage).toList();
     }
 
-    private JsonValue send(String url, JsonObject body) throws Exception {
-        return request(HttpRequest.newBuilder(URI.create(url)).header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(body.toString())));
+    void photograph(Path file) throws IOException {
+        Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
     }
 
-    private JsonValue request(HttpRequest.Builder request) throws Exception {
-        HttpResponse<String> answer = http.send(request.timeout(PATIENCE).build(), BodyHandlers.ofString());
-        JsonValue value = Json.createReader(new StringReader(answer.body())).readObject().get("value");
-        assertThat(answer.statusCode()).as(String.valueOf(value)).isEqualTo(200);
-        return value;
+    private static ConditionFactory patiently(String what) {
+        return await(what).atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(250))
+                .ignoreExceptionsInstanceOf(WebDriverException.class);
     }
 
-    void close() throws Exception {
-        try {
-            request(HttpRequest.newBuilder(URI.create(session)).DELETE());
-        } finally {
-            driver.destroy();
-        }
+    @Override
+    public void close() {
+        driver.quit();
     }
 }

@@ -5,10 +5,6 @@ import java.nio.file.Path;
 
 /** The console's page of dead letters, as somebody uses it; each step leaves a picture. */
 final class DeadLettersScreen {
-    private static final String CONTAINS = "const has = (selector, text) => {"
-            + " const e = document.querySelector(selector);"
-            + " return e !== null && !e.hidden && e.innerText.includes(text); };";
-
     private final Browser browser;
     private final Path pictures;
     private int picture;
@@ -24,45 +20,42 @@ final class DeadLettersScreen {
     }
 
     private void awaitText(String selector, String... texts) throws Exception {
-        for (String text : texts) {
-            browser.awaitTrue(text + " in " + selector, CONTAINS + "return has(arguments[0], arguments[1]);", selector,
-                    text);
-        }
+        browser.awaitText(selector, texts);
         browser.photograph(pictures.resolve("dead-letters-" + ++picture + ".png"));
     }
 
     /** So many in the list, which has the texts. */
     void awaitLetters(int count, String... texts) throws Exception {
-        browser.awaitTrue(count + " dead letters", "return document.querySelectorAll('.messages > li').length == "
-                + "arguments[0] && document.querySelector('#messages-list').children.length > 0;",
-                String.valueOf(count));
-        awaitText("#messages-list", texts);
+        browser.awaitCount("#list tbody tr", count);
+        awaitText("#list", texts);
     }
 
     /** Looks into the first one. */
     void open(String... texts) throws Exception {
-        browser.run("document.querySelector('[data-open]').click();");
-        awaitText("#message-view", texts);
+        String list = browser.url();
+        browser.click("#list tbody a");
+        awaitText("main", texts);
+        browser.visit(list);
     }
 
     void sendFirstBack(String said) throws Exception {
-        browser.run("document.querySelector('[data-action=redrive]').click();");
+        browser.click("[data-action=redrive]");
         awaitText("#toast", said);
     }
 
     void fill(String field, String value) throws Exception {
-        browser.run("document.getElementById(arguments[0]).value = arguments[1];", field, value);
+        browser.type("#" + field, value);
     }
 
     void click(String action) throws Exception {
-        browser.run("document.querySelector('[data-action=' + arguments[0] + ']').click();", action);
+        browser.click("[data-action=" + action + "]");
     }
 
     /** All that match, and says that it is meant. */
     void sendBack() throws Exception {
         click("redrive-all");
         browser.photograph(pictures.resolve("dead-letters-question-" + ++picture + ".png"));
-        browser.run("document.getElementById('confirm-yes').click();");
+        browser.click("#confirm-yes");
     }
 
     void awaitAnswer(String said) throws Exception {

@@ -60,6 +60,11 @@ final class FullPayara {
         return server;
     }
 
+    void restart() throws Exception {
+        close();
+        asadmin("start-domain", "--domaindir", domains.toString(), "domain1");
+    }
+
     int httpPort() {
         return ports.get("8080");
     }

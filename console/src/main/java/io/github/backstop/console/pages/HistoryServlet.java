@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages;
+
+import io.github.backstop.console.journal.HistoryQuery;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.journal.JournalStatus;
+import io.github.backstop.console.pages.html.Link;
+import io.github.backstop.console.pages.html.View;
+import io.github.backstop.console.pages.html.ViewServlet;
+import io.github.backstop.console.pages.html.Visit;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The journal: port events, the audit of operators' actions, and failed deliveries. */
+@WebServlet("/history")
+public class HistoryServlet extends ViewServlet {
+
+    private static final long serialVersionUID = 1L;
+    private static final int PAGE_SIZE = 100;
+
+    @Inject transient Journal journal;
+
+    /** @param older the next page, if there is one */
+    public record Page(Visit visit, List<JournalEntry> entries, Optional<Link> older, JournalStatus journal) { }
+
+    @Override
+    protected View view(Visit visit) {
+        String kind = visit.choice("kind", "", "EVENT", "ACTION", "FAILURE", "MOVE");
+        String before = visit.get("before");
+        if (!before.matches("\\d{0,18}")) {
+            throw new IllegalArgumentException("before must be the number of an entry.");
+        }
+        List<JournalEntry> found = journal.history(new HistoryQuery(PAGE_SIZE + 1, visit.get("port"),
+                kind.isEmpty() ? Set.of() : Set.of(JournalEntry.Kind.valueOf(kind)), visit.get("messageId"),
+                visit.get("job"), before.isEmpty() ? Long.MAX_VALUE : Long.parseLong(before)));
+        Optional<Link> older = found.size() <= PAGE_SIZE ? Optional.empty()
+                : Optional.of(visit.link().with("before", String.valueOf(found.get(PAGE_SIZE - 1).id())));
+        return new View("history", new Page(visit, found.stream().limit(PAGE_SIZE).toList(), older, journal.status()));
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.body;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A message body in the form that the reader chose.
+ *
+ * @param mode    one of {@code modes}: formatted, text or hex
+ * @param charset empty if the provider has already decoded the text
+ */
+public record BodyView(String mode, List<String> modes, String charset, List<Token> tokens) {
+
+    /** How much of a body a page reads unless it is asked for more. */
+    public static final int PREVIEW_BYTES = 65_536;
+
+    private static final List<String> CODE_PAGES = List.of("UTF-8", "UTF-16BE", "UTF-16LE", "ISO-8859-1",
+            "windows-1250", "windows-1251", "windows-1252", "IBM850", "IBM037", "IBM273", "IBM277", "IBM278", "IBM280",
+            "IBM284", "IBM285", "IBM297", "IBM500", "IBM1047", "IBM01140", "x-IBM930", "Shift_JIS", "GB18030");
+
+    /** An empty mode picks the most readable one. */
+    public static BodyView of(byte[] bytes, String charsetName, String mode) {
+        Charset charset = charset(charsetName);
+        String text = new String(bytes, charset);
+        boolean hex = mode.equals("hex") || (mode.isEmpty() && isBinary(text));
+        BodyView decoded = of(text, mode);
+        return new BodyView(hex ? "hex" : decoded.mode, Stream.concat(decoded.modes.stream(), Stream.of("hex"))
+                .toList(), charset.name(), hex ? List.of(Token.plain(HexDump.of(bytes, charset))) : decoded.tokens);
+    }
+
+    public static BodyView of(String text, String mode) {
+        List<Token> formatted = layout(text.substring(0, Math.min(text.length(), PREVIEW_BYTES)));
+        List<String> modes = formatted.isEmpty() ? List.of("text") : List.of("formatted", "text");
+        return formatted.isEmpty() || mode.equals("text") || text.length() > PREVIEW_BYTES
+                ? new BodyView("text", modes, "", List.of(Token.plain(text)))
+                : new BodyView("formatted", modes, "", formatted);
+    }
+
+    public List<String> codePages() {
+        return Stream.concat(CODE_PAGES.stream(), Stream.of(charset)).distinct().filter(Charset::isSupported).toList();
+    }
+
+    private static List<Token> layout(String text) {
+        String document = (text.startsWith("\ufeff") ? text.substring(1) : text).strip();
+        if (document.startsWith("<")) {
+            return XmlLayout.of(document);
+        }
+        return document.startsWith("{") || document.startsWith("[") ? JsonLayout.of(document) : List.of();
+    }
+
+    /** The last character does not count: the preview may have cut it. */
+    private static boolean isBinary(String text) {
+        return text.chars().limit(Math.max(1, text.length() - 1))
+                .anyMatch(c -> c == 0xfffd || (Character.isISOControl(c) && !Character.isWhitespace(c)));
+    }
+
+    private static Charset charset(String name) {
+        try {
+            return name.isEmpty() ? StandardCharsets.UTF_8 : Charset.forName(name);
+        } catch (IllegalArgumentException unknown) {
+            throw new IllegalArgumentException("Unknown code page " + name + ".", unknown);
+        }
+    }
+}

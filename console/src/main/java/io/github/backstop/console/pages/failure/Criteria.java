@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.failure;
+
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.FailureGroup;
+import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.pages.html.Link;
+import io.github.backstop.console.pages.html.Visit;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** The parameters of a URL that select failed messages. They have the same names as in the REST API. */
+public record Criteria(Link link) {
+
+    private static final List<String> NAMES = List.of("port", "queue", "place", "group", "messageId", "correlationId",
+            "from", "to", "property", "body", "text");
+
+    static Criteria of(Visit visit) {
+        Link link = Link.to("messages");
+        for (String name : NAMES) {
+            link = link.with(name, visit.get(name));
+        }
+        return new Criteria(link);
+    }
+
+    public boolean hasAny(String... names) {
+        return Arrays.stream(names).anyMatch(link.parameters()::containsKey);
+    }
+
+    /** Returns the page that asks before acting on every match. Acting on everything takes a parameter of its own. */
+    public Link confirmation() {
+        return link.at("confirm").with("all", link.parameters().isEmpty() ? "true" : "");
+    }
+
+    MessageQuery query() {
+        return new MessageQuery(link.get("port"), link.get("queue"), link.get("place"), link.get("group"),
+                link.get("messageId"), link.get("correlationId"), time("from"), time("to"), link.get("property"),
+                link.get("body"), link.get("text"));
+    }
+
+    Optional<FailureGroup> group(FailedMessages messages) {
+        return hasAny("group") ? messages.groups(link.get("port")).groups().stream()
+                .filter(group -> group.id().equals(link.get("group"))).findFirst() : Optional.empty();
+    }
+
+    private Optional<Instant> time(String name) {
+        try {
+            return hasAny(name) ? Optional.of(Instant.parse(link.get(name))) : Optional.empty();
+        } catch (DateTimeParseException invalid) {
+            throw new IllegalArgumentException(name + " must be a time such as 2026-01-31T08:00:00Z.", invalid);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.failure;
+
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.FailureGroup;
+import io.github.backstop.console.failures.JobPlan;
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.pages.html.Link;
+import io.github.backstop.console.pages.html.View;
+import io.github.backstop.console.pages.html.ViewServlet;
+import io.github.backstop.console.pages.html.Visit;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
+import java.util.List;
+import java.util.Optional;
+
+/** Bulk jobs: the question before one starts, its progress, and the list of recent ones. */
+@WebServlet({"/confirm", "/job", "/jobs"})
+public class JobsServlet extends ViewServlet {
+
+    private static final long serialVersionUID = 1L;
+
+    @Inject transient BulkJobs jobs;
+    @Inject transient FailedMessages messages;
+
+    /**
+     * What an action would do.
+     *
+     * @param selection the API's parameters for exactly the messages that the plan counts
+     */
+    public record Confirmation(Visit visit, String verb, Criteria criteria, Optional<FailureGroup> group, JobPlan plan,
+            Link selection) { }
+
+    /** Newest first. */
+    public record Recent(Visit visit, List<JobPage> jobs) { }
+
+    @Override
+    protected View view(Visit visit) {
+        return switch (visit.link().path()) {
+            case "confirm" -> new View("job/confirm", confirmation(visit));
+            case "job" -> new View("job/page", new JobPage(visit, jobs.status(visit.get("id"))));
+            default -> new View("job/list",
+                    new Recent(visit, jobs.list().stream().map(job -> new JobPage(visit, job)).toList()));
+        };
+    }
+
+    private Confirmation confirmation(Visit visit) {
+        String verb = visit.choice("verb", "resend", "move", "export", "delete");
+        visit.requester().requireOperator(verb + " messages");
+        Criteria criteria = Criteria.of(visit);
+        List<String> ids = visit.link().all("id");
+        boolean matching = !criteria.link().parameters().isEmpty() || visit.get("all").equals("true");
+        if (matching != ids.isEmpty()) {
+            throw new IllegalArgumentException("Select either messages, or a group or search.");
+        }
+        Selection selection = matching ? new Selection.Matching(criteria.query(), Optional.empty())
+                : new Selection.Ids(ids);
+        // only a resend knows its targets yet; the others need just the count, as a delete does
+        JobRequest.Action planned = verb.equals("resend") ? JobRequest.Action.RESEND : JobRequest.Action.DELETE;
+        JobPlan plan = jobs.plan(new JobRequest(planned, selection, "", 0, 0, true, false), visit.requester());
+        return new Confirmation(visit, verb, criteria, criteria.group(messages), plan, matching
+                ? criteria.confirmation().with("asOf", plan.asOf().toString()) : Link.to("confirm").with("id", ids));
+    }
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.failure;
+
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.failures.MessageDetail;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.pages.body.BodyView;
+import io.github.backstop.console.pages.body.EditableText;
+import io.github.backstop.console.pages.html.Format;
+import io.github.backstop.console.pages.html.View;
+import io.github.backstop.console.pages.html.ViewServlet;
+import io.github.backstop.console.pages.html.Visit;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
+import java.util.List;
+import java.util.Optional;
+
+/** One failed message, to read or to edit. */
+@WebServlet({"/message", "/edit"})
+public class MessageServlet extends ViewServlet {
+
+    private static final long serialVersionUID = 1L;
+
+    @Inject transient MessageContents contents;
+    @Inject transient BulkJobs jobs;
+    @Inject transient Journal journal;
+
+    /** @param attempts the failed deliveries, newest first; empty while the journal is unavailable */
+    public record Page(Visit visit, MessageDetail detail, BodyView body, Optional<List<JournalEntry>> attempts,
+            boolean editable) { }
+
+    /** @param text empty if only a file can replace the body */
+    public record Editor(Visit visit, FailedMessage message, Optional<EditableText> text) { }
+
+    @Override
+    protected View view(Visit visit) {
+        return visit.link().path().equals("edit") ? new View("failure/edit", editor(visit))
+                : new View("failure/message", page(visit));
+    }
+
+    private Page page(Visit visit) {
+        boolean whole = visit.choice("whole", "false", "true").equals("true");
+        String mode = whole ? visit.choice("view", "text") : visit.choice("view", "", "formatted", "text", "hex");
+        MessageDetail detail = contents.read(visit.get("id"),
+                whole ? MessageContents.MAX_BODY_BYTES : BodyView.PREVIEW_BYTES, visit.requester());
+        String charset = Format.or(visit.get("charset"), detail.content().charset());
+        return new Page(visit, detail, BodyView.of(detail.content().bytes(), charset, mode), attempts(detail),
+                jobs.isEditEnabled());
+    }
+
+    private Optional<List<JournalEntry>> attempts(MessageDetail detail) {
+        try {
+            return Optional.of(journal.failures(detail.journalKey()));
+        } catch (JournalUnavailableException unavailable) {
+            return Optional.empty();
+        }
+    }
+
+    private Editor editor(Visit visit) {
+        visit.requester().requireOperator("edit messages");
+        if (!jobs.isEditEnabled()) {
+            throw new SecurityException("Editing is turned off. Set the system property backstop.messages.edit=true.");
+        }
+        MessageDetail detail = contents.read(visit.get("id"), MessageContents.MAX_BODY_BYTES, visit.requester());
+        return new Editor(visit, detail.message(), EditableText.of(detail.content()));
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.html;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Numbers and names as the pages write them. */
+public final class Format {
+
+    private static final Pattern PACKAGE = Pattern.compile("^(?:[a-z]\\w*+\\.)++(?=[A-Z])");
+
+    private Format() { }
+
+    public static String number(long value) {
+        return String.format(Locale.ENGLISH, "%,d", value);
+    }
+
+    public static String count(long value, String noun) {
+        return number(value) + ' ' + noun + (value == 1 ? "" : "s");
+    }
+
+    public static String size(int bytes) {
+        if (bytes < 10_000) {
+            return bytes < 0 ? "unknown size" : count(bytes, "byte");
+        }
+        return bytes < 1_000_000 ? bytes / 1000 + " kB" : String.format(Locale.ENGLISH, "%.1f MB", bytes / 1e6);
+    }
+
+    public static String age(Instant since) {
+        Duration age = Duration.between(since, Instant.now());
+        if (age.toHours() >= 2) {
+            return age.toDays() >= 2 ? age.toDays() + " d" : age.toHours() + " h";
+        }
+        return age.toMinutes() >= 1 ? age.toMinutes() + " min" : Math.max(0, age.toSeconds()) + " s";
+    }
+
+    /** Removes the package from a text that starts with a class name. */
+    public static String unqualified(String text) {
+        return PACKAGE.matcher(text).replaceFirst("");
+    }
+
+    /** The ids of one queue manager differ only at their end. */
+    public static String shortId(String id) {
+        return id.length() <= 24 ? id : "…" + id.substring(id.length() - 16);
+    }
+
+    public static String or(String text, String ifEmpty) {
+        return text.isBlank() ? ifEmpty : text;
+    }
+
+    /** Returns {@code DEAD_LETTER} as "Dead letter". */
+    public static String label(String constant) {
+        return constant.charAt(0) + constant.substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.port;
+
+import io.github.backstop.console.pages.html.Link;
+import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.text.ShortText;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import javax.management.openmbean.CompositeData;
+
+/** @param tab INPUT, BACKOUT, DEAD_LETTER, events or settings */
+public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> events, List<Setting> settings) {
+
+    /** A setting in force, and where its value came from. */
+    public record Setting(String name, String value, String source, String meaning) {
+
+        static Setting of(CompositeData data) {
+            return new Setting((String) data.get("name"), ShortText.cut((String) data.get("value")),
+                    (String) data.get("source"), (String) data.get("meaning"));
+        }
+
+        public boolean isDefault() {
+            return source.equals("default");
+        }
+    }
+
+    static PortPage of(Visit visit, PortRow row, Ports ports) {
+        String tab = visit.choice("tab", "INPUT", "BACKOUT", "DEAD_LETTER", "events", "settings");
+        return new PortPage(visit, row, tab,
+                tab.equals("events") ? Arrays.stream(ports.history(row.name())).map(PortEvent::of).toList() : List.of(),
+                tab.equals("settings") ? Arrays.stream(ports.settings(row.name())).map(Setting::of)
+                        .sorted(Comparator.comparing(Setting::isDefault)).toList() : List.of());
+    }
+
+    public String title() {
+        return (row.isDown() ? row.state() + ": " : "") + row.name();
+    }
+
+    /** Returns where the messages of the tab are loaded from. */
+    public Optional<Link> list() {
+        return switch (tab) {
+            case "events", "settings" -> Optional.empty();
+            case "INPUT" -> Optional.of(Link.to("port/messages").with("name", row.name()));
+            default -> Optional.of(Link.to("messages").with("port", row.name()).with("place", tab));
+        };
+    }
+}

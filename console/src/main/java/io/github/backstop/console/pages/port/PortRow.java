@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.port;
+
+import io.github.backstop.console.failures.FailureGroup;
+import io.github.backstop.console.failures.FailureOverview;
+import io.github.backstop.console.pages.html.Format;
+import io.github.backstop.console.ports.PortSignals;
+import io.github.backstop.console.ports.PortStory;
+import io.github.backstop.console.ports.PortView;
+import io.github.backstop.console.ports.QueueSignal;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A port with its queues and its recent activity.
+ *
+ * @param counts  its own failed messages, also on shared queues; empty until the queues have been read
+ * @param cause   the largest group of those
+ * @param handled what an operator has done with the message that stopped the port; empty if nothing
+ */
+public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> counts, Optional<FailureGroup> cause,
+        ActivityChart chart, String handled) {
+
+    public PortView port() {
+        return signals.view();
+    }
+
+    public String name() {
+        return port().name();
+    }
+
+    public MessageCount waiting() {
+        return MessageCount.of(signals.input());
+    }
+
+    public MessageCount backedOut() {
+        return counts.map(own -> MessageCount.of(own.backedOut() + own.unattributed()))
+                .orElseGet(() -> MessageCount.of(signals.backout()));
+    }
+
+    public MessageCount deadLettered() {
+        return counts.map(own -> MessageCount.of(own.deadLettered())).orElse(MessageCount.UNKNOWN);
+    }
+
+    public long failed() {
+        return Math.max(0, backedOut().value()) + Math.max(0, deadLettered().value());
+    }
+
+    /** Returns the time of the oldest waiting or failed message. */
+    public Optional<Instant> oldest() {
+        Optional<Instant> failed = counts.map(FailureOverview.PortCounts::oldest)
+                .orElseGet(() -> signals.backout().map(QueueSignal::oldest));
+        return Stream.concat(failed.stream(), signals.input().map(QueueSignal::oldest).stream())
+                .min(Comparator.naturalOrder());
+    }
+
+    public String state() {
+        return hasProblem() ? "Problem" : PortStory.state(port());
+    }
+
+    /** A running port with failed messages is not green. */
+    public String tone() {
+        String look = PortStory.look(port());
+        return look.equals("started") && (hasProblem() || failed() > 0) ? "warn" : look;
+    }
+
+    /** Returns whether it delivers nothing although nobody asked for that. */
+    public boolean isDown() {
+        return tone().equals("stopped") || port().state().equals("RECOVERING");
+    }
+
+    public boolean needsAttention() {
+        return isDown() || hasProblem() || failed() > 0;
+    }
+
+    /** Returns why the port is not simply running, or an empty string. */
+    public String headline() {
+        if (!handled.isEmpty()) {
+            return "Ready to start";
+        }
+        String stop = port().isStarting() ? "" : PortStory.stoppedBy(port());
+        String text = Format.or(stop, port().isStarted() ? port().problem() : PortStory.reason(port()));
+        return text.isEmpty() ? "" : PortStory.capital(text);
+    }
+
+    /** Returns what the headline has not said. */
+    public String reason() {
+        String reason = PortStory.reason(port());
+        return port().isStarted() || reason.equalsIgnoreCase(headline()) ? "" : reason;
+    }
+
+    public boolean isBlocked() {
+        return port().hasMessageInItsWay() && handled.isEmpty();
+    }
+
+    /** The provider's client does not report the messages that it moves. */
+    public boolean countsMoves() {
+        return port().mover().engine().equals("BACKSTOP");
+    }
+
+    private boolean hasProblem() {
+        return port().isStarted() && !port().stalled() && !port().problem().isEmpty();
+    }
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.port;
+
+import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.ports.Ports;
+import java.util.Arrays;
+import java.util.List;
+import javax.management.openmbean.CompositeData;
+
+/** The first messages of one of a port's queues. */
+public record QueueHead(Visit visit, String place, List<Row> rows) {
+
+    public static final int SIZE = 50;
+
+    /** One message. Strings are empty where the provider has no value. */
+    public record Row(String id, String putTime, int backoutCount, int length, String format, boolean persistent,
+            String origin) {
+
+        static Row of(CompositeData data) {
+            return new Row((String) data.get("messageId"), (String) data.get("putTime"),
+                    (Integer) data.get("backoutCount"), (Integer) data.get("length"), (String) data.get("format"),
+                    (Boolean) data.get("persistent"), data.containsKey("origin") ? (String) data.get("origin") : "");
+        }
+    }
+
+    static QueueHead of(Visit visit, String place, Ports ports) {
+        return new QueueHead(visit, place, Arrays.stream(ports.messages(visit.get("name"), place, SIZE)).map(Row::of)
+                .toList());
+    }
+}

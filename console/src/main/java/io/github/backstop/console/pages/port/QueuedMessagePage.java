@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.port;
+
+import io.github.backstop.console.failures.MessageContent;
+import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.pages.body.BodyView;
+import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.text.ShortText;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import javax.management.openmbean.CompositeData;
+import javax.management.openmbean.TabularData;
+
+/** A message that is read through its port: usually one that waits on the input queue. */
+public record QueuedMessagePage(Visit visit, String place, List<MessageContent.Header> headers, BodyView body,
+        boolean complete, Optional<LastFailure> failure) {
+
+    /** What the port remembers of the message's failed deliveries. */
+    public record LastFailure(int deliveryCount, String cause, List<String> times) {
+
+        static LastFailure of(CompositeData data) {
+            return new LastFailure((Integer) data.get("deliveryCount"),
+                    FailureLines.of(ShortText.cut((String) data.get("cause"))), List.of((String[]) data.get("times")));
+        }
+    }
+
+    static QueuedMessagePage of(Visit visit, String place, Ports ports) {
+        String port = visit.get("name");
+        String id = visit.get("id");
+        CompositeData message = ports.message(port, place, id, visit.operator() ? BodyView.PREVIEW_BYTES : 0)
+                .orElseThrow(() -> new NoSuchElementException("Message " + id
+                        + " has left this queue or is being delivered."));
+        if (visit.operator()) {
+            ConsoleMessage.BODY_READ.log(visit.requester().name(), id, port);
+        }
+        List<MessageContent.Header> headers = ((TabularData) message.get("headers")).values().stream()
+                .map(CompositeData.class::cast)
+                .map(row -> new MessageContent.Header((String) row.get("key"), Objects.toString(row.get("value"), "")))
+                .toList();
+        return new QueuedMessagePage(visit, place, headers, body(visit, message), (Boolean) message.get("whole"),
+                ports.failure(port, id).map(LastFailure::of));
+    }
+
+    private static BodyView body(Visit visit, CompositeData message) {
+        String body = (String) message.get("body");
+        String mode = visit.choice("view", "", "formatted", "text", "hex");
+        return (Boolean) message.get("text") ? BodyView.of(body, mode)
+                : BodyView.of(HexFormat.ofDelimiter(" ").parseHex(body), visit.get("charset"), mode);
+    }
+}

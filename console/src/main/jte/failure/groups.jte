@@ -1,0 +1,55 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.FailureGroup
+@import io.github.backstop.console.pages.failure.FailuresServlet
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.html.Visit
+@import java.util.List
+@param FailuresServlet.Groups page
+!{Visit visit = page.visit();}
+!{List<FailureGroup> groups = page.found().groups();}
+!{String title = Format.count(page.found().total(), "failed message");}
+@template.layout.page(visit = visit, title = title, section = "failures", content = @`
+  @template.failure.heading(visit)
+  <div id="live" data-part="${visit.link().href()}" data-title="${title}">
+    @template.part.journal(page.journal())
+    @template.part.freshness(page.found().freshness())
+    <div class="card">
+      @if(groups.isEmpty())
+        <p class="empty">No messages found on backout or dead-letter queues.</p>
+      @else
+        <table class="groups">
+          <thead>
+            <tr><th class="number">Messages</th><th>Cause</th><th>Where</th><th>First</th><th>Last</th><td></td></tr>
+          </thead>
+          <tbody>
+          @for(FailureGroup group : groups)
+            !{Link members = Link.to("messages").with("port", visit.get("port")).with("group", group.id());}
+            <tr data-key="${group.id()}">
+              <td class="number count">${Format.number(group.count())}</td>
+              <td class="fill">
+                <a class="cause" href="${members.href()}">${group.cause().title()}</a>
+                <span class="clip" title="${group.example()}">${group.example()}</span>
+                <code class="clip quiet" title="${group.cause().frame()}">${group.cause().frame()}</code>
+                <p class="quiet">${group.cause().isKnown() ? group.cause().advice()
+                    : "The journal has no failure for these messages."}</p>
+              </td>
+              <td class="tight">
+                @for(List<String> names : List.of(group.ports(), group.queues()))
+                  <span class="clip where" title="${String.join(", ", names)}">${String.join(", ", names)}</span>
+                @endfor
+              </td>
+              <td data-label="First">@template.part.time(group.oldest())</td>
+              <td data-label="Last">@template.part.time(group.newest())</td>
+              <td>
+                @if(visit.operator())<p class="buttons">@template.failure.actions(members.at("confirm"))</p>@endif
+              </td>
+            </tr>
+          @endfor
+          </tbody>
+        </table>
+        <p class="heading quiet">${title} in ${Format.count(groups.size(), "group")}</p>
+      @endif
+    </div>
+  </div>
+`)

@@ -1,0 +1,56 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.FailedMessage
+@import io.github.backstop.console.failures.MessageContent
+@import io.github.backstop.console.pages.failure.MessageServlet
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.html.Visit
+@param MessageServlet.Page page
+!{Visit visit = page.visit();}
+!{FailedMessage message = page.detail().message();}
+!{MessageContent content = page.detail().content();}
+!{Link self = Link.to("message").with("id", message.id());}
+@template.layout.page(visit = visit, title = "Message", section = "failures", content = @`
+  <p class="crumbs"><a href="failures">Failed messages</a>
+    @if(!message.port().isEmpty())
+      / <a href="${Link.to("failures").with("port", message.port()).href()}">${message.port()}</a>
+    @endif
+  </p>
+  <div class="heading">
+    <h1>${message.deadLetter() ? "Dead letter" : "Message"}</h1>
+    <code class="quiet wrap">${message.messageId()}</code>
+    <p class="buttons">
+      <a class="button" href="${Link.to("history").with("messageId", page.detail().journalKey().messageId()).href()}"
+      >History</a>
+      @if(visit.operator())
+        @if(page.editable())<a class="button" href="${self.at("edit").href()}">Edit and resend</a>@endif
+        @template.failure.actions(self.at("confirm"))
+      @endif
+    </p>
+  </div>
+  <div class="columns">
+    <div>
+      @template.failure.cause(message.cause(), page.attempts())
+      @template.part.body(visit, page.body(), @`
+        @if(!content.isComplete())The first ${Format.size(content.body().limit())} of@endif
+        ${Format.size(content.bodyLength())}, CCSID ${content.ccsid()} ·
+        @if(!content.isComplete() && !visit.get("whole").equals("true"))
+          <a href="${visit.link().with("view", "text").with("whole", "true").href()}#body">Show more</a> ·
+        @endif
+        <a href="${self.at("api/failed-message/body").href()}">Download</a>
+      `)
+    </div>
+    <div>
+      <dl class="card padded facts">
+        <dt>Failed</dt><dd>@template.part.time(message.time())</dd>
+        <dt>Origin</dt><dd>${Format.or(message.origin(), "Unknown")}</dd>
+        <dt>Now on</dt><dd><bdi>${message.queue()}</bdi> <bdi class="quiet">${message.queueManager()}</bdi></dd>
+        <dt>Correlation id</dt><dd>${Format.or(message.correlationId(), "None")}</dd>
+      </dl>
+      <section class="card">
+        <div class="heading"><h2>Headers and properties</h2></div>
+        @template.part.headers(content.headers())
+      </section>
+    </div>
+  </div>
+`)

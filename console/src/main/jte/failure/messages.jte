@@ -1,0 +1,27 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.failure.FailuresServlet
+@import io.github.backstop.console.pages.html.Visit
+@param FailuresServlet.Listing listing
+!{Visit visit = listing.visit();}
+@template.layout.page(visit = visit, title = "Failed messages", section = "failures", content = @`
+  @template.failure.heading(visit)
+  @if(listing.criteria().hasAny("group"))
+    <p class="notice info">
+      <b><bdi>${listing.group().map(group -> group.cause().title()).orElse("This group is empty.")}</bdi></b>
+      <code>${listing.group().map(group -> group.cause().frame()).orElse("")}</code> ·
+      <a href="${listing.criteria().link().without("group").href()}">Show all causes</a>
+    </p>
+  @endif
+  @template.failure.search(visit, listing.criteria())
+  <div id="live" data-part="${listing.isGrowing() ? visit.link().href() : null}">
+    @if(listing.page().search().isPresent())@template.failure.progress(listing.page().search().get())@endif
+    <div id="list" data-key="list">
+      @template.part.freshness(listing.page().freshness())
+      @if(listing.page().total() == 0)
+        <p class="card empty">${listing.isComplete() ? "No messages match." : "No matches so far."}</p>
+      @else
+        @template.failure.list(listing)
+      @endif
+    </div>
+  </div>
+`)

@@ -1,0 +1,11 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.MessagePage
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@param Link first
+@param MessagePage page
+<b class="range">${Format.number(page.offset() + Math.min(1, page.messages().size()))}–<%--
+  --%>${Format.number(page.offset() + page.messages().size())} of ${Format.number(page.total())}</b>
+@if(page.offset() > 0)<a href="${first.href()}">First</a>@endif
+@if(!page.previous().isEmpty())<a rel="prev" href="${first.with("cursor", page.previous()).href()}">Previous</a>@endif
+@if(!page.next().isEmpty())<a rel="next" href="${first.with("cursor", page.next()).href()}">Next</a>@endif

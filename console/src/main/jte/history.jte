@@ -1,0 +1,75 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.journal.JournalEntry
+@import io.github.backstop.console.pages.HistoryServlet
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.console.text.ShortText
+@param HistoryServlet.Page page
+!{Visit visit = page.visit();}
+!{Link newest = visit.link().without("before");}
+!{String kind = visit.get("kind");}
+@template.layout.page(visit = visit, title = "History", section = "history", content = @`
+  <div class="heading"><h1>History</h1></div>
+  @template.part.journal(page.journal())
+  <nav class="tabs" aria-label="Kind of entry">
+    @template.part.tab(newest.without("kind").href(), "All", kind.isEmpty())
+    @template.part.tab(newest.with("kind", "EVENT").href(), "Port events", kind.equals("EVENT"))
+    @template.part.tab(newest.with("kind", "ACTION").href(), "Audit", kind.equals("ACTION"))
+    @template.part.tab(newest.with("kind", "FAILURE").href(), "Failures", kind.equals("FAILURE"))
+    @template.part.tab(newest.with("kind", "MOVE").href(), "Moves", kind.equals("MOVE"))
+  </nav>
+  <form action="history" class="card padded search">
+    <input type="hidden" name="kind" value="${kind}">
+    @template.part.field("port", "Port", visit.get("port"))
+    @template.part.field("messageId", "Message id", visit.get("messageId"))
+    @template.part.field("job", "Job", visit.get("job"))
+    <button>Filter</button>
+  </form>
+  <div class="card">
+    @if(page.entries().isEmpty())
+      <p class="empty">No entries.</p>
+    @else
+      <table>
+        <thead>
+          <tr><th>Time</th><th>Kind</th><th>Port</th><th>What happened</th><th>Message</th><th>Server</th></tr>
+        </thead>
+        <tbody>
+        @for(JournalEntry entry : page.entries())
+          <tr>
+            <td class="quiet">@template.part.time(entry.at())</td>
+            <td><span class="badge ${entry.failure().isPresent() || entry.code().matches(".*[WE]") ? "warn" : "info"}"
+                      title="${entry.code()}">${Format.label(entry.kind().name())}</span></td>
+            <td class="tight">${entry.port()}</td>
+            <td class="fill">
+              @if(entry.failure().isPresent())
+                <details>
+                  <summary>${ShortText.cut(entry.text())}</summary>
+                  <pre tabindex="0">${entry.failure().get().trace()}</pre>
+                </details>
+              @else
+                <bdi>${ShortText.cut(entry.text())}</bdi>
+                @if(!entry.text().contains(entry.operator()))
+                  <span class="quiet">by <bdi>${entry.operator()}</bdi></span>
+                @endif
+                @if(!entry.job().isEmpty())
+                  · <a href="${Link.to("history").with("job", entry.job()).href()}">job</a>
+                @endif
+              @endif
+            </td>
+            <td class="tight">@if(!entry.messageId().isEmpty())
+              <a href="${Link.to("history").with("messageId", entry.messageId()).href()}"
+                 title="${entry.messageId()}"><code>${Format.shortId(entry.messageId())}</code></a>
+            @endif</td>
+            <td class="quiet tight"><span class="clip" title="${entry.server()}">${entry.server()}</span></td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
+    @endif
+  </div>
+  <nav class="buttons" aria-label="Pages">
+    @if(!visit.get("before").isEmpty())<a class="button" href="${newest.href()}">Newest</a>@endif
+    @if(page.older().isPresent())<a class="button" rel="next" href="${page.older().get().href()}">Older</a>@endif
+  </nav>
+`)

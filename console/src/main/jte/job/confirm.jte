@@ -1,0 +1,49 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.failure.JobsServlet
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.ports.PortStory
+@param JobsServlet.Confirmation page
+!{String title = PortStory.capital(page.verb()) + " " + Format.count(page.plan().count(), "message");}
+!{Link criteria = page.criteria().link();}
+!{boolean export = page.verb().equals("export");}
+@template.layout.page(visit = page.visit(), title = title, section = "failures", content = @`
+  <div class="sheet">
+    <p class="crumbs"><a href="failures">Failed messages</a></p>
+    <div class="heading"><h1>${title}</h1></div>
+    @if(page.plan().count() == 0)
+      <p class="card empty">No messages match. They may have left their queue.</p>
+    @else
+      <form class="card padded stack" action="${export ? "api/failed-messages/export" : null}"
+            data-verb="${export ? null : page.verb()}">
+        @template.part.hidden(page.selection())
+        <dl class="facts">
+          @if(page.group().isPresent())
+            <dt>Cause</dt>
+            <dd><b>${page.group().get().cause().title()}</b><br><code>${page.group().get().cause().frame()}</code></dd>
+          @elseif(criteria.parameters().isEmpty())
+            <dt>Messages</dt>
+            <dd>${page.selection().all("id").isEmpty() ? "All failed messages of all ports" : "Your selection"}</dd>
+          @endif
+          @for(String name : criteria.without("group").parameters().keySet())
+            <dt>${PortStory.capital(name).replace("Id", " id")}</dt><dd>${criteria.get(name)}</dd>
+          @endfor
+          @if(page.verb().equals("resend"))@template.job.targets(page.plan().targets())@endif
+        </dl>
+        @template.job.options(page.verb(), page.plan())
+        <output hidden></output>
+        <p class="buttons">
+          @if(export)
+            <button class="primary">${title}</button>
+          @else
+            <button type="button" class="primary${page.verb().equals("delete") ? " danger" : ""}"
+                    data-action="start-job">${PortStory.capital(page.verb())}</button>
+            <button type="button" data-action="dry-run">Dry run</button>
+          @endif
+          <a class="button" href="${criteria.href()}" data-back>Back</a>
+        </p>
+      </form>
+      <div id="live"></div>
+    @endif
+  </div>
+`)

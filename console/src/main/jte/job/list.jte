@@ -1,0 +1,33 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.failure.JobPage
+@import io.github.backstop.console.pages.failure.JobsServlet
+@import io.github.backstop.console.pages.html.Format
+@param JobsServlet.Recent page
+@template.layout.page(visit = page.visit(), title = "Jobs", section = "jobs", content = @`
+  <div class="heading">
+    <h1>Jobs</h1>
+    <p class="quiet">Recent resends, moves and deletes on this server. Older ones are in the
+      <a href="history?kind=ACTION">audit</a>.</p>
+  </div>
+  <div id="live" class="card" data-part="jobs">
+    @if(page.jobs().isEmpty())
+      <p class="empty">No jobs. Start one from the <a href="failures">failed messages</a>.</p>
+    @else
+      <table>
+        <thead><tr><th>Job</th><th>State</th><th class="number">Done</th><th>Note</th><th>Started</th></tr></thead>
+        <tbody>
+        @for(JobPage job : page.jobs())
+          <tr data-key="${job.status().id()}">
+            <th scope="row" class="tight"><a href="${job.href()}">${job.title()}</a></th>
+            <td><span class="badge ${job.tone()}">${job.state()}</span></td>
+            <td class="number" data-label="${job.doneLabel()}">${Format.number(job.status().done())}</td>
+            <td class="fill quiet">${job.status().note()}</td>
+            <td class="tight">@template.part.time(job.status().started())
+              <bdi class="quiet">${job.status().operator()}</bdi></td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
+    @endif
+  </div>
+`)

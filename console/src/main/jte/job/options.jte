@@ -1,0 +1,40 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.JobPlan
+@import io.github.backstop.console.pages.html.Format
+@param String verb
+@param JobPlan plan
+@if(verb.equals("export"))
+  <p>The file contains headers and bodies. The messages stay on their queues.</p>
+  <label class="field">File format
+    <select name="format">
+      <option value="backstop">Backstop</option>
+      <option value="dmpmqmsg">IBM dmpmqmsg</option>
+    </select>
+  </label>
+@else
+  @if(verb.equals("delete"))
+    <p class="notice bad"><b>Deleted messages cannot be restored.</b> The audit keeps each id, but no content.</p>
+    <label><input type="checkbox" name="confirm" value="${plan.count()}" required>
+      Delete ${plan.count() == 1 ? "this message" : "these messages"} permanently</label>
+  @elseif(verb.equals("move"))
+    <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>
+  @else
+    <p>Fix the cause first. The resend stops by itself if its first messages fail again.</p>
+    @if(plan.needsTarget() > 0)
+      <p class="notice warn">The origin of ${Format.count(plan.needsTarget(), "message")} is unknown.
+        @if(!plan.candidates().isEmpty())Possible origins: ${String.join(", ", plan.candidates())}.@endif</p>
+      <label class="field">Target queue for messages of unknown origin
+        <input id="target" name="target" list="candidates" required spellcheck="false" autocomplete="off"></label>
+      <datalist id="candidates">
+        @for(String queue : plan.candidates())<option value="${queue}"></option>@endfor
+      </datalist>
+    @endif
+  @endif
+  @if(plan.count() > 1)
+    <div class="fields">
+      <label class="field">Message limit<input id="most" name="most" type="number" min="1" placeholder="All"></label>
+      <label class="field">Messages per second
+        <input id="perSecond" name="perSecond" type="number" min="0.001" step="any" placeholder="No limit"></label>
+    </div>
+  @endif
+@endif

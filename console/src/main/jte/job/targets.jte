@@ -1,0 +1,12 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Format
+@import java.util.Map
+@param Map<String, Integer> targets
+@if(!targets.isEmpty())
+  <dt>Target</dt>
+  <dd>
+    @for(String queue : targets.keySet())
+      <p><b><bdi>${queue}</bdi></b> <span class="quiet">${Format.count(targets.get(queue), "message")}</span></p>
+    @endfor
+  </dd>
+@endif

@@ -1,0 +1,45 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.FailureGroup
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.console.pages.port.PortRow
+@param Visit visit
+@param PortRow row
+!{Link failures = Link.to("failures").with("port", row.name());}
+<tr class="${row.tone()}${row.needsAttention() ? " attention" : ""}" data-key="${row.name()}" data-port="${row.name()}"
+    data-state="${row.state()}" data-status="${row.name()}: ${row.state()}">
+  @if(visit.operator())
+    <td class="select"><input type="checkbox" value="${row.name()}" aria-label="Select ${row.name()}"></td>
+  @endif
+  <th scope="row"><a class="clip" href="${Link.port(row.name()).href()}" title="${row.name()}">${row.name()}</a></th>
+  <td><span class="badge ${row.tone()}">${row.state()}</span></td>
+  <td class="quiet tight extra"><span class="clip">${row.port().destination()}</span></td>
+  <td class="number${row.waiting().value() > 0 ? "" : " zero"}" data-label="Waiting">
+    @template.port.count(row.waiting(), Link.port(row.name()), "")
+  </td>
+  <td class="number${row.backedOut().value() > 0 ? "" : " zero"}" data-label="Backed out">
+    @template.port.count(row.backedOut(), failures)
+  </td>
+  <td class="number${row.deadLettered().value() > 0 ? "" : " zero"}" data-label="Dead-lettered">
+    @template.port.count(row.deadLettered(), failures)
+  </td>
+  <td class="number" data-label="Oldest">${row.oldest().map(Format::age).orElse("")}</td>
+  <td class="wide-only">@template.port.chart(row.chart())</td>
+  <td class="fill">
+    @if(!row.headline().isEmpty())
+      <details>
+        <summary>
+          <bdi class="toned">${row.headline()}</bdi>
+          @if(row.isBlocked())<bdi>${Format.unqualified(row.port().lastFailure())}</bdi>@endif
+        </summary>
+        @template.port.remedy(visit, row)
+      </details>
+    @elseif(row.cause().isPresent())
+      !{FailureGroup group = row.cause().get();}
+      <span class="clip"><a href="${failures.href()}"><bdi>${Format.unqualified(group.cause().title())}</bdi></a>
+        <span class="quiet">${Format.number(group.count())} of ${Format.number(row.failed())}</span></span>
+    @endif
+  </td>
+  @if(visit.operator())<td class="actions"><p class="buttons">@template.port.controls(row.port())</p></td>@endif
+</tr>

@@ -1,0 +1,73 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.console.pages.port.Overview
+@import io.github.backstop.console.pages.port.PortRow
+@import io.github.backstop.console.ports.PendingTransactions
+@import java.util.List
+@param Overview overview
+!{Visit visit = overview.visit();}
+!{List<PendingTransactions.Branch> branches = overview.transactions().branches();}
+<div id="live" data-part="${visit.link().at("ports").href()}" data-title="${overview.title()}">
+  <div class="heading">
+    <h1>Listener ports</h1>
+    @if(!overview.rows().isEmpty())
+      <span class="${overview.down() > 0 ? "pill bad" : "quiet"}">${overview.summary()}</span>
+      @if(overview.total(false) > 0)
+        <a class="pill warn" href="failures">${Format.number(overview.total(false))} backed out</a>
+      @endif
+      @if(overview.total(true) > 0)
+        <a class="pill warn" href="messages?place=DEAD_LETTER">${Format.count(overview.total(true), "dead letter")}</a>
+      @endif
+      @if(visit.operator())
+        <p class="buttons">
+          <span id="selection-count" class="quiet"></span>
+          <button data-action="start-selected" data-selection disabled>Start selected</button>
+          <button data-action="stop-selected" data-selection disabled>Stop selected</button>
+        </p>
+      @endif
+    @endif
+  </div>
+  <div>
+    @if(!branches.isEmpty())
+      <details class="notice bad" data-key="transactions">
+        <summary><b>${Format.count(branches.size(), "transaction")} in doubt.</b>
+          Backstop keeps retrying until the queue manager answers.</summary>
+        @for(PendingTransactions.Branch branch : branches)
+          <p><bdi>${branch.description()}</bdi> <code>${branch.xid()}</code></p>
+        @endfor
+      </details>
+    @endif
+    @template.part.journal(overview.journal())
+    @template.part.freshness(overview.failures().freshness())
+  </div>
+  <div class="card">
+    @if(overview.rows().isEmpty())
+      <p class="empty"><b>No listener port runs in this server.</b><br>
+        Deploy a message-driven bean that uses Backstop's resource adapter.<br>
+        If you have done so, search the server log for lines that start with <code>BSTP</code>.</p>
+    @else
+      <table class="ports" aria-label="Listener ports">
+        <thead>
+          <tr>
+            @if(visit.operator())
+              <td class="select"><input type="checkbox" id="select-all" aria-label="Select all ports"></td>
+            @endif
+            @template.overview.column(overview.order(), "name", "Port")
+            @template.overview.column(overview.order(), "state", "State")
+            @template.overview.column(overview.order(), "queue", "Queue", "extra")
+            @template.overview.column(overview.order(), "waiting", "Waiting", "number")
+            @template.overview.column(overview.order(), "backedOut", "Backed out", "number")
+            @template.overview.column(overview.order(), "deadLettered", "Dead-lettered", "number")
+            @template.overview.column(overview.order(), "oldest", "Oldest", "number")
+            <th title="The last 15 minutes"><span class="toned good">Commits</span> /
+              <span class="toned bad">failures</span></th>
+            <th>Cause</th>
+            @if(visit.operator())<th><span class="hidden">Actions</span></th>@endif
+          </tr>
+        </thead>
+        <tbody>@for(PortRow row : overview.rows())@template.overview.row(visit, row)@endfor</tbody>
+      </table>
+    @endif
+  </div>
+</div>

@@ -1,0 +1,13 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.journal.JournalStatus
+@import io.github.backstop.console.pages.html.Format
+@param JournalStatus status
+@if(!status.recording())
+  <p class="notice info">The journal is turned off. New causes and actions are not recorded.</p>
+@elseif(!status.problem().isEmpty())
+  <p class="notice warn"><b>The journal is unavailable.</b> Deliveries continue. <bdi>${status.problem()}</bdi></p>
+@endif
+@if(status.dropped() > 0)
+  <p class="notice warn"><b>Journal entries dropped: ${Format.number(status.dropped())}.</b>
+    Some causes and history are missing. Messages are not affected.</p>
+@endif

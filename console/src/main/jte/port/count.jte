@@ -1,0 +1,13 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.port.MessageCount
+@param MessageCount count
+@param Link link
+@param String style = "toned bad"
+@if(count.value() > 0)
+  <a class="${style}" href="${link.href()}">${count.text()}</a>
+@elseif(count.value() == 0)
+  <span class="quiet">0</span>
+@else
+  <span class="quiet" role="img" title="Not known" aria-label="Not known">–</span>
+@endif

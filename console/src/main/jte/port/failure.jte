@@ -1,0 +1,16 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.port.FailureLines
+@import io.github.backstop.console.pages.port.PortRow
+@import io.github.backstop.console.ports.PortView
+@param PortRow row
+!{PortView port = row.port();}
+!{Link message = row.isBlocked() ? Link.port(port.name()).at("port/message").with("id", port.lastFailedMessageId())
+    : Link.to("history").with("messageId", port.lastFailedMessageId());}
+<p>
+  @if(!port.lastFailedMessageId().isEmpty())
+    <a href="${message.href()}"><code>${port.lastFailedMessageId()}</code></a>
+  @endif
+  <span class="quiet">delivery ${port.lastFailedDeliveryCount()}, @template.part.time(port.lastFailureTime())</span>
+</p>
+<pre tabindex="0">${FailureLines.of(port.lastFailure())}</pre>

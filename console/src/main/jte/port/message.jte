@@ -1,0 +1,33 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.console.pages.port.QueuedMessagePage
+@param QueuedMessagePage page
+!{Visit visit = page.visit();}
+!{String port = Link.port(visit.get("name")).with("tab", page.place()).href();}
+@template.layout.page(visit = visit, title = "Message", section = "ports", content = @`
+  <p class="crumbs"><a href="../">Ports</a> / <a href="../${port}">${visit.get("name")}</a></p>
+  <div class="heading" data-port="${visit.get("name")}" data-next="${port}">
+    <h1>Message</h1>
+    <code class="quiet wrap">${visit.get("id")}</code>
+    @template.port.actions(visit, visit.get("id"), page.place())
+  </div>
+  <div class="columns">
+    <div>
+      @if(page.failure().isPresent())
+        !{QueuedMessagePage.LastFailure failure = page.failure().get();}
+        <section class="card padded stack">
+          <h2>Failed at delivery ${failure.deliveryCount()}</h2>
+          <pre tabindex="0">${failure.cause()}</pre>
+          <p class="buttons quiet">Attempts: @for(String time : failure.times())@template.part.time(time)@endfor</p>
+          <p><a href="${Link.to("../history").with("messageId", visit.get("id")).href()}">Full history</a></p>
+        </section>
+      @endif
+      @template.part.body(visit, page.body(), @`@if(!page.complete())Only the start of the body is shown.@endif`)
+    </div>
+    <section class="card">
+      <div class="heading"><h2>Headers and properties</h2></div>
+      @template.part.headers(page.headers())
+    </section>
+  </div>
+`)

@@ -1,0 +1,20 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.console.pages.port.PortRow
+@import io.github.backstop.console.ports.PortStory
+@import io.github.backstop.console.ports.PortView
+@param Visit visit
+@param PortRow row
+!{PortView port = row.port();}
+<div class="stack">
+  @if(row.handled().isEmpty())
+    @if(!row.reason().isEmpty())<p>${row.reason()}</p>@endif
+    @if(row.isBlocked())@template.port.failure(row)@endif
+    @if(!PortStory.next(port).isEmpty())<p><b>Next:</b> ${PortStory.next(port)}</p>@endif
+    @if(row.isBlocked())@template.port.actions(visit, port.lastFailedMessageId(), "INPUT")@endif
+  @else
+    <p>${PortStory.capital(row.handled())}.</p>
+    <p><b>Next:</b> Start the port.</p>
+  @endif
+  @template.port.everywhere(visit, port)
+</div>

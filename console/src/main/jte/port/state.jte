@@ -1,0 +1,68 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.port.PortPage
+@import io.github.backstop.console.pages.port.PortRow
+@import io.github.backstop.console.ports.PortView
+@import io.github.backstop.console.ports.QueueSignal
+@param PortPage page
+!{PortRow row = page.row();}
+!{PortView port = row.port();}
+!{Link self = Link.port(port.name());}
+!{Link failures = Link.to("failures").with("port", port.name());}
+<div id="live" data-part="${page.visit().link().at("port/state").href()}" data-title="${page.title()}"
+     data-port="${port.name()}">
+  <div class="heading" data-status="${port.name()}: ${row.state()}">
+    <h1>${port.name()}</h1>
+    <span class="badge ${row.tone()}">${row.state()}</span>
+    <span class="quiet">since @template.part.time(port.stateSince())</span>
+    <p class="buttons">
+      <a class="button" href="${failures.at("history").href()}">History</a>
+      <a class="button" href="${failures.at("explain").href()}">Explain</a>
+      @if(page.visit().operator())@template.port.controls(port)@endif
+    </p>
+  </div>
+  @if(!row.headline().isEmpty())
+    <section class="notice stack ${row.tone()}">
+      <h2 class="toned">${row.headline()}</h2>
+      @template.port.remedy(page.visit(), row)
+    </section>
+  @endif
+  <div class="columns level">
+    <dl class="card padded numbers">
+      <div><dt>Waiting</dt><dd>@template.port.count(row.waiting(), self, "")</dd></div>
+      <div><dt>Backed out</dt><dd>@template.port.count(row.backedOut(), failures)</dd></div>
+      <div><dt>Dead-lettered</dt><dd>@template.port.count(row.deadLettered(), failures)</dd></div>
+      <div><dt>Oldest</dt><dd>${row.oldest().map(Format::age).orElse("–")}</dd></div>
+      <div><dt>Last 15 minutes</dt><dd>@template.port.chart(row.chart())</dd></div>
+      <div><dt>Delivered</dt><dd>${Format.number(port.delivered())}</dd></div>
+      <div><dt>Committed</dt><dd>${Format.number(port.committed())}</dd></div>
+      <div><dt>Rolled back</dt><dd>${Format.number(port.rolledBack())}</dd></div>
+      <div><dt>Moved</dt><dd>${row.countsMoves() ? Format.number(port.mover().moved()) : "not counted"}</dd></div>
+      <div><dt>Sessions</dt><dd>${port.activeSessions()} of ${port.maximumSessions()}</dd></div>
+    </dl>
+    <dl class="card padded facts">
+      <dt>Bean</dt><dd>${Format.or(port.application(), "Unknown")}</dd>
+      <dt>Destination</dt><dd>${Format.or(port.destination(), "None")}</dd>
+      <dt>Backout queue</dt><dd>${row.signals().backout().map(QueueSignal::queue).orElse("None known")}</dd>
+      <dt>Dead-letter queue</dt><dd>${row.signals().deadLetter().map(QueueSignal::queue).orElse("None known")}</dd>
+      <dt>Maximum retries</dt><dd>${port.maximumRetries() < 0 ? "No limit" : Format.number(port.maximumRetries())}</dd>
+    </dl>
+  </div>
+  @if(row.headline().isEmpty())@template.port.everywhere(page.visit(), port)@endif
+  @if(port.hasFailure() && !row.isBlocked())
+    <details class="card padded">
+      <summary>Last failure</summary>
+      <div class="stack">@template.port.failure(row)</div>
+    </details>
+  @endif
+  <nav class="tabs" aria-label="Port">
+    @template.part.tab(self.href(), "Waiting", page.tab().equals("INPUT"))
+    @template.part.tab(self.with("tab", "BACKOUT").href(), "Backed out", page.tab().equals("BACKOUT"))
+    @template.part.tab(self.with("tab", "DEAD_LETTER").href(), "Dead letters", page.tab().equals("DEAD_LETTER"))
+    @template.part.tab(self.with("tab", "events").href(), "Events", page.tab().equals("events"))
+    @template.part.tab(self.with("tab", "settings").href(), "Settings", page.tab().equals("settings"))
+  </nav>
+  @if(page.tab().equals("events"))@template.port.events(page.events())@endif
+  @if(page.tab().equals("settings"))@template.port.settings(page.settings())@endif
+</div>

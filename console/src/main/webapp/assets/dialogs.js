@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+
+const TOAST_MS = 6000;
+let toastTimer = 0;
+
+// An error stays until it is dismissed.
+export function toast({ ok, message }) {
+  const element = document.getElementById("toast");
+  clearTimeout(toastTimer);
+  element.className = ok ? "notice good" : "notice bad";
+  element.hidden = false;
+  element.querySelector("p").textContent = message;
+  if (ok) toastTimer = setTimeout(dismissToast, TOAST_MS);
+}
+
+export function dismissToast() {
+  document.getElementById("toast").hidden = true;
+}
+
+// The answer to a form stays in that form.
+export function answerIn(form, { ok, message }) {
+  const output = form.querySelector("output");
+  output.className = ok ? "notice info" : "problem";
+  output.hidden = false;
+  output.value = message;
+}
+
+export function confirmed({ title, text, yes, danger = true }) {
+  const dialog = document.getElementById("confirm");
+  document.getElementById("confirm-title").textContent = title;
+  document.getElementById("confirm-text").textContent = text;
+  document.getElementById("confirm-yes").textContent = yes;
+  document.getElementById("confirm-yes").classList.toggle("danger", danger);
+  dialog.returnValue = "";
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.addEventListener("close", () => resolve(dialog.returnValue === "yes"), { once: true });
+  });
+}
+
+export function count(number, noun) {
+  return `${Number(number).toLocaleString("en")} ${noun}${Number(number) === 1 ? "" : "s"}`;
+}

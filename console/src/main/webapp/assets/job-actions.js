@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Actions on failed messages. Each resolves to the answer to show, if there is one.
+
+import { fields, post, url } from "./api.js";
+import { answerIn } from "./dialogs.js";
+
+async function startJob(form, dryRun) {
+  const needed = [...form.elements].filter((field) => !(dryRun && field.name === "confirm"));
+  if (!needed.every((field) => field.reportValidity())) return;
+  const parameters = fields(form);
+  if (dryRun) {
+    parameters.set("dryRun", true);
+    parameters.delete("perSecond");
+    parameters.delete("confirm");
+  } else if (parameters.has("confirm") && parameters.has("most")) {
+    parameters.set("confirm", Math.min(parameters.get("confirm"), parameters.get("most")));
+  }
+  form.querySelector("output").hidden = true;
+  const job = await post(`jobs/${form.dataset.verb}`, parameters);
+  if (!job.ok) {
+    answerIn(form, job);
+  } else if (dryRun) {
+    document.getElementById("live").dataset.part = `job?id=${encodeURIComponent(job.id)}`;
+  } else {
+    form.inert = true;
+    location.replace(url(`job?id=${encodeURIComponent(job.id)}`));
+  }
+}
+
+async function editAndResend({ form }) {
+  if (!form.reportValidity()) return;
+  const [file] = form.querySelector("input[type=file]").files;
+  const editor = form.querySelector("textarea");
+  const body = file ? new Blob([file], { type: "application/octet-stream" })
+    : editor.value.replaceAll("\n", editor.dataset.crlf === "crlf" ? "\r\n" : "\n");
+  const answer = await post(`failed-message/edit-and-resend?${fields(form)}`, body);
+  answerIn(form, answer);
+  form.querySelector(".buttons").hidden = answer.ok;
+}
+
+async function cancel(kind, button) {
+  const answer = await post(`${kind}/${encodeURIComponent(button.dataset.key)}/cancel`);
+  return !answer.ok && answer;
+}
+
+export const jobActions = {
+  "start-job": ({ form }) => startJob(form, false),
+  "dry-run": ({ form }) => startJob(form, true),
+  "cancel-job": (button) => cancel("jobs", button),
+  "cancel-search": (button) => cancel("searches", button),
+  "edit-and-resend": editAndResend,
+};

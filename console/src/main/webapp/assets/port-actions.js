@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// Actions on ports and on single messages. Each resolves to the answer to show, if there is one.
+
+import { fields, post, url } from "./api.js";
+import { answerIn, confirmed, count } from "./dialogs.js";
+import { selectAll, selected } from "./selection.js";
+
+const STOP_EFFECT = "Deliveries in progress finish. Other messages wait on the queue until the next start.";
+
+const portOf = (button) => button.closest("[data-port]").dataset.port;
+const pathOf = (button) => `ports/${portOf(button).split("/").map(encodeURIComponent).join("/")}`;
+const onPort = (button) => post(`${pathOf(button)}/${button.dataset.action}`);
+const confirmStop = (what) => confirmed({ title: `Stop ${what}?`, text: STOP_EFFECT, yes: "Stop" });
+
+async function onPorts(verb) {
+  const answer = await post(`${verb}-ports`, new URLSearchParams(selected().map((port) => ["port", port])));
+  if (answer.ok) selectAll(false);
+  return answer;
+}
+
+async function onMessage(button) {
+  const { action, message, place } = button.dataset;
+  const answer = await post(`${pathOf(button)}/messages/${encodeURIComponent(message)}/${action}?place=${place}`);
+  const next = button.closest("[data-next]")?.dataset.next;
+  if (answer.ok && next) location.replace(url(next));
+  return answer;
+}
+
+async function redrive(button, dryRun) {
+  const parameters = fields(button.form);
+  parameters.delete("name");
+  parameters.set("dryRun", dryRun);
+  const answer = await post(`${pathOf(button)}/redrive?${parameters}`);
+  answerIn(button.form, answer);
+  button.form.querySelector("output").hidden = answer.ok && !dryRun; // the progress card takes over
+}
+
+export const portActions = {
+  start: onPort,
+  stop: async (button) => await confirmStop(portOf(button)) && onPort(button),
+  "start-everywhere": onPort,
+  "stop-everywhere": async (button) => await confirmStop(`${portOf(button)} on all servers`) && onPort(button),
+  "start-selected": () => onPorts("start"),
+  "stop-selected": async () => await confirmStop(count(selected().length, "port")) && onPorts("stop"),
+
+  move: onMessage,
+  skip: onMessage,
+  resend: onMessage,
+  delete: async (button) => await confirmed({
+    title: "Delete this message?",
+    text: `${button.dataset.message} cannot be restored. The history keeps its id, but not its content.`,
+    yes: "Delete",
+  }) && onMessage(button),
+
+  redrive: (button) => post(`${pathOf(button)}/dead-letters/${encodeURIComponent(button.dataset.message)}/redrive`),
+  "try-redrive": (button) => redrive(button, true),
+  "redrive-all": async (button) => await confirmed({
+    title: `Resend ${fields(button.form).has("filter") ? "the matching" : "all"} dead letters?`,
+    text: `Each goes to its original destination, as the user of ${portOf(button)}. You can cancel at any time.`,
+    yes: "Resend",
+    danger: false,
+  }) && redrive(button, false),
+  "cancel-redrive": (button) => post(`${pathOf(button)}/redrive/cancel`),
+};

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// A region is an element that the server renders at the URL in its data-part. #live is polled. #list costs a request
+// to the queue manager, so it is loaded only with the page and after a change. A region's URL never changes: another
+// view is another page.
+
+import { morph } from "./morph.js";
+import { clock, localizeTimes } from "./times.js";
+
+const POLL_MS = 2000;
+const POLL_TIMEOUT_MS = 15000;
+const latestRequest = new Map();
+let lastAnswer = new Date();
+let timer = 0;
+
+async function load(region, timeout) {
+  latestRequest.get(region.id)?.abort();
+  const request = new AbortController();
+  latestRequest.set(region.id, request);
+  const deadline = timeout && setTimeout(() => request.abort(), timeout);
+  try {
+    const response = await fetch(region.dataset.part, { headers: { Accept: "text/html" }, signal: request.signal });
+    if (response.status === 401 || response.redirected) {
+      location.reload(); // the login page then returns to this view
+      return;
+    }
+    const answer = new DOMParser().parseFromString(await response.text(), "text/html");
+    if (latestRequest.get(region.id) === request) show(region, answer, response.status);
+  } catch (failure) {
+    if (latestRequest.get(region.id) === request) throw failure;
+  } finally {
+    clearTimeout(deadline);
+  }
+}
+
+function show(region, answer, status) {
+  const focused = document.activeElement;
+  localizeTimes(answer);
+  const content = answer.getElementById(region.id);
+  const problem = answer.querySelector(".problem");
+  if (content) {
+    morph(region, content);
+  } else if (problem) {
+    region.replaceChildren(problem);
+  } else {
+    throw new Error(`HTTP status ${status}`);
+  }
+  document.dispatchEvent(new Event("regionchange"));
+  if (document.activeElement !== focused) focused.focus({ preventScroll: true }); // its row has moved
+}
+
+export async function loadList() {
+  const list = document.querySelector("#list[data-part]");
+  if (!list) return;
+  try {
+    await load(list);
+  } catch (failure) {
+    const problem = Object.assign(document.createElement("p"), { className: "problem" });
+    problem.textContent = `The messages could not be loaded (${failure.message}). Reload the page to try again.`;
+    list.replaceChildren(problem);
+  }
+}
+
+function statuses(region) {
+  return [...region.querySelectorAll("[data-status]")].map((element) => element.dataset.status);
+}
+
+function showConnection(live, online) {
+  if (online) lastAnswer = new Date();
+  document.body.classList.toggle("offline", !online);
+  document.getElementById("offline").hidden = online;
+  document.getElementById("last-answer").textContent = clock.format(lastAnswer);
+  document.getElementById("freshness").textContent = !live.dataset.part ? "" : online ? "Live" : "Offline";
+  if (live.dataset.title) document.title = `${online ? live.dataset.title : "Offline"} · Backstop`;
+}
+
+// Polling continues in a background tab, whose title is how an operator notices trouble.
+export function schedulePoll() {
+  clearTimeout(timer);
+  timer = setTimeout(poll, document.hidden ? 5 * POLL_MS : POLL_MS);
+}
+
+export async function poll() {
+  const live = document.querySelector("#live[data-part]");
+  if (!live) return;
+  clearTimeout(timer);
+  const before = statuses(live);
+  try {
+    await load(live, POLL_TIMEOUT_MS);
+    showConnection(live, true);
+  } catch {
+    showConnection(live, false);
+  }
+  const changes = statuses(live).filter((status) => !before.includes(status));
+  if (changes.length > 0) {
+    document.getElementById("announcement").textContent = changes.join(". ");
+    loadList();
+  }
+  schedulePoll();
+}
+
+export function startRegions() {
+  const live = document.getElementById("live");
+  if (live) showConnection(live, true);
+  document.addEventListener("visibilitychange", () => document.hidden || poll());
+  loadList();
+  schedulePoll();
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.adminit;
+
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.openqa.selenium.Keys;
+
+/** A queue manager, a Payara with Backstop, and a browser. The test classes share one and deploy their own beans. */
+final class Installation implements AutoCloseable {
+
+    static final Path TARGET = Path.of(System.getProperty("it.target"));
+    static final Path ARCHIVES = TARGET.resolve("archives");
+    static final String OPERATOR = "alice";
+    static final String VIEWER = "victor";
+
+    private final String password = UUID.randomUUID().toString();
+    private Browser browser;
+    private EmbeddedQueueManager queueManager;
+    private Network network;
+    private FullPayara server;
+
+    /** Starts the installation for the first class that asks for it. JUnit closes it after the last. */
+    static final class Shared implements ParameterResolver {
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == Installation.class;
+        }
+
+        @Override
+        public Installation resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            Installation installation = context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL)
+                    .getOrComputeIfAbsent(Installation.class);
+            try {
+                return installation.browser == null ? installation.start() : installation;
+            } catch (Exception failed) {
+                throw new IllegalStateException("cannot install Backstop on Payara", failed);
+            }
+        }
+    }
+
+    Installation start() throws Exception {
+        browser = Browser.open(TARGET.resolve("browser")); // first: it says at once what is missing
+        queueManager = EmbeddedQueueManager.named("QM1").mqsc("""
+                DEFINE QLOCAL(DLQ)
+                ALTER QMGR DEADQ(DLQ)
+                """).start();
+        network = new Network(queueManager.port());
+        server = FullPayara.start();
+        String file = Files.writeString(TARGET.resolve("asadmin.txt"), "AS_ADMIN_USERPASSWORD=" + password).toString();
+        server.asadmin("--passwordfile", file, "create-file-user", "--groups", "backstop-operator", OPERATOR);
+        server.asadmin("--passwordfile", file, "create-file-user", "--groups", "backstop-viewer", VIEWER);
+        server.asadmin("create-resource-adapter-config", "--property", "hostName=127.0.0.1:queueManager=QM1:port="
+                + network.port(), "backstop");
+        server.asadmin("deploy", ARCHIVES.resolve("backstop.rar").toString());
+        server.asadmin("deploy", ARCHIVES.resolve("backstop-no-rar.ear").toString());
+        return this;
+    }
+
+    Browser browser() {
+        return browser;
+    }
+
+    EmbeddedQueueManager queueManager() {
+        return queueManager;
+    }
+
+    Network network() {
+        return network;
+    }
+
+    FullPayara server() {
+        return server;
+    }
+
+    String password() {
+        return password;
+    }
+
+    String url(String page) {
+        return "http://127.0.0.1:" + server.httpPort() + "/backstop/" + page;
+    }
+
+    /** Opens a page of the console in a new session, which leads through the login form. */
+    void logIn(String user, String page) {
+        browser.visit("about:blank");
+        browser.deleteCookies();
+        browser.visit(url(page));
+        browser.type("#user", user);
+        browser.type("#password", password, Keys.ENTER);
+        browser.awaitText(".bar", user);
+    }
+
+    JMSContext connect() throws JMSException {
+        MQConnectionFactory factory = new MQConnectionFactory();
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setHostName("127.0.0.1");
+        factory.setPort(queueManager.port());
+        factory.setChannel("SYSTEM.DEF.SVRCONN");
+        return factory.createContext();
+    }
+
+    @Override
+    public void close() throws Exception {
+        try (Browser last = browser; EmbeddedQueueManager third = queueManager; Network second = network) {
+            if (server != null) {
+                server.close();
+            }
+        }
+    }
+}
