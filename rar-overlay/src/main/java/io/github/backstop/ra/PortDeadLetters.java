@@ -23,7 +23,7 @@ final class PortDeadLetters {
     static void register(ListenerPort port, ConnectionSettings connection, SourceQueue origin, ServerThreads threads) {
         MqConnections connections = new MqConnections(connection);
         ManagedDeadLetters letters = new ManagedDeadLetters(port.identity().name(), () -> origin.connect(connections),
-                threads.work()::execute, () -> schedule(port.snapshot().settings()));
+                threads.work()::execute, () -> schedule(port.snapshot().settings()), port.messages()::audit);
         port.onClose(DeadLetterRegistration.register(port.identity().name(), letters)::close);
     }
 

@@ -43,12 +43,16 @@ final class QueueTools {
     private final String queue;
     private final Optional<MessageName> messageId;
     private final int most;
+    private final Consumer<String> handled;
 
     /**
      * @param messageId of the only one; empty: all
      * @param most      at most so many
+     * @param handled   gets the id of each message that is done
      */
-    QueueTools(MQQueueManager manager, String queue, Optional<MessageName> messageId, int most) {
+    QueueTools(MQQueueManager manager, String queue, Optional<MessageName> messageId, int most,
+               Consumer<String> handled) {
+        this.handled = handled;
         this.manager = manager;
         this.queue = queue;
         this.messageId = messageId;
@@ -107,6 +111,7 @@ final class QueueTools {
             Optional<MQMessage> next = in.next();
             while (next.isPresent() && count < most) {
                 put(to, next.get(), "number " + (count + 1) + " of the file");
+                handled.accept(MessageName.of(next.get().messageId, "").messageId());
                 count++;
                 next = count < most ? in.next() : Optional.empty();
             }
@@ -128,6 +133,7 @@ final class QueueTools {
                     break;
                 }
                 work.on(next.get());
+                handled.accept(next.get().messageId());
                 count++;
                 if (messageId.isPresent()) {
                     break;
@@ -157,6 +163,7 @@ final class QueueTools {
                 }
                 if (outcome.kind() == Outcome.Kind.DONE) {
                     taken.accept(next.get());
+                    handled.accept(next.get().messageId());
                     count++;
                 }
                 if (messageId.isPresent()) {

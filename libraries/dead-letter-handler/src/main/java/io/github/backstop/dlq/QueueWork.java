@@ -114,7 +114,14 @@ public record QueueWork(Verb verb, String queue, String target, Optional<byte[]>
     /** Does the same with input in any usual encoding, and gives {@code log} a line for each deleted message. */
     public int perform(MQQueueManager manager, InputStream in, String inputName, Consumer<String> out,
                        Consumer<String> log) throws MQException, IOException {
-        QueueTools tools = new QueueTools(manager, queue, messageId.map(id -> MessageName.of(id, qualifier)), most);
+        return perform(manager, in, inputName, out, log, id -> { });
+    }
+
+    /** Does the same, and gives {@code handled} the id of each message that is done. */
+    public int perform(MQQueueManager manager, InputStream in, String inputName, Consumer<String> out,
+                       Consumer<String> log, Consumer<String> handled) throws MQException, IOException {
+        QueueTools tools = new QueueTools(manager, queue, messageId.map(id -> MessageName.of(id, qualifier)), most,
+                handled);
         return switch (verb) {
             case BROWSE -> tools.browse(body, line -> out.accept(line + '\n'));
             case EXPORT -> tools.export(format, out);

@@ -40,6 +40,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     private final String port;
     private final Connecting connections;
     private final Executor work;
+    private final Audit audit;
     private final ScheduledRules scheduled;
     private Redrive redrive;
     private DeadLetterHandler handler;
@@ -54,6 +55,12 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
      * @param schedule in force
      */
     public ManagedDeadLetters(String port, Connecting connections, Executor work, Supplier<RulesSchedule> schedule) {
+        this(port, connections, work, schedule, Audit.NONE);
+    }
+
+    public ManagedDeadLetters(String port, Connecting connections, Executor work, Supplier<RulesSchedule> schedule,
+                              Audit audit) {
+        this.audit = audit;
         scheduled = new ScheduledRules(port, schedule, this::handle);
         this.port = port;
         this.connections = connections;
@@ -100,12 +107,19 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         String what = (order.messageId().isPresent() ? messageId : filter == null || filter.isBlank() ? "all" : filter)
                 + (dryRun ? ", dry run" : "");
         if (dryRun || order.messageId().isPresent()) {
-            return on((manager, queue) -> run(new Redrive(manager, queue, order, step -> { }), queue, what, order,
-                    operator));
+            return on((manager, queue) -> {
+                try (AuditBatch ids = redriven(queue, operator)) {
+                    return run(new Redrive(manager, queue, order, ids::addIfDone), queue, what, order, operator);
+                }
+            });
         }
         on((manager, queue) -> queue); // a refusal is an answer to who asks
         begin(order, what, operator);
         return "begun: dead letters are being sent back";
+    }
+
+    private AuditBatch redriven(String queue, String operator) {
+        return new AuditBatch(audit, operator, "redriven from " + queue);
     }
 
     private String run(Redrive one, String queue, String what, RedriveOrder order, String operator)
@@ -126,6 +140,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     private void begin(RedriveOrder order, String what, String operator) {
         MQQueueManager manager;
         Redrive begun;
+        AuditBatch ids;
         String queue;
         synchronized (this) {
             if (closed || redrive != null && redrive.progress().state() == RedriveProgress.State.RUNNING) {
@@ -138,11 +153,16 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             } catch (MQException e) {
                 throw refused(e);
             }
-            begun = new Redrive(manager, queue, order, step -> { });
+            ids = redriven(queue, operator);
+            begun = new Redrive(manager, queue, order, ids::addIfDone);
             redrive = begun;
         }
         try {
-            work.execute(() -> finish(begun, manager, queue, what, operator));
+            work.execute(() -> {
+                try (ids) {
+                    finish(begun, manager, queue, what, operator);
+                }
+            });
         } catch (RejectedExecutionException e) {
             begun.failed();
             disconnect(manager);
@@ -181,7 +201,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     public String workOn(String verb, String queue, String target, String messageId, int most, int body, String input,
             String operator) {
         return connected(new OperatorsWork(port, QueueWork.of(verb, queue, target, messageId, most, body), input,
-                operator)::on);
+                operator, audit)::on);
     }
 
     /** One at a time: tries are counted from call to call. */
@@ -219,6 +239,9 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
                 + (result.cancelled() ? "; it was cancelled" : "");
         if (result.taken() + result.refused() > 0) {
             OperatorMessage.RULES_APPLIED.log(port, operator, text);
+        }
+        if (result.taken() > 0) {
+            audit.record(operator, "applied dead-letter rules: " + text, List.of());
         }
         return text;
     }

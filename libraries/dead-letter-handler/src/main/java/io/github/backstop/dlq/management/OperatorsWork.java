@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /** Work that an operator has a port do on a queue, with a line in the log. */
-record OperatorsWork(String port, QueueWork work, String input, String operator) {
+record OperatorsWork(String port, QueueWork work, String input, String operator, Audit audit) {
     /** Characters of an answer: more is for the program. */
     private static final int LONGEST = 8_000_000;
 
@@ -39,16 +39,16 @@ record OperatorsWork(String port, QueueWork work, String input, String operator)
 
     String on(MQQueueManager manager) throws MQException {
         StringBuilder shown = new StringBuilder();
-        try {
+        String target = work.target().isEmpty() ? "" : " to " + work.target();
+        try (AuditBatch ids = new AuditBatch(audit, operator, work.verb() + " of queue " + work.queue() + target)) {
             InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
             int count = work.perform(manager, in, "the input", part -> {
                 if (shown.length() + part.length() > LONGEST) {
                     throw new IllegalStateException("there is more than can be shown here; ask for fewer messages");
                 }
                 shown.append(part);
-            }, line -> OperatorMessage.log(line + " on port " + port + " by " + operator));
-            OperatorMessage.WORKED_ON.log(port, operator, work.verb(), work.queue(),
-                    work.target().isEmpty() ? "" : " to " + work.target(), count);
+            }, line -> OperatorMessage.log(line + " on port " + port + " by " + operator), ids::add);
+            OperatorMessage.WORKED_ON.log(port, operator, work.verb(), work.queue(), target, count);
             return shown.isEmpty() ? work.verb() + " of queue " + work.queue() + ": " + count + " messages"
                     : shown.toString();
         } catch (IOException impossible) {

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.dlq.management;
+
+import java.util.List;
+
+/** Records what an operator did, and to which messages. */
+@FunctionalInterface
+public interface Audit {
+    Audit NONE = (operator, text, messageIds) -> { };
+
+    void record(String operator, String text, List<String> messageIds);
+}
