@@ -66,6 +66,12 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
         return letter.data().length == length();
     }
 
+    /** IBM's client gives a dead letter a new MsgId, so only the fingerprint of all its data leads to its cause. */
+    boolean hasLostItsId() {
+        return letter.header().filter(header -> header.putApplName().startsWith("MQ JMS ConnectionConsumer"))
+                .isPresent();
+    }
+
     boolean isText() {
         return walk.format().equals(Format.STRING.text());
     }

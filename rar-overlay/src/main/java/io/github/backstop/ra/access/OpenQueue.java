@@ -73,11 +73,11 @@ final class OpenQueue implements AutoCloseable {
             return Optional.empty();
         }
         BrowsedMessage start = BrowsedMessage.of(cursor.currentName(), head.get());
-        boolean headersCut = start.walk().isDamaged();
-        if (start.isWhole() || (!headersCut && start.body().remaining() >= bodyBytes)) {
+        boolean needsAll = start.walk().isDamaged() || start.hasLostItsId(); // the cut may be the damage
+        if (start.isWhole() || (!needsAll && start.body().remaining() >= bodyBytes)) {
             return Optional.of(start);
         }
-        long wanted = headersCut ? start.length() : (long) start.walk().bodyOffset() + bodyBytes;
+        long wanted = needsAll ? start.length() : (long) start.walk().bodyOffset() + bodyBytes;
         return cursor.reread(wanted >= start.length() ? QueueCursor.WHOLE : (int) wanted)
                 .map(more -> BrowsedMessage.of(start.name(), more));
     }

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import static org.awaitility.Awaitility.await;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.journal.HistoryQuery;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.BackstopResourceAdapter;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestServer;
+import io.github.backstop.ra.server.Wire;
+import jakarta.resource.ResourceException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import javax.management.MBeanServer;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A queue manager, the adapter, a journal and the services, all real. REFUNDS and RETURNS share a backout queue. */
+abstract class Incident {
+    static final Requester OPERATOR = new Requester("olga", true);
+    static final Requester VIEWER = new Requester("victor", false);
+    static final Selection EVERYTHING = new Selection.Matching(MessageQuery.ALL, Optional.empty());
+    static final MBeanServer MBEANS = ManagementFactory.getPlatformMBeanServer();
+
+    @TempDir
+    Path directory;
+    EmbeddedQueueManager queueManager;
+    Wire network;
+    Sender sender;
+    Journal journal;
+    FailedMessages messages;
+    MessageContents contents;
+    BulkJobs jobs;
+    final List<String> processed = new CopyOnWriteArrayList<>();
+    volatile boolean fixed;
+
+    private final TestServer server = new TestServer();
+    private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
+    private final Map<TestBean, BackstopActivationSpec> beans = new HashMap<>();
+    private final AtomicLong secondsAhead = new AtomicLong();
+    private FailureServices services;
+
+    @BeforeEach
+    void startEverything() throws MQException {
+        queueManager = EmbeddedQueueManager.named("QM1").mqsc("""
+                DEFINE QLOCAL(ORDERS) BOTHRESH(1) BOQNAME(BOQ)
+                DEFINE QLOCAL(REFUNDS) BOTHRESH(1) BOQNAME(SHARED)
+                DEFINE QLOCAL(RETURNS) BOTHRESH(1) BOQNAME(SHARED.ALIAS)
+                DEFINE QALIAS(SHARED.ALIAS) TARGET(SHARED)
+                DEFINE QLOCAL(BOQ)
+                DEFINE QLOCAL(SHARED)
+                DEFINE QLOCAL(OTHER)
+                DEFINE QLOCAL(DLQ)
+                ALTER QMGR DEADQ(DLQ)
+                """).start();
+        network = new Wire(queueManager.port());
+        sender = new Sender(queueManager.port());
+        adapter.setHostName("127.0.0.1");
+        adapter.setPort(String.valueOf(network.port()));
+        adapter.start(server);
+        startConsole(directory, directory);
+    }
+
+    void restartConsole(Path journalDirectory, Path indexDirectory) {
+        services.close();
+        journal.close();
+        startConsole(journalDirectory, indexDirectory);
+    }
+
+    private void startConsole(Path journalDirectory, Path indexDirectory) {
+        journal = Journal.inDirectory(journalDirectory, MBEANS);
+        services = new FailureServices(MBEANS, journal, indexDirectory,
+                () -> Instant.now().plusSeconds(secondsAhead.get()));
+        messages = services.messages();
+        contents = services.contents();
+        jobs = services.jobs();
+    }
+
+    @AfterEach
+    void stopEverything() throws MQException {
+        services.close();
+        beans.forEach(adapter::endpointDeactivation);
+        adapter.stop();
+        journal.close();
+        sender.close();
+        network.close();
+        queueManager.close();
+        server.close();
+    }
+
+    ListenerPortMXBean startedPort(String queue, int maximumRetries) throws ResourceException {
+        activate(queue, spec -> spec.setMaximumRetries(String.valueOf(maximumRetries)));
+        return Ports.awaitState("LP." + queue, "STARTED");
+    }
+
+    void stoppedPort(String queue) throws ResourceException {
+        activate(queue, spec -> spec.setInitialState("STOPPED"));
+    }
+
+    private void activate(String queue, Consumer<BackstopActivationSpec> settings) throws ResourceException {
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        spec.setResourceAdapter(adapter);
+        spec.setQueueName(queue);
+        spec.setListenerPort("LP." + queue);
+        settings.accept(spec);
+        TestBean bean = TestBean.forgetful(queue, (message, transaction) -> process(message.getBody(String.class)));
+        adapter.endpointActivation(bean, spec);
+        beans.put(bean, spec);
+    }
+
+    private void process(String body) {
+        if (!fixed) {
+            throw body.startsWith("price") ? new ArithmeticException("no price")
+                    : new IllegalStateException("sold out");
+        }
+        processed.add(body);
+    }
+
+    void advance(Duration time) {
+        secondsAhead.addAndGet(time.toSeconds());
+    }
+
+    static ConditionFactory eventually() {
+        return await().atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20));
+    }
+
+    int depth(String queue) {
+        return queueManager.queue(queue).depth();
+    }
+
+    void awaitDepth(String queue, int expected) {
+        eventually().until(() -> queueManager.queue(queue).browse().size(), size -> size == expected);
+        journal.flush();
+    }
+
+    List<FailedMessage> list(MessageQuery query) {
+        return list(query, OPERATOR);
+    }
+
+    List<FailedMessage> list(MessageQuery query, Requester requester) {
+        messages.refresh();
+        return eventually().until(() -> messages.page(query, "", FailedMessages.MAX_PAGE_SIZE, requester),
+                page -> !page.freshness().indexing()
+                        && page.search().filter(search -> search.state() != JobState.DONE).isEmpty()).messages();
+    }
+
+    List<String> bodies(String queue) {
+        List<String> bodies = new ArrayList<>();
+        contents.browseQueue(new QueueRange("LP.ORDERS", queue, "", 0), 100,
+                content -> bodies.add(new String(content.bytes(), Charset.forName(content.charset()))), OPERATOR);
+        return bodies;
+    }
+
+    static JobRequest request(JobRequest.Action action, Selection selection, String target) {
+        return new JobRequest(action, selection, target, 0, 0, false, true);
+    }
+
+    static Selection ids(List<FailedMessage> rows) {
+        return new Selection.Ids(rows.stream().map(FailedMessage::id).toList());
+    }
+
+    JobStatus run(JobRequest request) {
+        return end(jobs.start(request, OPERATOR));
+    }
+
+    JobStatus end(JobStatus job) {
+        return eventually().until(() -> jobs.status(job.id()), status -> status.state() != JobState.RUNNING);
+    }
+
+    List<String> auditedIds(String text) {
+        journal.flush();
+        return journal.history(HistoryQuery.latest(HistoryQuery.MAX_LIMIT).kinds(JournalEntry.Kind.ACTION)).stream()
+                .filter(entry -> entry.text().equals(text) && entry.operator().equals(OPERATOR.name()))
+                .map(JournalEntry::messageId).toList();
+    }
+}

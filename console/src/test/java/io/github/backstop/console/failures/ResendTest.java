@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import static io.github.backstop.console.failures.JobRequest.Action.RESEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ResendTest extends Incident {
+    @Test
+    void aGroupIsProcessedOnceEachAndInOrder() throws Exception {
+        startedPort("ORDERS", 5);
+        sender.put("ORDERS", 30, i -> Sender.jms("ORDERS", "", (i % 3 == 0 ? "price " : "stock ") + i));
+        awaitDepth("BOQ", 30);
+        list(MessageQuery.ALL);
+        MessageQuery group = MessageQuery.of("", messages.groups("").groups().get(0).id());
+        List<String> ids = list(group).stream().map(FailedMessage::messageId).toList();
+        List<String> expected = bodies("BOQ").stream().filter(body -> body.startsWith("stock")).toList();
+        fixed = true;
+
+        JobStatus job = run(request(RESEND, new Selection.Matching(group, Optional.empty()), ""));
+
+        assertThat(job).extracting(JobStatus::state, JobStatus::done, JobStatus::note)
+                .containsExactly(JobState.DONE, 20, "");
+        eventually().untilAsserted(() -> assertThat(processed).isEqualTo(expected));
+        assertThat(messages.groups("").total()).isEqualTo(10);
+        assertThat(auditedIds("resent from BOQ to ORDERS")).containsExactlyInAnyOrderElementsOf(ids);
+    }
+
+    @Test
+    void itStopsWhenItsFirstMessagesFailAgain() throws Exception {
+        startedPort("ORDERS", 5);
+        sender.put("BOQ", 40, i -> Sender.text("stock " + i));
+
+        JobStatus job = run(request(RESEND, EVERYTHING, ""));
+
+        assertThat(job.state()).isEqualTo(JobState.STOPPED);
+        assertThat(job.done()).isBetween(5, 10);
+        assertThat(job.note()).contains("failed again");
+        awaitDepth("BOQ", 40);
+        assertThat(bodies("BOQ")).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void itStopsWhenOneMessageStopsThePort() throws Exception {
+        startedPort("ORDERS", 1);
+        sender.put("BOQ", 40, i -> Sender.text("stock " + i));
+
+        assertThat(run(request(RESEND, EVERYTHING, "")).state()).isEqualTo(JobState.STOPPED);
+        assertThat(depth("BOQ")).isGreaterThanOrEqualTo(30);
+    }
+
+    @Test
+    void itStopsWhenMessagesComeBackFromAConsumerElsewhere() throws Exception {
+        stoppedPort("ORDERS");
+        queueManager.mqsc("DEFINE QALIAS(BOOMERANG) TARGET(DLQ)");
+        sender.put("DLQ", 40, i -> Sender.withSharedId(Sender.dead(2053, "BOOMERANG", "", 0, Sender.text("order"))));
+
+        JobStatus job = run(request(RESEND, EVERYTHING, ""));
+
+        assertThat(job.state()).isEqualTo(JobState.STOPPED);
+        assertThat(job.done()).isBetween(5, 10);
+    }
+
+    @Test
+    void aStoppedPortGetsEverythingAndTheJobSaysThatNothingWasChecked() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("BOQ", 25, i -> Sender.withSharedId(Sender.text("order " + i)));
+        List<String> before = bodies("BOQ");
+
+        JobStatus job = jobs.start(request(RESEND, EVERYTHING, ""), OPERATOR);
+        eventually().until(() -> {
+            advance(Duration.ofSeconds(1));
+            return depth("BOQ") == 0;
+        });
+
+        assertThat(end(job).note()).contains("without that check");
+        assertThat(bodies("ORDERS")).isEqualTo(before);
+    }
+
+    @Test
+    void onASharedQueueEachGoesToItsOriginAndAnUnknownOneNeedsATarget() throws Exception {
+        stoppedPort("ORDERS");
+        stoppedPort("RETURNS");
+        var refunds = startedPort("REFUNDS", 5);
+        queueManager.mqsc("DEFINE QALIAS(RETURNS.IN) TARGET(RETURNS)\nDEFINE QLOCAL(ELSEWHERE) BOQNAME(SHARED)");
+        sender.put("REFUNDS", Sender.text("known to the journal"));
+        awaitDepth("SHARED", 1);
+        refunds.stop();
+        sender.put("SHARED", Sender.jms("RETURNS.IN", "", "by alias"), Sender.text("unknown"),
+                Sender.jms("ELSEWHERE", "", "another server's"), Sender.jms("OTHER", "", "only claimed"));
+
+        JobPlan plan = jobs.plan(request(RESEND, EVERYTHING, ""), OPERATOR);
+        assertThat(plan.needsTarget()).isEqualTo(2);
+        assertThat(plan.candidates()).containsExactly("OTHER", "REFUNDS", "RETURNS");
+        assertThatThrownBy(() -> run(request(RESEND, EVERYTHING, ""))).hasMessageContaining("Name a target");
+        assertThat(depth("SHARED")).isEqualTo(5);
+
+        assertThat(run(request(RESEND, EVERYTHING, "RETURNS")).note()).contains("sent to OTHER, not to RETURNS");
+        assertThat(bodies("REFUNDS")).containsExactly("known to the journal");
+        assertThat(bodies("RETURNS")).containsExactly("by alias", "unknown");
+        assertThat(bodies("ELSEWHERE")).containsExactly("another server's");
+        assertThat(bodies("SHARED")).containsExactly("only claimed");
+    }
+}
