@@ -152,11 +152,33 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>io.smallrye</groupId>
+        <artifactId>smallrye-open-api-maven-plugin</artifactId>
+        <version>3.10.0</version>
+        <executions>
+          <execution>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>generate-schema</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/io/github/backstop/console/api</outputDirectory>
+              <scanDependenciesDisable>true</scanDependenciesDisable>
+              <applicationPathDisable>true</applicationPathDisable>
+              <operationIdStrategy>METHOD</operationIdStrategy>
+              <filter>io.github.backstop.console.api.OpenApiConventions</filter>
+              <encoding>UTF-8</encoding>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-war-plugin</artifactId>
         <configuration>
           <failOnMissingWebXml>false</failOnMissingWebXml>
           <!-- for the benchmark -->
           <attachClasses>true</attachClasses>
+          <packagingExcludes>**/OpenApiConventions.class,**/openapi.yaml,**/openapi-fields.*</packagingExcludes>
         </configuration>
       </plugin>
     </plugins>

@@ -67,6 +67,19 @@ def adapter_properties(descriptor: str) -> set[str]:
     return found
 
 
+def openapi_document(tree: Path) -> str:
+    """The release kept a handwritten document. Now the build generates it from the REST resources."""
+    written = tree / "console/src/main/resources/io/github/backstop/console/openapi.json"
+    generated = tree / "console/target/classes/io/github/backstop/console/api/openapi.json"
+    return (written if written.exists() else generated).read_text(encoding="utf-8")
+
+
+def pages(source: str) -> set[str]:
+    servlets = re.findall(r'"(/[^"]*)"', "".join(re.findall(r"@WebServlet\([^)]*\)", source)))
+    applications = [f"/{path.strip('/')}/*" for path in re.findall(r'@ApplicationPath\("([^"]*)"', source)]
+    return {f"page {path}" for path in servlets + applications}
+
+
 def routes(openapi: str) -> set[str]:
     """A test of the console keeps this document equal to the routes that it serves."""
     return {f"route {method} {path}" for path, methods in json.loads(openapi)["paths"].items() for method in methods}
@@ -88,16 +101,14 @@ def command_line(tree: Path, name: str, jar: str, program: str) -> set[str]:
 def names_in_sources(tree: Path) -> set[str]:
     files = [file for depth in ["*", "libraries/*", "tools/*"] for file in tree.glob(f"{depth}/src/main/**/*.java")]
     text = "".join(file.read_text(encoding="utf-8") for file in files)
-    pages = re.findall(r'"(/[^"]*)"', "".join(re.findall(r"@WebServlet\([^)]*\)", text)))
     return ({f"message {name}" for name in re.findall(r'"(BSTP\d{4}[IWE])', text)}
             | {f"metric or message property {name}" for name in re.findall(r'"(backstop_\w+)', text)}
-            | {f"page {path}" for path in pages})
+            | pages(text))
 
 
 def offered(tree: Path) -> set[str]:
     descriptor = tree / "rar-overlay/target/descriptor/ra.xml"
-    openapi = tree / "console/src/main/resources/io/github/backstop/console/openapi.json"
-    kinds = [adapter_properties(descriptor.read_text(encoding="utf-8")), routes(openapi.read_text(encoding="utf-8")),
+    kinds = [adapter_properties(descriptor.read_text(encoding="utf-8")), routes(openapi_document(tree)),
              names_in_sources(tree), *(command_line(tree, *program) for program in PROGRAMS)]
     if not all(kinds):
         raise ValueError(f"found nothing to compare in a part of {tree}")

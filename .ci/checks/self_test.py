@@ -65,6 +65,11 @@ class Checks(unittest.TestCase):
                 self.assertEqual([], compatibility.removed(read(text), read(text)))
                 self.assertIn("old", compatibility.removed(read(text), read(text.replace("old", "new")))[0])
 
+    def test_a_rest_application_may_replace_a_servlet(self) -> None:
+        old = compatibility.pages('@WebServlet("/api/*")')
+        self.assertEqual([], compatibility.removed(old, compatibility.pages('@ApplicationPath("api")')))
+        self.assertIn("/api/*", compatibility.removed(old, compatibility.pages('@ApplicationPath("rest")'))[0])
+
     def test_links(self) -> None:
         self.assertEqual([], links.broken_links(self.file("a.md", "# A port's state\n[x](a.md#a-ports-state)")))
         self.assertEqual(2, len(links.broken_links(self.file("a.md", "[x](b.md) [y](#none)"))))

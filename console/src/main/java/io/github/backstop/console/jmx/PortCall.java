@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.jmx;
 
-import java.util.NoSuchElementException;
 import javax.management.AttributeNotFoundException;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -26,7 +25,7 @@ public interface PortCall {
     }
 
     /**
-     * @throws NoSuchElementException   when there is no such port
+     * @throws NoSuchPortException      when there is no such port
      * @throws PortRefusedException     with the port's words, when it refuses
      */
     static Object on(String type, String portName, PortCall call) {
@@ -35,7 +34,7 @@ public interface PortCall {
         } catch (MalformedObjectNameException impossible) {
             throw new IllegalStateException(impossible);
         } catch (InstanceNotFoundException unknown) {
-            throw new NoSuchElementException(portName, unknown);
+            throw new NoSuchPortException(portName);
         } catch (RuntimeMBeanException refused) {
             throw new PortRefusedException(refused.getTargetException());
         } catch (ReflectionException | AttributeNotFoundException older) {

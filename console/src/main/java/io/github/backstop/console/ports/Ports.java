@@ -2,6 +2,7 @@
 package io.github.backstop.console.ports;
 
 import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.jmx.NoSuchPortException;
 import io.github.backstop.console.jmx.PortCall;
 import io.github.backstop.console.log.ConsoleMessage;
 import jakarta.enterprise.context.Dependent;
@@ -11,8 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import javax.management.AttributeList;
 import javax.management.InstanceNotFoundException;
@@ -74,6 +75,13 @@ public final class Ports {
         return signals();
     }
 
+    /** The same for one port. */
+    public PortSignals withQueues(String portName) {
+        DepthRefresh.run(server, Set.of(name("name=" + ObjectName.quote(portName))));
+        return signals().stream().filter(port -> port.view().name().equals(portName)).findFirst()
+                .orElseThrow(() -> new NoSuchPortException(portName));
+    }
+
     private Instant failingSince(PortView view) {
         Object times = failure(view.name(), view.lastFailedMessageId()).map(known -> known.get("times")).orElse(null);
         return times instanceof String[] all && all.length > 0 ? Instant.parse(all[0]) : null;
@@ -98,7 +106,7 @@ public final class Ports {
 
     public PortView view(String portName) {
         return list().stream().filter(port -> port.name().equals(portName)).findFirst()
-                .orElseThrow(() -> new NoSuchElementException(portName));
+                .orElseThrow(() -> new NoSuchPortException(portName));
     }
 
     public void start(String portName, String operator) {

@@ -21,8 +21,7 @@ public class LoginFilter extends HttpFilter {
     public static final String LOGIN = "/login";
     public static final String LOGOUT = "/logout";
     private static final Set<String> HEALTH = Set.of("/health", "/health/live", "/health/ready", "/health/started");
-    private static final Set<String> PAGES = Set.of("", "/port", "/explain", "/dead-letters", "/failures", "/messages",
-            "/message", "/jobs", "/job", "/history");
+    private static final Set<String> PAGES = Set.of("", "/port", "/explain", "/dead-letters");
     private static final long serialVersionUID = 1L;
 
     @Override
@@ -73,7 +72,10 @@ public class LoginFilter extends HttpFilter {
 
     private static void turnAway(HttpServletRequest request, HttpServletResponse response, String path)
             throws IOException {
-        if (request.getMethod().equals("GET") && PAGES.contains(path)) {
+        // browsers offer XHTML when they navigate, but not when a script fetches part of a page
+        boolean navigates = String.valueOf(request.getHeader("Accept")).contains("application/xhtml+xml")
+                && !path.equals("/api") && !path.equals("/metrics");
+        if (request.getMethod().equals("GET") && (navigates || PAGES.contains(path))) {
             ReturnAddress.remember(request);
             response.sendRedirect(request.getContextPath() + LOGIN);
             return;

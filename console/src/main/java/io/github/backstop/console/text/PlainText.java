@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.text;
 
+import io.github.backstop.port.text.SafeText;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
@@ -8,11 +9,14 @@ import jakarta.json.JsonValue;
 import jakarta.json.JsonValue.ValueType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** An answer of the API for people: a list of objects is a table, anything else a line for each value. */
 public final class PlainText {
 
     private static final int WIDEST = 100;
+    /** An id is of no use in part, and a cause comes at the end of its text. */
+    private static final Set<String> NEVER_CUT = Set.of("id", "messageId", "text", "cause", "message");
 
     private final StringBuilder text = new StringBuilder();
 
@@ -22,10 +26,10 @@ public final class PlainText {
     public static String of(JsonObject json) {
         PlainText plain = new PlainText();
         if (json.size() == 1 && json.containsKey("message") && isPlain(json.get("message"))) {
-            return json.getString("message") + "\n";
+            return SafeText.lines(json.getString("message")) + "\n";
         }
         json.forEach((name, value) -> plain.value(name, value, json.size() == 1));
-        return plain.text.toString();
+        return SafeText.lines(plain.text.toString());
     }
 
     private void value(String name, JsonValue value, boolean alone) {
@@ -33,7 +37,7 @@ public final class PlainText {
             text.append(alone ? "" : name + ":\n");
             table(array);
         } else if (value instanceof JsonObject object) {
-            object.forEach((inner, innerValue) -> value(name + "." + inner, innerValue, false));
+            object.forEach((inner, innerValue) -> value(name + "." + SafeText.line(inner), innerValue, false));
         } else if (value instanceof JsonArray array) {
             text.append(alone ? "" : name + ": ").append(array.isEmpty() ? "none" : String.join(", ",
                     array.stream().map(PlainText::plain).toList())).append('\n');
@@ -48,7 +52,7 @@ public final class PlainText {
         names.removeIf(name -> !isPlain(rows.getJsonObject(0).get(name)));
         cells.add(names);
         for (JsonObject row : rows.getValuesAs(JsonObject.class)) {
-            cells.add(names.stream().map(name -> cell(row.get(name))).toList());
+            cells.add(names.stream().map(name -> cell(name, row.get(name))).toList());
         }
         int[] widths = new int[names.size()];
         for (List<String> row : cells) {
@@ -65,9 +69,10 @@ public final class PlainText {
         }
     }
 
-    private static String cell(JsonValue value) {
-        String one = value == null ? "" : plain(value).replaceAll("\\s+", " ");
-        return one.isEmpty() ? "-" : one.length() > WIDEST ? one.substring(0, WIDEST - 3) + "..." : one;
+    private static String cell(String column, JsonValue value) {
+        String one = value == null ? "" : SafeText.line(plain(value).replaceAll("\\s+", " "));
+        boolean cut = one.length() > WIDEST && !NEVER_CUT.contains(column);
+        return one.isEmpty() ? "-" : cut ? one.substring(0, WIDEST - 3) + "..." : one;
     }
 
     private static boolean isPlain(JsonValue value) {

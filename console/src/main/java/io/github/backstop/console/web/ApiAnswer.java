@@ -12,22 +12,17 @@ import java.io.IOException;
 /** What the API says: JSON, or plain text for who asks for it. */
 public record ApiAnswer(int status, JsonObject json) {
 
-    public static ApiAnswer ok(JsonObject json) {
-        return new ApiAnswer(HttpServletResponse.SC_OK, json);
-    }
-
     public static ApiAnswer message(int status, String message) {
         return new ApiAnswer(status, Json.createObjectBuilder().add("message", ShortText.cut(message)).build());
     }
 
-    /** However long: it is what was asked for. */
-    public static ApiAnswer whole(String message) {
-        return new ApiAnswer(HttpServletResponse.SC_OK, Json.createObjectBuilder().add("message", message).build());
+    public static boolean wantsText(HttpServletRequest request) {
+        String accept = request.getHeader("Accept");
+        return accept != null && accept.startsWith("text/plain");
     }
 
     public void send(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String accept = request.getHeader("Accept");
-        if (accept != null && accept.startsWith("text/plain")) {
+        if (wantsText(request)) {
             send(response, "text/plain", PlainText.of(json));
         } else {
             send(response);

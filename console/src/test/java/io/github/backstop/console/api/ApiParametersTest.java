@@ -3,37 +3,41 @@ package io.github.backstop.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ApiParametersTest {
+    @RegisterExtension
+    static final ApiRuntime API = new ApiRuntime();
+
     private static final Map<String, String> SAMPLES = Map.of("place", "BACKOUT", "most", "7", "body", "9", "filter",
             "DESTQ(A)", "perSecond", "2.5", "dryRun", "true", "messageId", "ID:99", "target", "B", "dryrun", "true");
 
-    /** Each MXBean operation that the API has invoked, with its arguments. */
+    /** Each operation that the API has invoked, with its arguments. */
     private final List<String> invoked = new ArrayList<>();
-    private final ApiServlet api;
 
-    ApiParametersTest() throws Exception {
+    @BeforeEach
+    void recordInvocations() throws Exception {
         MBeanServer server = MBeanServerFactory.newMBeanServer();
         FakePort.full("orders").in(server);
         new FakeDeadLetters().in(server, "orders");
-        api = new ApiServlet(new Ports((MBeanServer) Proxy.newProxyInstance(getClass().getClassLoader(),
+        API.server = (MBeanServer) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {MBeanServer.class}, (self, method, arguments) -> {
                     if (method.getName().equals("invoke")) {
                         invoked.add(Arrays.deepToString(arguments));
@@ -43,17 +47,17 @@ class ApiParametersTest {
                     } catch (InvocationTargetException failure) {
                         throw failure.getCause();
                     }
-                })));
+                });
     }
 
     @ParameterizedTest
-    @EnumSource(value = ApiRoute.class, names = "OPENAPI", mode = EnumSource.Mode.EXCLUDE)
-    void eachParameterReachesThePortOrIsRefused(ApiRoute route) throws IOException {
-        send(request(route));
+    @MethodSource("routes")
+    void eachParameterReachesThePortOrIsRefused(Route route) {
+        send(route.request());
         List<String> without = List.copyOf(invoked);
 
         for (Map.Entry<String, String> sample : SAMPLES.entrySet()) {
-            if (send(request(route).parameter(sample.getKey(), sample.getValue())) == 400) {
+            if (send(route.request().parameter(sample.getKey(), sample.getValue())) == 400) {
                 assertThat(invoked).as(sample.getKey()).isEmpty();
             } else {
                 assertThat(invoked).as(sample.getKey()).isNotEqualTo(without);
@@ -62,11 +66,11 @@ class ApiParametersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"REDRIVE_ALL, dryRun, 1", "REDRIVE_ALL, dryRun, ''", "REDRIVE_ALL, most, 0.5", "REDRIVE_ALL, most, ''",
-        "QUEUE_WORK, messageId, ''", "QUEUE_WORK, messageId, ' '", "DELETE, place, ''", "MESSAGES, most, abc",
-        "MESSAGES, most, 3000", "MESSAGE, body, 70000"})
-    void anInvalidValueIsRefused(ApiRoute route, String name, String value) throws IOException {
-        Http http = request(route).parameter(name, value);
+    @CsvSource({"startRedrive, dryRun, 1", "startRedrive, dryRun, ''", "startRedrive, most, 0.5",
+        "startRedrive, most, ''", "workOnQueue, messageId, ''", "workOnQueue, messageId, ' '",
+        "deleteMessage, place, ''", "listMessages, most, abc", "listMessages, most, 3000", "getMessage, body, 70000"})
+    void anInvalidValueIsRefused(String route, String name, String value) {
+        Http http = Route.named(route).request().parameter(name, value);
 
         assertThat(send(http)).isEqualTo(400);
         assertThat(http.body.toString()).contains("invalid " + name);
@@ -74,30 +78,42 @@ class ApiParametersTest {
     }
 
     @Test
-    void aRepeatedParameterIsRefused() throws IOException {
-        assertThat(send(request(ApiRoute.REDRIVE_ALL).parameter("dryRun", "false", "true"))).isEqualTo(400);
+    void spacesAroundAValueDoNotChangeIt() {
+        send(Route.named("startRedrive").request().parameter("dryRun", " true ").parameter("most", " 7"));
+        assertThat(invoked).singleElement().asString().contains("7, 0.0, true");
+    }
+
+    @Test
+    void eachConditionReachesTheSearch() {
+        send(ApiRuntime.request("GET /failed-messages?port=P&queue=Q&group=G&correlationId=C&property=a%3Db&text=T"
+                + "&from=2026-01-01T01:00:00%2B01:00&to=2026-01-02T00:00:00Z&cursor=c2"));
+        assertThat(invoked).singleElement().asString().contains("port=P", "queue=Q", "group=G", "correlationId=C",
+                "property=a=b", "text=T", "from=Optional[2026-01-01T00:00:00Z]", "to=Optional[2026-01-02", "c2");
+    }
+
+    @Test
+    void aRepeatedParameterIsRefused() {
+        assertThat(send(Route.named("startRedrive").request().parameter("dryRun", "false", "true"))).isEqualTo(400);
         assertThat(invoked).isEmpty();
     }
 
     @Test
-    void parametersInAJsonBodyAreRefused() throws IOException {
-        assertThat(send(request(ApiRoute.REDRIVE_ALL).content("{\"dryRun\":true}"))).isEqualTo(400);
+    void parametersInAJsonBodyAreRefused() {
+        assertThat(send(Route.named("startRedrive").request().content("{\"dryRun\":true}"))).isEqualTo(400);
         assertThat(invoked).isEmpty();
-        assertThat(send(request(ApiRoute.REDRIVE_ALL).content("{}"))).isEqualTo(200);
+        assertThat(send(Route.named("startRedrive").request().content("{}"))).isEqualTo(200);
     }
 
-    private static Http request(ApiRoute route) {
-        return new Http(route.method(), "/api", route.template().replace("{port}", "orders")
-                .replace("{messageId}", "ID:4711")).as(Http.OPERATOR);
+    /** FailedMessageApiTest checks the parameters of the history against the real journal. */
+    static Stream<Route> routes() {
+        return Route.except("getOpenApi", "listHistory");
     }
 
-    private int send(Http http) throws IOException {
+    private int send(Http http) {
         invoked.clear();
-        if (http.request().getMethod().equals("GET")) {
-            api.doGet(http.request(), http.response());
-        } else {
-            api.doPost(http.request(), http.response());
-        }
+        API.failures.asked.clear();
+        API.send(http);
+        invoked.addAll(API.failures.asked);
         return http.status;
     }
 }

@@ -3,7 +3,7 @@ package io.github.backstop.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
@@ -14,27 +14,33 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import javax.management.MBeanServer;
-import javax.management.MBeanServerFactory;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The document that the console serves names every path and every field of the API, and no other. */
 class OpenApiTest {
 
     private static final String REFERENCE = "$ref";
 
-    private final MBeanServer server = MBeanServerFactory.newMBeanServer();
-    private final ApiServlet api = new ApiServlet(new Ports(server));
-    private final JsonObject document;
+    @RegisterExtension
+    static final ApiRuntime API = new ApiRuntime();
 
-    OpenApiTest() throws Exception {
-        FakePort.full("orders").in(server);
-        new FakeDeadLetters().in(server, "orders");
-        document = json(ask(ApiRoute.OPENAPI));
+    private JsonObject document;
+
+    @BeforeEach
+    void readTheDocument() throws Exception {
+        FakePort.full("orders").in(API.server);
+        new FakeDeadLetters().in(API.server, "orders");
+        API.journal.audit(new OperatorAction("alice", "orders", "j1", "deleted", List.of("ID:1")));
+        API.journal.flush();
+        document = json(ask(Route.named("getOpenApi")));
     }
 
     @Test
@@ -43,7 +49,7 @@ class OpenApiTest {
         document.getJsonObject("paths").forEach((path, methods) ->
                 methods.asJsonObject().keySet().forEach(method -> described.add(method.toUpperCase() + " " + path)));
         Set<String> served = new TreeSet<>();
-        for (ApiRoute route : ApiRoute.values()) {
+        for (Route route : Route.all().toList()) {
             served.add(route.method() + " " + route.template());
         }
 
@@ -51,8 +57,8 @@ class OpenApiTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = ApiRoute.class, names = "OPENAPI", mode = EnumSource.Mode.EXCLUDE)
-    void describesEachAnswerFieldByField(ApiRoute route) throws Exception {
+    @MethodSource("jsonRoutes")
+    void describesEachAnswerFieldByField(Route route) throws Exception {
         JsonObject schema = resolve(operation(route).getJsonObject("responses").getJsonObject("200"))
                 .getJsonObject("content").getJsonObject("application/json").getJsonObject("schema");
         Http http = ask(route);
@@ -62,8 +68,8 @@ class OpenApiTest {
     }
 
     @ParameterizedTest
-    @EnumSource(ApiRoute.class)
-    void describesTheParametersOfItsPath(ApiRoute route) {
+    @MethodSource("io.github.backstop.console.api.Route#all")
+    void describesTheParametersOfItsPath(Route route) {
         Set<String> described = new HashSet<>();
         JsonArray parameters = operation(route).getJsonArray("parameters");
         if (parameters != null) {
@@ -77,9 +83,16 @@ class OpenApiTest {
         }
     }
 
+    @Test
+    void eachOperationHasItsOwnId() {
+        assertThat(Route.all().map(route -> operation(route).getString("operationId"))).doesNotHaveDuplicates();
+    }
+
     private void check(String where, JsonObject given, JsonValue value) {
         JsonObject schema = resolve(given);
-        if (value instanceof JsonArray array) {
+        if (value == JsonValue.NULL) {
+            assertThat(given.getBoolean("nullable", false)).as(where + " may be null").isTrue();
+        } else if (value instanceof JsonArray array) {
             assertThat(schema.getString("type")).as(where).isEqualTo("array");
             assertThat(array).as(where + " has something to compare").isNotEmpty();
             array.forEach(element -> check(where + "[]", schema.getJsonObject("items"), element));
@@ -92,7 +105,9 @@ class OpenApiTest {
             assertThat(object.keySet()).as(where).isEqualTo(properties.keySet());
             object.forEach((name, field) -> check(where + "." + name, properties.getJsonObject(name), field));
         } else {
-            assertThat(schema.getString("type")).as(where).isEqualTo(switch (value.getValueType()) {
+            JsonObject typed = schema.containsKey("allOf") ? resolve(schema.getJsonArray("allOf").getJsonObject(0))
+                    : schema;
+            assertThat(typed.getString("type")).as(where).isEqualTo(switch (value.getValueType()) {
                 case NUMBER -> "integer";
                 case TRUE, FALSE -> "boolean";
                 default -> "string";
@@ -119,20 +134,17 @@ class OpenApiTest {
                 .getValue(document).asJsonObject() : given;
     }
 
-    private JsonObject operation(ApiRoute route) {
+    private JsonObject operation(Route route) {
         return document.getJsonObject("paths").getJsonObject(route.template())
                 .getJsonObject(route.method().toLowerCase());
     }
 
-    private Http ask(ApiRoute route) throws Exception {
-        Http http = new Http(route.method(), "/api", route.template().replace("{port}", "orders")
-                .replace("{messageId}", "ID:4711")).as(Http.OPERATOR);
-        if (route.method().equals("GET")) {
-            api.doGet(http.request(), http.response());
-        } else {
-            api.doPost(http.request(), http.response());
-        }
-        return http;
+    static Stream<Route> jsonRoutes() {
+        return Route.except("getOpenApi", "downloadBody", "exportFailedMessages");
+    }
+
+    private Http ask(Route route) {
+        return API.send(route.request());
     }
 
     private static JsonObject json(Http http) {

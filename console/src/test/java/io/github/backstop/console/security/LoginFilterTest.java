@@ -55,6 +55,12 @@ class LoginFilterTest {
     }
 
     @Test
+    void aBrowserThatNavigatesToAnyPageIsSentToTheLogin() throws Exception {
+        assertThat(pass(Http.get("/port/message", null).header("Accept", "text/html,application/xhtml+xml")).answered)
+                .containsEntry("Location", "/backstop/login");
+    }
+
+    @Test
     void aViewerMayCancelASearchButNotAJob() throws Exception {
         Http login = loggedIn(Http.VIEWER);
 

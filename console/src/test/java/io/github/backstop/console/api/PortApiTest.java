@@ -3,23 +3,30 @@ package io.github.backstop.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.journal.MessageKey;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.JournalEntries;
+import io.github.backstop.console.testing.PortMXBean;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
 import java.util.Map;
-import javax.management.MBeanServer;
-import javax.management.MBeanServerFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class ApiServletTest {
+class PortApiTest {
 
-    private final MBeanServer server = MBeanServerFactory.newMBeanServer();
-    private final ApiServlet api = new ApiServlet(new Ports(server));
+    @RegisterExtension
+    static final ApiRuntime API = new ApiRuntime();
 
     @Test
     void listsThePortsWithTheirSettings() throws Exception {
         new FakePort("orders \"main\"", "STARTED").with("Delivered", 42L).with("MaximumRetries", 3)
-                .with("Settings", Map.of("queueManager", "QM1")).in(server);
+                .with("Settings", Map.of("queueManager", "QM1")).in(API.server);
 
         assertThat(get("/ports").body.toString()).startsWith("{\"ports\":[{\"name\":\"orders \\\"main\\\"\",")
                 .contains("\"delivered\":42", "\"maximumRetries\":3", "\"settings\":{\"queueManager\":\"QM1\"}");
@@ -27,11 +34,11 @@ class ApiServletTest {
 
     @Test
     void listsOnlyTheFieldsThatAreWantedAndAsATableForPeople() throws Exception {
-        FakePort.full("orders").in(server);
+        FakePort.full("orders").in(API.server);
         Http http = Http.get("/api", "/ports").parameter("fields", "name,state,stoppedBy").header("Accept",
                 "text/plain").as(Http.VIEWER);
 
-        api.doGet(http.request(), http.response());
+        API.send(http);
 
         assertThat(http.body).hasToString("name    state    stoppedBy\norders  STOPPED  POISON\n");
     }
@@ -39,7 +46,7 @@ class ApiServletTest {
     @Test
     void cutsLongTextsVisiblyAndNeverBetweenTheHalvesOfACharacter() throws Exception {
         String text = "x" + "\uD83D\uDCA3".repeat(600_000);
-        new FakePort("orders", "STOPPED").with("StoppedBy", "POISON").with("LastFailure", text).in(server);
+        new FakePort("orders", "STOPPED").with("StoppedBy", "POISON").with("LastFailure", text).in(API.server);
 
         assertThat(get("/ports").body.toString()).hasSizeLessThan(10_000)
                 .contains("\uD83D\uDCA3 ... [cut here: 1196002 more characters]\"");
@@ -47,7 +54,7 @@ class ApiServletTest {
 
     @Test
     void tellsWhyAMessageFailed() throws Exception {
-        FakePort.full("lp/orders").in(server);
+        FakePort.full("lp/orders").in(API.server);
 
         Http http = get("/ports/lp/orders/failures/ID:4711");
 
@@ -57,8 +64,18 @@ class ApiServletTest {
     }
 
     @Test
+    void aCauseThatThePortForgotComesFromTheJournal() throws Exception {
+        FakePort.full("LP.ORDERS").with("Failure", null).in(API.server);
+        new JournalEntries(API.journalServer, Clock.systemUTC()).failed(new MessageKey("ID:9", ""), 2, "ledger closed");
+        API.journal.flush();
+
+        assertThat(get("/ports/LP.ORDERS/failures/ID:9").body.toString()).contains("ledger closed");
+        assertThat(get("/ports/LP.ORDERS/messages/ID:9?place=BACKOUT").body.toString()).contains("ledger closed");
+    }
+
+    @Test
     void whatIsNotThereIsNotFound() throws Exception {
-        new FakePort("orders", "STARTED").in(server);
+        new FakePort("orders", "STARTED").in(API.server);
 
         assertThat(get("/ports/orders/failures/ID:1").body).hasToString(
                 "{\"message\":\"port orders does not know that message ID:1 has failed\"}");
@@ -73,7 +90,7 @@ class ApiServletTest {
 
     @Test
     void startsAndStopsThePortThatThePathNamesInTheCallersName() throws Exception {
-        FakePort orders = new FakePort("lp/orders", "STOPPED").with("StoppedBy", "OPERATOR").in(server);
+        FakePort orders = new FakePort("lp/orders", "STOPPED").with("StoppedBy", "OPERATOR").in(API.server);
 
         Http http = post("/ports/lp/orders/start");
         assertThat(http.status).isEqualTo(200);
@@ -86,7 +103,7 @@ class ApiServletTest {
     @Test
     void startsAndStopsOnAllServersInTheCallersName() throws Exception {
         FakePort orders = new FakePort("lp/orders", "STOPPED").with("StoppedBy", "MEMBER").with("Reason",
-                "payara1 was stopped (POISON): no stock").in(server);
+                "payara1 was stopped (POISON): no stock").in(API.server);
 
         assertThat(post("/ports/lp/orders/start-everywhere").body.toString()).contains("lp/orders is now stopped: "
                 + "payara1 was stopped");
@@ -98,13 +115,13 @@ class ApiServletTest {
 
     @Test
     void handlesOneMessageInTheCallersName() throws Exception {
-        FakePort orders = FakePort.full("lp/orders").in(server);
+        FakePort orders = FakePort.full("lp/orders").in(API.server);
 
         assertThat(post("/ports/lp/orders/messages/ID:4711/move").body)
                 .hasToString("{\"message\":\"message ID:4711 was handled\"}");
         Http http = Http.post("/api", "/ports/lp/orders/messages/ID:4711/resend").parameter("place", "BACKOUT")
                 .as(Http.OPERATOR);
-        api.doPost(http.request(), http.response());
+        API.send(http);
 
         assertThat(orders.asked).containsExactly("handleMessage[move, , ID:4711, alice at 192.0.2.7]",
                 "handleMessage[resend, BACKOUT, ID:4711, alice at 192.0.2.7]");
@@ -112,10 +129,10 @@ class ApiServletTest {
 
     @Test
     void showsBodiesToOperatorsAndDoesNotEvenAskForThemOtherwise() throws Exception {
-        FakePort orders = FakePort.full("orders").in(server);
+        FakePort orders = FakePort.full("orders").in(API.server);
 
         Http http = Http.get("/api", "/ports/orders/messages/ID:4711").as(Http.VIEWER).parameter("body", "9000");
-        api.doGet(http.request(), http.response());
+        API.send(http);
         assertThat(http.body.toString()).contains("\"bodyShown\":false", "\"cause\":\"shop.NoStock: sold out\"");
         assertThat(get("/ports/orders/messages/ID:4711").body.toString()).contains("\"body\":\"two of them\"");
 
@@ -124,7 +141,7 @@ class ApiServletTest {
 
     @Test
     void aPortThatRefusesAnswersConflictWithItsWords() throws Exception {
-        new FakePort("orders", "STOPPING").in(server).refusal = new IllegalStateException("still stopping");
+        new FakePort("orders", "STOPPING").in(API.server).refusal = new IllegalStateException("still stopping");
 
         Http http = post("/ports/orders/start");
 
@@ -135,8 +152,8 @@ class ApiServletTest {
 
     @Test
     void aPortWhoseSettingsAreWrongDoesNotStartAndSaysWhy() throws Exception {
-        new FakePort("orders", "STOPPED").with("StoppedBy", "CONFIGURATION").with("Reason", "maximumRetries=-5: -1 or more")
-                .in(server);
+        new FakePort("orders", "STOPPED").with("StoppedBy", "CONFIGURATION")
+                .with("Reason", "maximumRetries=-5: -1 or more").in(API.server);
 
         Http http = post("/ports/orders/start");
 
@@ -144,15 +161,67 @@ class ApiServletTest {
         assertThat(http.body).asString().contains("did not start", "maximumRetries=-5: -1 or more");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"lp/messages", "lp/failures", "lp/dead-letters", "lp/stop", "a b+c;d%e{f}", "注文"})
+    void anyPortNameCanBeStoppedAndRead(String name) throws Exception {
+        FakePort.full(name).in(API.server);
+        String path = "/ports/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20")
+                .replace("%2F", "/");
+
+        assertThat(post(path + "/stop").body.toString()).contains(name + " is now stopped");
+        assertThat(get(path + "/history").body.toString()).contains("BSTP0012W");
+    }
+
+    @Test
+    void aPortMayBeNamedLikeAnAction() throws Exception {
+        FakePort.full("lp/stop").in(API.server);
+
+        assertThat(ApiRuntime.json(get("/ports/lp/stop")).getString("name")).isEqualTo("lp/stop");
+    }
+
+    @Test
+    void aSelectionStartsDespiteARefusalButNotWithAnUnknownName() throws Exception {
+        new FakePort("a", "STOPPING").in(API.server).refusal = new IllegalStateException("still stopping");
+        FakePort other = new FakePort("b", "STOPPED").in(API.server);
+
+        assertThat(post("/start-ports?port=b&port=nope").status).isEqualTo(404);
+        assertThat(other.asked).isEmpty();
+        Http http = post("/start-ports?port=a&port=b");
+        assertThat(http.status).isEqualTo(409);
+        assertThat(http.body.toString()).contains("1 of 2", "still stopping");
+        assertThat(other.asked).containsExactly("start[alice at 192.0.2.7]");
+    }
+
+    @Test
+    void reportsAStalledPortAndNoDepthThatItDoesNotKnow() throws Exception {
+        new FakePort("orders", "STARTED").with("Problem", "no bean").with("Stalled", true).in(API.server);
+
+        assertThat(get("/ports").body.toString()).contains("\"inputDepth\":null,\"backoutDepth\":null,"
+                + "\"problem\":\"no bean\",\"stalled\":true,\"starting\":false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text/plain", "application/json", "text/html"})
+    void eventsShowTheirWholeCauseWithVisibleEscapes(String accept) throws Exception {
+        String cause = "x".repeat(200) + "\u001b[31m \u009b Привет \u202eabc";
+        new FakePort("orders", "STOPPED").with("LastFailure", cause).with("History", new PortMXBean.HistoryEntry[] {
+            FakePort.of(PortMXBean.HistoryEntry.class, Map.of("Text", cause))}).in(API.server);
+
+        for (String line : List.of("GET /ports/orders", "GET /ports/orders/history")) {
+            assertThat(API.send(ApiRuntime.request(line).header("Accept", accept)).body.toString())
+                    .contains("\\u001b[31m \\u009b Привет \\u202eabc");
+        }
+    }
+
     private Http get(String path) throws Exception {
         Http http = Http.get("/api", path).as(Http.OPERATOR);
-        api.doGet(http.request(), http.response());
+        API.send(http);
         return http;
     }
 
     private Http post(String path) throws Exception {
         Http http = Http.post("/api", path).as(Http.OPERATOR);
-        api.doPost(http.request(), http.response());
+        API.send(http);
         return http;
     }
 }

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.PortAudit;
+import io.github.backstop.console.api.http.ProgressHeaders;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.api.model.DeadLetter;
+import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.api.model.OpenRecords;
+import io.github.backstop.console.api.model.RedriveStatus;
+import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.security.Caller;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The whole dead-letter queue of a port's queue manager. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Dead letters")
+public class DeadLetterResource {
+
+    private static final String LETTER = ConsoleApi.PORT + "/dead-letters/" + ConsoleApi.MESSAGE_ID;
+
+    @Inject
+    private DeadLetters letters;
+    @Inject
+    private HttpServletRequest request;
+
+    public record DeadLetterList(List<DeadLetter> deadLetters) { }
+
+    @GET
+    @Path(ConsoleApi.PORT + "/dead-letters")
+    @Operation(summary = "List the first dead letters of the port's queue manager, not only the port's own.")
+    @APIResponseSchema(value = DeadLetterList.class, responseCode = "200", responseDescription = "OK")
+    public Response listDeadLetters(@PathParam("port") String port,
+            @QueryParam("filter") @Accepts(ValueRule.ANY) @DefaultValue("") String filter,
+            @QueryParam("most") @Accepts(ValueRule.PAGE_SIZE) @DefaultValue("50") Integer most) {
+        List<DeadLetter> found = OpenRecords.list(DeadLetter.class, letters.list(port, filter.strip(), most));
+        return Response.ok(new DeadLetterList(found))
+                .header(ProgressHeaders.NOTICE, found.size() < most ? null : ListNotice.uncounted(most)).build();
+    }
+
+    @GET
+    @Path(LETTER)
+    @Operation(summary = "Get a dead letter as text: its headers and, for operators, the start of its body.")
+    public Message getDeadLetter(@PathParam("port") String port, @PathParam("messageId") String messageId,
+            @QueryParam("body") @Accepts(ValueRule.NUMBER) @DefaultValue("4000") Integer body) {
+        Caller caller = Caller.of(request);
+        int bytes = caller.operator() ? body : 0;
+        String shown = letters.show(port, messageId, bytes);
+        if (bytes > 0) {
+            ConsoleMessage.BODY_READ.log(caller.at(request), messageId, port);
+        }
+        return new Message(shown);
+    }
+
+    @POST
+    @Path(LETTER + "/redrive")
+    @Operation(summary = "Send a dead letter to its original destination, without its MQDLH.")
+    public Message redriveDeadLetter(@PathParam("port") String port, @PathParam("messageId") String messageId,
+            @BeanParam RedriveParameters parameters) {
+        return new PortAudit(request, port, "redrive of message " + messageId)
+                .run(operator -> letters.redrive(port, parameters.forMessage(messageId), operator));
+    }
+
+    @POST
+    @Path(ConsoleApi.PORT + "/redrive")
+    @Operation(summary = "Start redriving the matching dead letters, each in its own unit of work.")
+    public Message startRedrive(@PathParam("port") String port, @BeanParam RedriveParameters parameters) {
+        return new PortAudit(request, port, "redrive all")
+                .run(operator -> letters.redrive(port, parameters.forMessage(""), operator));
+    }
+
+    @GET
+    @Path(ConsoleApi.PORT + "/redrive")
+    @Operation(summary = "Get the progress of the current or last redrive.")
+    public RedriveStatus getRedrive(@PathParam("port") String port) {
+        return OpenRecords.read(RedriveStatus.class, letters.progress(port));
+    }
+
+    @POST
+    @Path(ConsoleApi.PORT + "/redrive/cancel")
+    @Operation(summary = "End the redrive after its current message.")
+    public Message cancelRedrive(@PathParam("port") String port) {
+        return new PortAudit(request, port, "cancel redrive").run(operator -> letters.cancel(port, operator));
+    }
+}

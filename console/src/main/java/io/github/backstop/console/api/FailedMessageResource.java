@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.MarkedStream;
+import io.github.backstop.console.api.http.ParameterCheck;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.api.model.BrowsedMessage;
+import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.FailureGroups;
+import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.failures.MessageDetail;
+import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.security.Caller;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The messages on all backout and dead-letter queues. An id may hold any character, so it is never in the path. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Failed messages")
+public class FailedMessageResource {
+
+    @Inject
+    private FailedMessages messages;
+    @Inject
+    private MessageContents contents;
+    @Inject
+    private BulkJobs jobs;
+    @Inject
+    private HttpServletRequest request;
+
+    public record FailedMessageDetail(FailedMessage message, BrowsedMessage content) { }
+
+    @GET
+    @Path("failure-groups")
+    @Operation(summary = "Group the failed messages by cause, largest group first.")
+    public FailureGroups listFailureGroups(@QueryParam("port") @DefaultValue("") String port) {
+        return messages.groups(port);
+    }
+
+    @GET
+    @Path("failed-messages")
+    @Operation(summary = "List or search failed messages, oldest first.",
+            description = "property, body and text read the queues in the background. Repeat the request while "
+                    + "search.state is RUNNING.")
+    public MessagePage listFailedMessages(@BeanParam QueryParameters parameters,
+            @Parameter(description = "A page's next or previous.")
+            @QueryParam("cursor") @DefaultValue("") String cursor,
+            @QueryParam("most") @Accepts(ValueRule.PAGE_SIZE) @DefaultValue("50") Integer most) {
+        return messages.page(parameters.query(), cursor, most, ConsoleApi.requester(request));
+    }
+
+    @POST
+    @Path("searches/{id}/cancel")
+    @Operation(summary = "Cancel a search. Its matches so far remain.")
+    public Message cancelSearch(@PathParam("id") String id) {
+        messages.cancelSearch(id, ConsoleApi.requester(request));
+        return new Message("Search cancelled.");
+    }
+
+    @GET
+    @Path("failed-message")
+    @Operation(summary = "Get a failed message's cause, headers and, for operators, the start of its body.")
+    public FailedMessageDetail getFailedMessage(@Parameter(required = true) @QueryParam("id") String id,
+            @QueryParam("body") @Accepts(ValueRule.NUMBER) @DefaultValue("4000") Integer body) {
+        MessageDetail detail = read(id, Caller.of(request).operator() ? body : 0);
+        return new FailedMessageDetail(detail.message(), BrowsedMessage.of(detail.content()));
+    }
+
+    @GET
+    @Path("failed-message/body")
+    @Operation(summary = "Download a whole body. For operators only.")
+    @APIResponse(responseCode = "200", description = "The bytes, unconverted.", content = @Content(
+            mediaType = MediaType.APPLICATION_OCTET_STREAM,
+            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    public Response downloadBody(@Parameter(required = true) @QueryParam("id") String id) {
+        Requester requester = ConsoleApi.requester(request);
+        requester.requireOperator("download a message");
+        MessageDetail detail = read(id, 0);
+        // the length lets a client notice a download that broke off
+        int length = detail.content().bodyLength();
+        return attachment(out -> contents.download(id, out, requester),
+                detail.message().messageId().replaceAll("\\W", "-") + ".bin")
+                .header(HttpHeaders.CONTENT_LENGTH, length < 0 ? null : length).build();
+    }
+
+    @GET
+    @Path("failed-messages/export")
+    @Operation(summary = "Export messages with their headers. They stay on their queues. For operators only.")
+    @APIResponse(responseCode = "200", description = "A message file. If it ends with BSTP1601E, it is incomplete.",
+            content = @Content(mediaType = MediaType.APPLICATION_OCTET_STREAM,
+                    schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    public Response exportFailedMessages(@BeanParam SelectionParameters parameters,
+            @Parameter(description = "The file format.")
+            @QueryParam("format") @Accepts(ValueRule.FILE_FORMAT) @DefaultValue("backstop") String format) {
+        Requester requester = ConsoleApi.requester(request);
+        requester.requireOperator("export messages");
+        Selection selection = parameters.selection();
+        return attachment(new MarkedStream(out -> contents.export(selection, format.strip(), out, requester)),
+                "failed-messages." + format.strip() + ".txt").build();
+    }
+
+    @POST
+    @Path("failed-message/edit-and-resend")
+    @Operation(summary = "Replace a message's body and resend it, in one unit of work.",
+            description = "Off unless the system property backstop.messages.edit is true.")
+    @RequestBody(description = "The new body. Text is converted to the message's code page.", required = true,
+            content = {@Content(mediaType = MediaType.TEXT_PLAIN, schema = @Schema(type = SchemaType.STRING)),
+                @Content(mediaType = MediaType.APPLICATION_OCTET_STREAM,
+                        schema = @Schema(type = SchemaType.STRING, format = "binary"))})
+    public Message editAndResend(@Parameter(required = true) @QueryParam("id") String id,
+            @QueryParam("target") @DefaultValue("") String target, InputStream body) throws IOException {
+        String type = Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_TYPE), "");
+        byte[] edited = RequestText.bytes(body, MessageContents.MAX_BODY_BYTES, "export and import the message");
+        boolean text = type.startsWith(MediaType.TEXT_PLAIN);
+        if (edited.length == 0 || !(text || type.startsWith(MediaType.APPLICATION_OCTET_STREAM))) {
+            throw new IllegalArgumentException("send the new body as text/plain or application/octet-stream; it must "
+                    + "not be empty");
+        }
+        if (text) {
+            edited = read(id, 0).content().encode(RequestText.decode(edited, request, StandardCharsets.UTF_8));
+        }
+        return new Message("The edited message was sent to " + jobs.editAndResend(ParameterCheck.required("id", id),
+                edited, target, ConsoleApi.requester(request)) + ".");
+    }
+
+    private MessageDetail read(String id, int bodyBytes) {
+        return contents.read(ParameterCheck.required("id", id), bodyBytes, ConsoleApi.requester(request));
+    }
+
+    private static Response.ResponseBuilder attachment(StreamingOutput content, String fileName) {
+        return Response.ok(content, MediaType.APPLICATION_OCTET_STREAM)
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + fileName + "\"");
+    }
+}

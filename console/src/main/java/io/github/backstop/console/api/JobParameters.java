@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.failures.JobPlan;
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.Selection;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.QueryParam;
+import java.util.Optional;
+
+/** The selection and limits of a bulk job. */
+public class JobParameters extends SelectionParameters {
+
+    @QueryParam("most") @Accepts(ValueRule.COUNT) @DefaultValue("0")
+    private Integer most;
+    @QueryParam("perSecond") @Accepts(ValueRule.RATE) @DefaultValue("0")
+    private Double perSecond;
+    @QueryParam("dryRun") @Accepts(ValueRule.FLAG) @DefaultValue("false")
+    private Boolean dryRun;
+
+    JobRequest request(JobRequest.Action action, String target) {
+        return new JobRequest(action, selection(), target, most, perSecond, dryRun, false);
+    }
+
+    /** Returns a delete of the planned messages, without those that have arrived since. */
+    JobRequest confirmedDelete(JobPlan plan) {
+        Selection planned = selection() instanceof Selection.Matching matching && matching.asOf().isEmpty()
+                ? new Selection.Matching(matching.query(), Optional.of(plan.asOf())) : selection();
+        return new JobRequest(JobRequest.Action.DELETE, planned, "", most, perSecond, dryRun, true);
+    }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ParameterCheck;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.api.model.JobList;
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.JobPlan;
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.jmx.PortRefusedException;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Resends, moves and deletes many failed messages in the background. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Jobs")
+public class JobResource {
+
+    @Inject
+    private BulkJobs jobs;
+    @Inject
+    private HttpServletRequest request;
+
+    @POST
+    @Path("jobs/resend")
+    @Operation(summary = "Start resending messages to their origin. The job stops if its first messages fail again.")
+    public JobStatus startResend(@BeanParam JobParameters parameters, @QueryParam("target") String target) {
+        return jobs.start(parameters.request(JobRequest.Action.RESEND, target), ConsoleApi.requester(request));
+    }
+
+    @POST
+    @Path("jobs/move")
+    @Operation(summary = "Start moving messages to another queue, unchanged.")
+    public JobStatus startMove(@BeanParam JobParameters parameters,
+            @Parameter(required = true) @QueryParam("target") String target) {
+        return jobs.start(parameters.request(JobRequest.Action.MOVE, ParameterCheck.required("target", target)),
+                ConsoleApi.requester(request));
+    }
+
+    @POST
+    @Path("jobs/delete")
+    @Operation(summary = "Start deleting messages permanently.")
+    public JobStatus startDelete(@BeanParam JobParameters parameters,
+            @Parameter(description = "How many messages will be deleted. A dry run does not need it.")
+            @QueryParam("confirm") @Accepts(ValueRule.COUNT) Integer confirm) {
+        Requester requester = ConsoleApi.requester(request);
+        JobRequest delete = parameters.request(JobRequest.Action.DELETE, "");
+        if (delete.dryRun() && confirm == null) {
+            return jobs.start(delete, requester);
+        }
+        JobPlan plan = jobs.plan(delete, requester);
+        if (confirm == null || confirm != plan.count()) {
+            throw new PortRefusedException("Nothing was deleted. Messages selected: " + plan.count()
+                    + ". To delete them permanently, confirm that number (confirm=" + plan.count() + ").");
+        }
+        return jobs.start(parameters.confirmedDelete(plan), requester);
+    }
+
+    @GET
+    @Path("jobs")
+    @Operation(summary = "List this server's running and recent jobs, newest first.")
+    public JobList listJobs() {
+        return new JobList(jobs.list());
+    }
+
+    @GET
+    @Path("jobs/{id}")
+    @Operation(summary = "Get a job's progress.")
+    public JobStatus getJob(@PathParam("id") String id) {
+        return jobs.status(id);
+    }
+
+    @POST
+    @Path("jobs/{id}/cancel")
+    @Operation(summary = "End a job after its current message.")
+    public JobStatus cancelJob(@PathParam("id") String id) {
+        return jobs.cancel(id, ConsoleApi.requester(request));
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.api.model.JournalPage;
+import io.github.backstop.console.journal.HistoryQuery;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.journal.JournalStatus;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The lasting history of failures, port events and operator actions. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Journal")
+public class JournalResource {
+
+    @Inject
+    private Journal journal;
+
+    @GET
+    @Path("history")
+    @Operation(summary = "List journal entries, newest first. The status is 503 while the journal is unavailable.")
+    public JournalPage listHistory(@QueryParam("port") @DefaultValue("") String port,
+            @Parameter(description = "FAILURE, MOVE, EVENT or ACTION. ACTION alone is the audit.")
+            @QueryParam("kind") List<String> kinds,
+            @QueryParam("messageId") @DefaultValue("") String messageId,
+            @Parameter(description = "The id of a job.") @QueryParam("job") @DefaultValue("") String job,
+            @Parameter(description = "A page's next.") @QueryParam("before") @Accepts(ValueRule.ENTRY_ID) Long before,
+            @QueryParam("most") @Accepts(ValueRule.PAGE_SIZE) @DefaultValue("50") Integer most) {
+        List<JournalEntry> entries = journal.history(HistoryQuery.latest(most).port(port).messageId(messageId).job(job)
+                .kinds(kinds.stream().map(JournalResource::kind).toArray(JournalEntry.Kind[]::new))
+                .before(Objects.requireNonNullElse(before, Long.MAX_VALUE)));
+        return new JournalPage(entries, entries.size() < most ? null : entries.get(most - 1).id(), journal.status());
+    }
+
+    @GET
+    @Path("journal")
+    @Operation(summary = "Get the state of this server's journal, and how many entries it dropped.")
+    public JournalStatus getJournalStatus() {
+        return journal.status();
+    }
+
+    private static JournalEntry.Kind kind(String name) {
+        return Stream.of(JournalEntry.Kind.values()).filter(kind -> kind.name().equalsIgnoreCase(name.strip()))
+                .findFirst().orElseThrow(() -> new IllegalArgumentException(
+                        "invalid kind '" + name + "': expected FAILURE, MOVE, EVENT or ACTION"));
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.RecordJson;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.api.model.HistoryEntry;
+import io.github.backstop.console.api.model.OpenRecords;
+import io.github.backstop.console.api.model.Port;
+import io.github.backstop.console.api.model.Setting;
+import io.github.backstop.console.ports.Ports;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The state, settings and recent events of ports. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Ports")
+public class PortResource {
+
+    @Inject
+    private Ports ports;
+
+    public record PortList(List<Port> ports) { }
+
+    public record PortSettings(List<Setting> settingsInForce) { }
+
+    public record PortHistory(List<HistoryEntry> history) { }
+
+    @GET
+    @Path("ports")
+    @Operation(summary = "List the ports, those that need attention first.")
+    @APIResponseSchema(value = PortList.class, responseCode = "200", responseDescription = "OK")
+    public JsonObject listPorts(@Parameter(description = "The fields to return, separated by commas.")
+            @QueryParam("fields") @Accepts(ValueRule.ANY) @DefaultValue("") String fields) {
+        return RecordJson.object(Map.of("ports",
+                ports.withQueues().stream().map(port -> only(fields, RecordJson.object(Port.of(port)))).toList()));
+    }
+
+    @GET
+    @Path(ConsoleApi.PORT)
+    @Operation(summary = "Get a port, and the source of each setting.")
+    @APIResponse(responseCode = "200", description = "OK",
+            content = @Content(schema = @Schema(allOf = {Port.class, PortSettings.class})))
+    public JsonObject getPort(@PathParam("port") String port) {
+        Port state = Port.of(ports.withQueues(port));
+        JsonObjectBuilder details = RecordJson.JSON.createObjectBuilder(RecordJson.object(state));
+        PortSettings settings = new PortSettings(OpenRecords.list(Setting.class, ports.settings(port)));
+        RecordJson.object(settings).forEach(details::add);
+        return details.build();
+    }
+
+    @GET
+    @Path(ConsoleApi.PORT + "/history")
+    @Operation(summary = "List a port's last 200 events since it was deployed, newest first.")
+    public PortHistory listPortEvents(@PathParam("port") String port) {
+        return new PortHistory(OpenRecords.list(HistoryEntry.class, ports.history(port)));
+    }
+
+    private static JsonObject only(String fields, JsonObject port) {
+        if (fields.isBlank()) {
+            return port;
+        }
+        JsonObjectBuilder some = RecordJson.JSON.createObjectBuilder();
+        Stream.of(fields.split(",")).map(String::strip).filter(port::containsKey)
+                .forEach(field -> some.add(field, port.get(field)));
+        return some.build();
+    }
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.AnswerWriter;
+import io.github.backstop.console.api.http.JsonStringOutput;
+import io.github.backstop.console.api.http.MarkedStream;
+import io.github.backstop.console.api.http.ParameterCheck;
+import io.github.backstop.console.api.http.PortAudit;
+import io.github.backstop.console.api.http.PrefixedOutput;
+import io.github.backstop.console.api.http.RecordJson;
+import io.github.backstop.console.api.model.BrowsedMessage;
+import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.deadletters.QueueWorkWish;
+import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.failures.QueueRange;
+import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.web.ApiAnswer;
+import io.github.backstop.port.text.SafeText;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Works on any queue, with the authority of a port's user. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Dead letters")
+public class QueueWorkResource {
+
+    private static final int MAX_IMPORT_BYTES = 8_000_000;
+
+    @Inject
+    private DeadLetters letters;
+    @Inject
+    private MessageContents contents;
+    @Inject
+    private HttpServletRequest request;
+
+    @POST
+    @Path(ConsoleApi.PORT + "/queue-work")
+    @Operation(summary = "Browse, export, import, copy, move or delete messages of any queue.",
+            description = "An export is streamed. With format=json, browse answers with messages (an array of "
+                    + "BrowsedMessage), queue and count.")
+    @RequestBody(description = "For import, an exported file.", required = false,
+            content = @Content(mediaType = MediaType.TEXT_PLAIN, schema = @Schema(type = SchemaType.STRING)))
+    @APIResponseSchema(value = Message.class, responseCode = "200", responseDescription = "OK")
+    public Response workOnQueue(@PathParam("port") String port, @BeanParam QueueWorkParameters parameters,
+            InputStream body) throws IOException {
+        parameters.check();
+        String input = input(parameters, body);
+        PortAudit audit = new PortAudit(request, port, parameters.forLog());
+        if (!parameters.isStreamed()) {
+            return Response.ok(audit.runConfidential(
+                    operator -> letters.workOn(port, parameters.withInput(input), operator))).build();
+        }
+        StreamingOutput answer = out -> audit.run(operator -> stream(port, parameters, out) + " messages");
+        return Response.ok(new MarkedStream(answer),
+                parameters.verb().equals("export") ? AnswerWriter.type(request) : AnswerWriter.JSON).build();
+    }
+
+    private String input(QueueWorkParameters parameters, InputStream body) throws IOException {
+        if (!parameters.verb().equals("import")) {
+            ParameterCheck.requireEmpty(body);
+            return "";
+        }
+        return RequestText.decode(RequestText.bytes(body, MAX_IMPORT_BYTES, "use 'backstop dlq import'"), request,
+                StandardCharsets.UTF_8);
+    }
+
+    private int stream(String port, QueueWorkParameters parameters, OutputStream out) {
+        QueueWorkWish work = parameters.withInput("");
+        try {
+            QueueRange range = new QueueRange(port, work.queue(), work.messageId(), work.most());
+            return work.verb().equals("export") ? export(range, parameters.format(), out)
+                    : browse(range, work.body(), out);
+        } catch (IllegalArgumentException | IOException refused) {
+            throw new PortRefusedException(refused);
+        }
+    }
+
+    private int export(QueueRange range, String format, OutputStream out) throws IOException {
+        boolean text = ApiAnswer.wantsText(request);
+        PrefixedOutput answer = new PrefixedOutput(out, text ? "" : "{\"message\":\"");
+        OutputStream file = text ? answer : new JsonStringOutput(answer);
+        int count = contents.exportQueue(range, format.isEmpty() ? "backstop" : format, file,
+                ConsoleApi.requester(request));
+        if (!answer.isStarted() && format.isEmpty()) {
+            file.write(("export of queue " + range.queue() + ": 0 messages" + (text ? "\n" : ""))
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+        answer.print(text ? "" : "\"}");
+        return count;
+    }
+
+    private int browse(QueueRange range, int bodyBytes, OutputStream out) {
+        PrefixedOutput answer = new PrefixedOutput(out, "{\"messages\":[");
+        int count = contents.browseQueue(range, bodyBytes, message -> answer.print((answer.isStarted() ? "," : "")
+                + SafeText.line(RecordJson.object(BrowsedMessage.of(message)))), ConsoleApi.requester(request));
+        answer.print("],\"queue\":" + RecordJson.JSON.createValue(range.queue()) + ",\"count\":" + count + "}\n");
+        return count;
+    }
+}

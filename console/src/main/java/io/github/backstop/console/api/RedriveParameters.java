@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.deadletters.RedriveWish;
+import io.github.backstop.console.jmx.PortRefusedException;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.QueryParam;
+
+/** The limits of a redrive. */
+public class RedriveParameters {
+
+    @QueryParam("filter") @Accepts(ValueRule.ANY) @DefaultValue("")
+    private String filter;
+    @QueryParam("most") @Accepts(ValueRule.ACTION_LIMIT)
+    private String most;
+    @QueryParam("perSecond") @Accepts(ValueRule.ACTION_RATE)
+    private String perSecond;
+    @QueryParam("dryRun") @Accepts(ValueRule.FLAG) @DefaultValue("false")
+    private Boolean dryRun;
+
+    RedriveWish forMessage(String messageId) {
+        return new RedriveWish(filter.strip(), messageId, (int) limit("most", most, 0),
+                limit("perSecond", perSecond, 0), dryRun);
+    }
+
+    /** Refuses with 409, not 400, because scripts know these routes that way. */
+    static double limit(String name, String value, int byDefault) {
+        if (value == null) {
+            return byDefault;
+        }
+        if (!value.strip().matches("\\d{1,6}(\\.\\d{1,6})?")) {
+            throw new PortRefusedException(name + " " + value.strip() + ": a number from 0 to 999999 is allowed");
+        }
+        return Double.parseDouble(value.strip());
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.jmx.PortRefusedException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+
+/** Reads a request's body, within a limit. */
+final class RequestText {
+
+    private RequestText() {
+    }
+
+    static byte[] bytes(InputStream body, int limit, String advice) throws IOException {
+        byte[] bytes = body.readNBytes(limit + 1);
+        if (bytes.length > limit) {
+            throw new PortRefusedException("the request is longer than " + limit + " bytes; " + advice);
+        }
+        return bytes;
+    }
+
+    /** Refuses bytes that are invalid in the request's charset: replacing them would change a message. */
+    static String decode(byte[] bytes, HttpServletRequest request, Charset byDefault) {
+        String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
+        String name = type == null ? null : MediaType.valueOf(type).getParameters().get(MediaType.CHARSET_PARAMETER);
+        if (name != null && !Charset.isSupported(name)) {
+            throw new IllegalArgumentException("the charset " + name + " is not supported");
+        }
+        Charset charset = name == null ? byDefault : Charset.forName(name);
+        try {
+            return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException invalid) {
+            throw new IllegalArgumentException("the request's body is not valid " + charset, invalid);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ValueRule;
+import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.failures.Selection;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.QueryParam;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** The messages to act on: ids, conditions, or all. A request that names none of them never means all. */
+public class SelectionParameters extends QueryParameters {
+
+    @Parameter(description = "The id of a failed message. Repeat it for several.")
+    @QueryParam("id")
+    private List<String> ids;
+    @Parameter(description = "Select every failed message.")
+    @QueryParam("all") @Accepts(ValueRule.FLAG) @DefaultValue("false")
+    private Boolean all;
+    @Parameter(description = "Leave out messages that the console first saw after this time.")
+    @QueryParam("asOf") @Accepts(ValueRule.TIME)
+    private Instant asOf;
+
+    Selection selection() {
+        boolean conditions = !query().equals(MessageQuery.ALL);
+        if (Stream.of(!ids.isEmpty(), conditions, all).filter(given -> given).count() != 1) {
+            throw new IllegalArgumentException("select messages in exactly one way: by id, by conditions such as "
+                    + "group, or all");
+        }
+        if (!ids.isEmpty() && asOf != null) {
+            throw new IllegalArgumentException("asOf has no effect on a selection by id");
+        }
+        return ids.isEmpty() ? new Selection.Matching(query(), Optional.ofNullable(asOf)) : new Selection.Ids(ids);
+    }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.http;
+
+import io.github.backstop.port.text.SafeText;
+
+/** Logs the failures that the API did not expect. */
+final class ApiLog {
+
+    private static final System.Logger LOGGER = System.getLogger("io.github.backstop.console");
+
+    private ApiLog() {
+    }
+
+    static void failed(String request, Throwable failure) {
+        LOGGER.log(System.Logger.Level.ERROR, "BSTP1600E console: " + SafeText.line(request) + " failed",
+                SafeText.trace(failure));
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.http;
+
+import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.jmx.NoSuchPortException;
+import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.security.Caller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.NotAllowedException;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.Response.Status;
+import jakarta.ws.rs.core.Response.StatusType;
+import jakarta.ws.rs.ext.ExceptionMapper;
+import jakarta.ws.rs.ext.Provider;
+import java.util.NoSuchElementException;
+
+/** Answers each failure with a status and a sentence, never with the server's error page. */
+@Provider
+public class ErrorMapper implements ExceptionMapper<RuntimeException> {
+
+    @Context
+    private HttpServletRequest request;
+
+    @Override
+    public Response toResponse(RuntimeException failure) {
+        if (failure instanceof NotFoundException || failure instanceof NotAllowedException) {
+            return answer(Status.NOT_FOUND, "there is nothing here; api/openapi.json tells what there is");
+        }
+        StatusType status = status(failure);
+        String what = request.getMethod() + " " + request.getPathInfo();
+        if (status.equals(Status.INTERNAL_SERVER_ERROR)) {
+            ApiLog.failed(what, failure);
+            return answer(status, "The request failed. See BSTP1600E in the server log.");
+        }
+        String caller = Caller.of(request).at(request);
+        if (status.equals(Status.FORBIDDEN)) {
+            ConsoleMessage.NOT_ALLOWED.log(caller, what, Caller.OPERATOR_ROLE, Caller.OPERATOR_ROLE);
+        } else if (request.getMethod().equals("POST") && !PortAudit.hasLogged(request)) {
+            ConsoleMessage.ACTION_REFUSED.log(caller, what, describe(failure));
+        }
+        return answer(status, describe(failure));
+    }
+
+    public static String describe(RuntimeException failure) {
+        return (failure instanceof NoSuchPortException ? "this server has no listener port " : "")
+                + failure.getMessage();
+    }
+
+    private static StatusType status(RuntimeException failure) {
+        if (failure instanceof WebApplicationException refused) {
+            return refused.getResponse().getStatusInfo();
+        } else if (failure instanceof IllegalArgumentException) {
+            return Status.BAD_REQUEST;
+        } else if (failure instanceof SecurityException) {
+            return Status.FORBIDDEN;
+        } else if (failure instanceof NoSuchElementException) {
+            return Status.NOT_FOUND;
+        } else if (failure instanceof PortRefusedException || failure instanceof IllegalStateException) {
+            return Status.CONFLICT;
+        } else if (failure instanceof JournalUnavailableException) {
+            return Status.SERVICE_UNAVAILABLE;
+        }
+        return Status.INTERNAL_SERVER_ERROR;
+    }
+
+    private Response answer(StatusType status, String text) {
+        return Response.status(status).type(AnswerWriter.type(request))
+                .entity(AnswerWriter.bytes(Message.cut(text), request)).build();
+    }
+}

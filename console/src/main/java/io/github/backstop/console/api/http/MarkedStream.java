@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.http;
+
+import io.github.backstop.port.text.SafeText;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A streamed answer that ends with an error line if its source fails. The status has been sent by then, and a server
+ * may close the stream normally. Without the line, half an export would look like a whole one.
+ */
+public final class MarkedStream implements StreamingOutput {
+
+    private static final String INCOMPLETE = "BSTP1601E this output is incomplete: ";
+    private static final int MAX_REASON = 200;
+
+    private final StreamingOutput source;
+
+    public MarkedStream(StreamingOutput source) {
+        this.source = source;
+    }
+
+    @Override
+    public void write(OutputStream out) throws IOException {
+        PrefixedOutput tracked = new PrefixedOutput(out, "");
+        try {
+            source.write(tracked);
+        } catch (RuntimeException | IOException failure) {
+            if (!tracked.isStarted()) {
+                throw failure;
+            }
+            String reason = SafeText.line(failure.getMessage());
+            out.write(("\n" + INCOMPLETE + reason.substring(0, Math.min(reason.length(), MAX_REASON)) + "\n")
+                    .getBytes(StandardCharsets.UTF_8));
+            out.flush();
+            ApiLog.failed("an export", failure);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.http;
+
+import io.github.backstop.console.api.model.JournalPage;
+import io.github.backstop.console.api.model.RedriveStatus;
+import io.github.backstop.console.failures.FailureGroups;
+import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.port.text.SafeText;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** Headers that let a client wait for work and see what a list leaves out, whichever format the body has. */
+public final class ProgressHeaders {
+
+    /** {@code running}, {@code done}, or {@code incomplete} if the work ended with something left undone. */
+    public static final String OUTCOME = "X-Backstop-Outcome";
+    /** A sentence for the user, URL-encoded. */
+    public static final String NOTICE = "X-Backstop-Notice";
+    public static final String JOB = "X-Backstop-Job";
+
+    private static final int MAX_WARNINGS = 3;
+    private static final int MAX_NOTICE = 300;
+
+    private ProgressHeaders() {
+    }
+
+    static void add(Object answer, MultivaluedMap<String, Object> headers) {
+        if (answer instanceof JobStatus job) {
+            headers.add(JOB, job.id());
+            headers.add(OUTCOME, outcome(job.state().name(), job.refused()));
+            headers.add(NOTICE, notice("Job %s: %,d of %,d messages.", job.id(), job.done(), job.total()));
+        } else if (answer instanceof RedriveStatus redrive) {
+            headers.add(OUTCOME, outcome(redrive.state(), redrive.refused()));
+            if (redrive.state().equals("RUNNING")) {
+                headers.add(NOTICE, notice("%,d sent, %,d refused.", redrive.redriven(), redrive.refused()));
+            }
+        } else if (answer instanceof FailureGroups groups) {
+            headers.add(OUTCOME, groups.freshness().indexing() ? "running" : "done");
+            warn(groups.freshness(), headers);
+        } else if (answer instanceof MessagePage page) {
+            addPage(page, headers);
+        } else if (answer instanceof JournalPage page) {
+            if (page.next() != null) {
+                headers.add(NOTICE, notice("Older entries: --before=%d", page.next()));
+            }
+            if (page.journal().dropped() > 0) {
+                headers.add(NOTICE, notice("The journal dropped %,d entries.", page.journal().dropped()));
+            }
+        }
+    }
+
+    private static void addPage(MessagePage page, MultivaluedMap<String, Object> headers) {
+        JobState state = page.search().map(SearchProgress::state)
+                .orElse(page.freshness().indexing() ? JobState.RUNNING : JobState.DONE);
+        headers.add(OUTCOME, outcome(state.name(), 0));
+        page.search().filter(search -> state != JobState.DONE).ifPresent(search -> headers.add(NOTICE,
+                notice("Search %s is %s: read %,d of %,d messages. %s", search.id(), state, search.scanned(),
+                        search.total(), search.problem())));
+        if (state != JobState.RUNNING && page.messages().size() < page.total()) {
+            headers.add(NOTICE, notice("Showing %,d of %,d messages.%s", page.messages().size(), page.total(),
+                    page.next().isEmpty() ? "" : " Next page: --cursor=" + page.next()));
+        }
+        warn(page.freshness(), headers);
+    }
+
+    private static void warn(Freshness freshness, MultivaluedMap<String, Object> headers) {
+        freshness.warnings().stream().limit(MAX_WARNINGS).forEach(text -> headers.add(NOTICE, notice("%s", text)));
+        if (freshness.warnings().size() > MAX_WARNINGS) {
+            headers.add(NOTICE, notice("The JSON answer lists all %d warnings.", freshness.warnings().size()));
+        }
+    }
+
+    private static String outcome(String state, int refused) {
+        return state.equals("RUNNING") ? "running" : state.equals("DONE") && refused == 0 ? "done" : "incomplete";
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are not a dependency
+    public static String notice(String format, Object... values) {
+        String text = SafeText.line(String.format(Locale.ROOT, format, values)).strip();
+        return URLEncoder.encode(text.length() > MAX_NOTICE ? text.substring(0, MAX_NOTICE) + "..." : text,
+                StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.http;
+
+import io.github.backstop.console.api.model.JobList;
+import io.github.backstop.console.api.model.JournalPage;
+import io.github.backstop.console.failures.FailureGroups;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.journal.JournalEntry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Chooses the columns for answers that are too wide or too deeply nested for a terminal. */
+final class TextViews {
+
+    public record GroupRow(String id, long count, Instant newest, String ports, String cause) { }
+
+    public record MessageRow(String id, Instant time, String queue, String origin, String cause) { }
+
+    public record JobRow(String id, Instant started, String action, JobState state, int total, int done, int refused,
+            String operator) { }
+
+    public record EntryRow(Instant at, JournalEntry.Kind kind, String server, String port, String operator,
+            String messageId, String text) { }
+
+    private TextViews() {
+    }
+
+    static Object of(Object answer) {
+        if (answer instanceof FailureGroups groups) {
+            return table(groups.groups(), group -> new GroupRow(group.id(), group.count(), group.newest(),
+                    String.join(",", group.ports()), joined(group.cause().title(), " at ", group.cause().frame())));
+        } else if (answer instanceof MessagePage page) {
+            return table(page.messages(), message -> new MessageRow(message.id(), message.time(), message.queue(),
+                    message.origin(), joined(message.cause().title(), ": ", message.detail())));
+        } else if (answer instanceof JobList list) {
+            return table(list.jobs(), job -> new JobRow(job.id(), job.started(),
+                    job.action() + (job.dryRun() ? " (dry run)" : ""), job.state(), job.total(), job.done(),
+                    job.refused(), job.operator()));
+        } else if (answer instanceof JournalPage page) {
+            return table(page.entries(), entry -> new EntryRow(entry.at(), entry.kind(), entry.server(), entry.port(),
+                    entry.operator(), entry.messageId(), entry.text()));
+        }
+        return answer;
+    }
+
+    private static <T> Map<String, List<Record>> table(List<T> items, Function<T, Record> row) {
+        return Map.of("rows", items.stream().map(row).toList());
+    }
+
+    private static String joined(String first, String separator, String second) {
+        return second.isEmpty() ? first : first + separator + second;
+    }
+}

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.model;
+
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** An event of a port. */
+public record HistoryEntry(
+        @Schema(description = "ISO-8601, UTC; empty if there is none.") String at,
+        @Schema(description = "Of the log line: BSTP0012W, say.") String id,
+        @Schema(description = "Of the message that it is about, or empty.") String messageId,
+        @Schema(description = "Who asked for it; empty if nobody did.") String operator,
+        @Schema(description = "What happened, and why.") String text) { }

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.model;
+
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.journal.JournalStatus;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** One page of the journal, newest first. */
+public record JournalPage(List<JournalEntry> entries,
+        @Schema(description = "Pass it as before to get older entries; null on the last page.", nullable = true)
+        Long next,
+        JournalStatus journal) { }

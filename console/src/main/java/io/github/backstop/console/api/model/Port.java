@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.model;
+
+import io.github.backstop.console.ports.MoverView;
+import io.github.backstop.console.ports.PortSignals;
+import io.github.backstop.console.ports.PortView;
+import io.github.backstop.console.ports.QueueSignal;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** A listener port. The names are those of its MXBean's attributes. */
+public record Port(
+        @Schema(description = "Unique in the server.") String name,
+        @Schema(description = "What it does.",
+                enumeration = {"STARTED", "STOPPING", "STOPPED", "RECOVERING", "HALF_OPEN"}) String state,
+        @Schema(description = "ISO-8601, UTC; empty if there is none.") String stateSince,
+        @Schema(description = "Who stopped it: POISON or OPERATOR, say; empty if nobody did.") String stoppedBy,
+        @Schema(description = "Why it is in its state; empty while it is started.") String reason,
+        @Schema(description = "What to do if starting the port does not help; otherwise empty.")
+        String advice,
+        @Schema(description = "Application and bean that it delivers to.") String application,
+        @Schema(description = "Queue that it delivers from.") String destination,
+        @Schema(description = "Deliveries, including redeliveries, since the application started.")
+        long delivered,
+        @Schema(description = "Deliveries that succeeded.") long committed,
+        @Schema(description = "Deliveries that failed, and count towards maximumRetries.") long rolledBack,
+        @Schema(description = "-1 = never stop.") long maximumRetries,
+        @Schema(description = "1 or more.") long maximumSessions,
+        @Schema(description = "Deliveries in flight.") long activeSessions,
+        @Schema(description = "JMSMessageID of the message that failed last; empty if none has.")
+        String lastFailedMessageId,
+        @Schema(description = "The first delivery is 1; 0 if none has failed.") long lastFailedDeliveryCount,
+        @Schema(description = "The exception, with the first frames of its stack.") String lastFailure,
+        @Schema(description = "ISO-8601, UTC; empty if there is none.") String lastFailureTime,
+        @Schema(description = "Who moves poison messages: IBM (the provider's consumer) or BACKSTOP (the port).")
+        String engine,
+        @Schema(description = "Why it is this one.") String engineReason,
+        @Schema(description = "Who finds messages for the bean.") String consumer,
+        @Schema(description = "Messages that the port's engine took from the queue.") long moved,
+        @Schema(description = "Empty if there is none.") String lastMovedMessageId,
+        @Schema(description = "Where it went, and why.") String lastMove,
+        @Schema(description = "With whom it stops, and if they are reached; empty: alone.") String cluster,
+        @Schema(description = "The port's own settings in force, by name.") Map<String, String> settings,
+        @Schema(description = "Messages on its input queue; null if unknown.", nullable = true) Long inputDepth,
+        @Schema(description = "Messages on its backout queue, whoever put them; null if unknown.", nullable = true)
+        Long backoutDepth,
+        @Schema(description = "What currently hinders deliveries; empty if nothing does.") String problem,
+        @Schema(description = "Whether it is started but cannot deliver.") boolean stalled,
+        @Schema(description = "Whether a start is in progress.") boolean starting) {
+
+    public static Port of(PortSignals signals) {
+        PortView port = signals.view();
+        MoverView mover = port.mover();
+        return new Port(port.name(), port.state(), port.stateSince(), port.stoppedBy(), port.reason(), port.advice(),
+                port.application(), port.destination(), port.delivered(), port.committed(), port.rolledBack(),
+                port.maximumRetries(), port.maximumSessions(), port.activeSessions(), port.lastFailedMessageId(),
+                port.lastFailedDeliveryCount(), port.lastFailure(), port.lastFailureTime(), mover.engine(),
+                mover.engineReason(), mover.consumer(), mover.moved(), mover.lastMovedMessageId(), mover.lastMove(),
+                port.cluster(), port.settings(), signals.input().map(QueueSignal::depth).orElse(null),
+                signals.backout().map(QueueSignal::depth).orElse(null), port.problem(), port.stalled(),
+                port.connecting());
+    }
+}

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api.model;
+
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** A setting in force, and its source. */
+public record Setting(
+        @Schema(description = "Of the activation property.") String name,
+        @Schema(description = "*** if it is confidential.") String value,
+        @Schema(description = "Where it came from.",
+                enumeration = {"default", "resource adapter", "activation spec", "admin object"}) String source,
+        @Schema(description = "One sentence.") String meaning) { }

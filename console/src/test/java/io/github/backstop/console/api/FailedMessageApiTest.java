@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.console.api.http.ProgressHeaders;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.journal.OperatorAction;
+import io.github.backstop.console.testing.Http;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FailedMessageApiTest {
+
+    @RegisterExtension
+    static final ApiRuntime API = new ApiRuntime();
+
+    @Test
+    void groupsAreATableWithTheirCause() {
+        Http http = API.send(ApiRuntime.request("GET /failure-groups").header("Accept", "text/plain"));
+
+        assertThat(http.body).hasToString("""
+                id  count  newest                ports   cause
+                g1  3000   2026-01-02T03:04:05Z  orders  shop.NoStock at shop.Work.on(Work.java:11)
+                """);
+        assertThat(http.answered).containsEntry(ProgressHeaders.NOTICE, "Cannot read OTHER.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"RUNNING | running | read 1,000 of 3,000",
+        "DONE | done | Showing 1 of 3,000 messages. Next page: --cursor=c2", "CANCELLED | incomplete | CANCELLED"})
+    void aSearchReportsItsProgress(JobState state, String outcome, String notice) {
+        API.failures.state = state;
+
+        Http http = API.send("GET /failed-messages?body=ORD-1");
+
+        assertThat(http.answered).containsEntry(ProgressHeaders.OUTCOME, outcome);
+        assertThat(http.answered.get(ProgressHeaders.NOTICE)).contains(notice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUNNING, 0, running", "DONE, 0, done", "DONE, 1, incomplete", "STOPPED, 0, incomplete"})
+    void aJobIsDoneOnlyIfNothingWasRefused(JobState state, int refused, String outcome) {
+        API.failures.state = state;
+        API.failures.refused = refused;
+
+        assertThat(API.send("GET /jobs/j1").answered).containsEntry(ProgressHeaders.OUTCOME, outcome);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resend", "resend?group=", "resend?group", "resend?id=", "resend?all=false",
+        "resend?id=m1&group=g1", "resend?all=true&port=P", "resend?from=yesterday", "resend?all=true&most=-1",
+        "resend?all=true&perSecond=NaN", "move?all=true", "delete?all=true&target=Q"})
+    void anUnclearJobIsRefused(String job) {
+        assertThat(API.send("POST /jobs/" + job).status).isEqualTo(400);
+        assertThat(API.failures.asked).isEmpty();
+    }
+
+    @Test
+    void aDeleteNeedsItsCountAndSparesLaterArrivals() {
+        assertThat(API.send("POST /jobs/delete?group=g1").body.toString()).contains("confirm=3");
+        assertThat(API.send("POST /jobs/delete?group=g1&confirm=2").status).isEqualTo(409);
+        assertThat(API.failures.asked).noneMatch(call -> call.startsWith("start"));
+
+        assertThat(API.send("POST /jobs/delete?group=g1&confirm=3").status).isEqualTo(200);
+        assertThat(API.failures.asked).last().asString().startsWith("start")
+                .contains("asOf=Optional[" + FakeFailures.TIME, "confirmed=true");
+    }
+
+    @Test
+    void aSelectionMayBeAForm() {
+        API.send(ApiRuntime.request("POST /jobs/resend?most=2").content("id=a b&id=%7Bc%2B%7D&dryRun=true")
+                .header("Content-Type", "application/x-www-form-urlencoded"));
+
+        assertThat(API.failures.asked).singleElement().asString().contains("[a b, {c+}]", "most=2", "dryRun=true");
+    }
+
+    @Test
+    void aViewerGetsNoBody() {
+        for (String route : List.of("downloadBody", "exportFailedMessages")) {
+            assertThat(API.send(Route.named(route).request().as(Http.VIEWER)).status).isEqualTo(403);
+        }
+        API.send(ApiRuntime.request("GET /failed-message?id=m1&body=99").as(Http.VIEWER));
+
+        assertThat(API.failures.asked)
+                .containsExactly("read[m1, 0, Requester[name=victor at 192.0.2.7, operator=false]]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"text/plain | [-56, -119]", "application/octet-stream | [72, 105]"})
+    void editedTextIsConvertedToTheCodePageAndBytesAreNot(String type, String bytes) {
+        API.send(Route.named("editAndResend").request().header("Content-Type", type));
+
+        assertThat(API.failures.asked).last().asString().startsWith("editAndResend[m1, " + bytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"text/plain, ''", "text/plain, 注文", "application/json, {}", "text/plain;charset=US-ASCII, ä"})
+    void anEditThatWouldDamageTheBodyIsRefused(String type, String body) {
+        Http edit = Route.named("editAndResend").request().header("Content-Type", type).content(body);
+
+        assertThat(API.send(edit).status).isEqualTo(400);
+        assertThat(API.failures.asked).noneMatch(call -> call.startsWith("edit"));
+    }
+
+    @Test
+    void theAuditOfAJobIsPagedWithEveryId() {
+        API.journal.audit(new OperatorAction("alice", "orders", "j1", "deleted", List.of("ID:1", "ID:2", "ID:3")));
+        API.journal.audit(new OperatorAction("alice", "other", "j2", "deleted", List.of("ID:4")));
+        API.journal.flush();
+
+        Http first = API.send("GET /history?job=j1&kind=action&most=2");
+        Http second = API.send("GET /history?job=j1&most=2&before=" + ApiRuntime.json(first).get("next"));
+
+        assertThat(first.body.toString()).contains("ID:3", "ID:2").doesNotContain("ID:1", "ID:4");
+        assertThat(second.body.toString()).contains("ID:1", "\"next\":null").doesNotContain("ID:2");
+        for (String query : List.of("port=other", "messageId=ID:4")) {
+            assertThat(API.send("GET /history?" + query).body.toString()).contains("ID:4").doesNotContain("ID:1");
+        }
+        assertThat(API.send("GET /history?kind=FAILURE").body.toString()).doesNotContain("ID:");
+        assertThat(API.send("GET /history?kind=all").status).isEqualTo(400);
+    }
+}

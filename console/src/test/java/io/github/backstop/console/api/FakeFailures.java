@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.failures.Cause;
+import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.console.failures.FailureGroup;
+import io.github.backstop.console.failures.FailureGroups;
+import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.JobPlan;
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.MessageContent;
+import io.github.backstop.console.failures.MessageDetail;
+import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.console.journal.MessageKey;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Records what the API asks of the failed-message services. The server contract tests use the real ones. */
+final class FakeFailures {
+
+    static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
+    private static final Cause CAUSE = new Cause("shop.NoStock", "shop.Work.on(Work.java:11)", 0, "", "");
+    private static final Freshness FRESH = new Freshness(Optional.of(TIME), false, List.of("Cannot read OTHER."));
+    private static final FailedMessage MESSAGE = new FailedMessage("m1", "ID:4711", "", "QM1", "BOQ", false, "orders",
+            "ORDERS", "ORDERS", TIME, 2, "MQSTR", CAUSE, "sold out");
+    private static final MessageContent CONTENT = new MessageContent("m1",
+            List.of(new MessageContent.Header("MQMD.Priority", "4")), "MQSTR", true, 500, "IBM500", 2,
+            ByteBuffer.wrap("Hi".getBytes(Charset.forName("IBM500"))));
+
+    final List<String> asked = new ArrayList<>();
+    JobState state = JobState.DONE;
+    int refused;
+    String streamed = "Hi";
+    RuntimeException afterStreaming;
+
+    <T> T as(Class<T> service) {
+        return service.cast(Proxy.newProxyInstance(service.getClassLoader(), new Class<?>[] {service},
+                (self, method, arguments) -> answer(method.getName(), arguments == null ? new Object[0] : arguments)));
+    }
+
+    private Object answer(String method, Object[] arguments) throws IOException {
+        asked.add(method + Arrays.deepToString(Stream.of(arguments)
+                .filter(argument -> !(argument instanceof OutputStream || argument instanceof Consumer)).toArray()));
+        JobStatus job = new JobStatus("j1", JobRequest.Action.RESEND, false, "alice", state, 3, 3 - refused, 0, refused,
+                Map.of("ORDERS", 3), "", TIME, Optional.of(TIME));
+        return switch (method) {
+            case "groups" -> new FailureGroups(List.of(new FailureGroup("g1", CAUSE, 3000, TIME, TIME, "sold out",
+                    List.of("orders"), List.of("BOQ"))), FRESH);
+            case "page" -> new MessagePage(List.of(MESSAGE), 3000, 0, "", "c2",
+                    Optional.of(new SearchProgress("s1", state, 1000, 3000, "")), FRESH);
+            case "read" -> new MessageDetail(MESSAGE, CONTENT, new MessageKey("ID:4711", ""));
+            case "download", "export", "exportQueue" -> stream((OutputStream) arguments[arguments.length - 2]);
+            case "browseQueue" -> browse(arguments[2]);
+            case "plan" -> new JobPlan(3, Map.of(), 0, List.of(), TIME);
+            case "start", "status", "cancel" -> job;
+            case "list" -> List.of(job);
+            case "editAndResend" -> "ORDERS";
+            default -> null;
+        };
+    }
+
+    private int stream(OutputStream out) throws IOException {
+        out.write(streamed.getBytes(StandardCharsets.UTF_8));
+        if (afterStreaming != null) {
+            throw afterStreaming;
+        }
+        return 1;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static int browse(Object each) {
+        List.of(CONTENT, CONTENT).forEach((Consumer<MessageContent>) each);
+        return 2;
+    }
+}
