@@ -3,15 +3,18 @@ package io.github.backstop.cli;
 
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ParseResult;
 
 /**
  * The API request for an operator command.
  *
- * @param path      with its query, relative to the console's URL
- * @param importing whether standard input is the request's body
+ * @param path     with its query, relative to the console's URL
+ * @param form     parameters that may be too many for a URL; usually empty
+ * @param input    whether standard input is the request's body
+ * @param streamed whether the answer is copied to standard output byte for byte
  */
-record ApiRequest(String path, boolean importing) {
+record ApiRequest(String path, String form, boolean input, boolean streamed) {
 
     private static final List<String> QUEUE_WORK_OPERANDS = List.of("verb", "queue", "target");
 
@@ -24,6 +27,31 @@ record ApiRequest(String path, boolean importing) {
         if (operands.stream().anyMatch(String::isBlank)) {
             throw new UsageException(verb + " takes " + verb.operands() + ", and none of them may be empty");
         }
+        if (verb.path().contains("{id}")) {
+            return new ApiRequest(verb.path().replace("{id}", PercentCode.segment(operands.get(0))), "", false, false);
+        } else if (verb.path().startsWith("api/")) {
+            return forMessages(verb, parsed, repeated("id", operands));
+        } else if ((verb == Verb.START || verb == Verb.STOP) && operands.size() > 1) {
+            return new ApiRequest("api/" + verb + "-ports", repeated("port", operands), false, false);
+        }
+        return forPort(verb, parsed, json, operands);
+    }
+
+    /** Returns the path of a one-row list with the command's conditions. */
+    static String matching(ParseResult parsed) {
+        return Verb.FAILED_MESSAGES.path() + query(Verb.conditionsAnd(), parsed, "").add("most=1");
+    }
+
+    private static ApiRequest forMessages(Verb verb, ParseResult parsed, String ids) {
+        StringJoiner query = query(verb.options(), parsed, "");
+        if (!ids.isEmpty() && !verb.startsJob()) {
+            query.add(ids);
+        }
+        return new ApiRequest(verb.path() + query, verb.startsJob() ? ids : "", verb == Verb.EDIT_RESEND,
+                verb.writesFile());
+    }
+
+    private static ApiRequest forPort(Verb verb, ParseResult parsed, boolean json, List<String> operands) {
         StringBuilder path = new StringBuilder("api/ports");
         if (!operands.isEmpty()) {
             path.append('/').append(PercentCode.path(operands.get(0)));
@@ -37,20 +65,39 @@ record ApiRequest(String path, boolean importing) {
         } else if (operands.size() > 1) {
             path.append(verb.collection()).append(PercentCode.segment(operands.get(1)));
         } else if (verb == Verb.PORTS && !json) {
-            query.add("fields=name,state,stoppedBy,stateSince,destination,delivered,rolledBack,lastFailedMessageId");
+            query.add("fields=name,state,stoppedBy,stateSince,destination,delivered,rolledBack,lastFailedMessageId,"
+                    + "inputDepth,backoutDepth");
         }
-        for (VerbOption option : verb.options()) {
-            String value = option.value(parsed).orElse(option == VerbOption.PLACE ? verb.place() : "");
+        query.merge(query(verb.options(), parsed, verb.place()));
+        String work = verb == Verb.QUEUE_WORK ? operands.get(1) : "";
+        boolean objects = json && work.equals("browse");
+        if (objects) {
+            query.add("format=json");
+        }
+        return new ApiRequest(path + verb.path() + query, "", work.equals("import"), objects || work.equals("export"));
+    }
+
+    private static String repeated(String name, List<String> values) {
+        return values.stream().map(value -> name + "=" + PercentCode.segment(value)).collect(Collectors.joining("&"));
+    }
+
+    private static StringJoiner query(List<VerbOption> options, ParseResult parsed, String defaultPlace) {
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        for (VerbOption option : options) {
+            String value = option.value(parsed).orElse(option == VerbOption.PLACE ? defaultPlace : "");
             if (!value.isEmpty()) {
                 query.add(option.parameter() + "=" + PercentCode.segment(value));
             }
         }
-        return new ApiRequest(path + verb.path() + query, verb == Verb.QUEUE_WORK && operands.get(1).equals("import"));
+        return query;
     }
 
     private static void checkQueueWork(String work, ParseResult parsed) {
         if (!work.equals("browse") && parsed.hasMatchedOption(VerbOption.BODY.flag())) {
             throw new UsageException("--body applies to queue-work browse only");
+        }
+        if (!work.equals("export") && parsed.hasMatchedOption(VerbOption.FORMAT.flag())) {
+            throw new UsageException("--format applies to queue-work export only");
         }
         if (work.equals("import") && parsed.hasMatchedOption(VerbOption.ID.flag())) {
             throw new UsageException("--id does not apply to queue-work import");

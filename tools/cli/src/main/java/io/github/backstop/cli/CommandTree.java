@@ -24,6 +24,7 @@ public final class CommandTree {
     private static final int HELP_WIDTH = 100;
 
     private final CommandLine root;
+    private PrintStream rawOut;
 
     /** Creates the operator commands. {@code prompt} is null when there is no terminal. */
     public CommandTree(String name, InputStream in, Map<String, String> environment, Console prompt) {
@@ -35,7 +36,7 @@ public final class CommandTree {
                 .footer("%nRun '" + name + " COMMAND --help' for the options of a command.");
         root = new CommandLine(spec);
         for (Verb verb : Verb.values()) {
-            root.addSubcommand(new OperatorCommand(verb, in, environment, prompt).spec());
+            root.addSubcommand(new OperatorCommand(verb, in, () -> rawOut, environment, prompt).spec());
         }
     }
 
@@ -47,6 +48,7 @@ public final class CommandTree {
 
     /** Runs the command that the arguments name, and returns its exit code. */
     public int execute(PrintStream out, PrintStream err, String... arguments) {
+        rawOut = out;
         // JSON and exported messages are UTF-8 in every locale
         root.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))

@@ -7,7 +7,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,8 +31,8 @@ final class ConsoleClient {
                 .getBytes(StandardCharsets.UTF_8));
     }
 
-    HttpResponse<String> get(String path, boolean json) throws IOException, InterruptedException {
-        return http.send(request(path, json).GET().build(), BodyHandlers.ofString());
+    ConsoleAnswer get(String path, boolean json) throws IOException, InterruptedException {
+        return send(request(path, json).GET());
     }
 
     /**
@@ -41,15 +40,18 @@ final class ConsoleClient {
      *
      * @param body empty for most
      */
-    HttpResponse<String> post(String path, boolean json, byte[] body) throws IOException, InterruptedException {
-        HttpResponse<String> session = get("api/session", false);
-        String token = session.body().lines().filter(line -> line.startsWith(TOKEN)).findFirst().orElse("");
-        if (session.statusCode() != 200 || token.isEmpty()) {
+    ConsoleAnswer post(String path, boolean json, String type, byte[] body) throws IOException, InterruptedException {
+        ConsoleAnswer session = get("api/session", false);
+        String token = session.text().lines().filter(line -> line.startsWith(TOKEN)).findFirst().orElse("");
+        if (session.status() != 200 || token.isEmpty()) {
             return session;
         }
-        return http.send(request(path, json).header("X-Backstop-Token", token.substring(TOKEN.length()))
-                .header("Content-Type", "text/plain; charset=UTF-8")
-                .POST(BodyPublishers.ofByteArray(body)).build(), BodyHandlers.ofString());
+        return send(request(path, json).header("X-Backstop-Token", token.substring(TOKEN.length()))
+                .header("Content-Type", type).POST(BodyPublishers.ofByteArray(body)));
+    }
+
+    private ConsoleAnswer send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return new ConsoleAnswer(http.send(request.build(), BodyHandlers.ofInputStream()));
     }
 
     private HttpRequest.Builder request(String path, boolean json) {

@@ -4,12 +4,14 @@ package io.github.backstop.cli;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -24,13 +26,16 @@ final class OperatorCommand implements Callable<Integer> {
 
     private final Verb verb;
     private final InputStream in;
+    private final Supplier<PrintStream> rawOut;
     private final Console prompt;
     private final ConsoleOptions console;
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
 
-    OperatorCommand(Verb verb, InputStream in, Map<String, String> environment, Console prompt) {
+    OperatorCommand(Verb verb, InputStream in, Supplier<PrintStream> rawOut, Map<String, String> environment,
+            Console prompt) {
         this.verb = verb;
         this.in = in;
+        this.rawOut = rawOut;
         this.prompt = prompt;
         console = new ConsoleOptions(environment);
     }
@@ -40,15 +45,27 @@ final class OperatorCommand implements Callable<Integer> {
         // an alias may set --url or --user and its caller override them; VerbOption refuses its own repetitions
         spec.parser().overwrittenOptionsAllowed(true);
         spec.addMixin("console", CommandSpec.forAnnotatedObject(console));
-        spec.addOption(OptionSpec.builder("--json").type(boolean.class).description("Print JSON.").build());
+        addSwitch(!verb.writesFile(), "--json", "Print JSON.");
+        addSwitch(List.of(Verb.REDRIVE_ALL, Verb.REDRIVE_STATE, Verb.JOB).contains(verb), "--wait",
+                "Wait for the end. Exit with 1 if it ended early or a message was refused.");
+        addSwitch(verb.startsJob(), "--no-wait", "Return once the job has started.");
+        addSwitch(verb == Verb.EDIT_RESEND, "--binary",
+                "Send the bytes as they are. Default: convert UTF-8 text to the message's code page.");
         verb.options().forEach(option -> spec.addOption(option.spec()));
         spec.addPositional(PositionalParamSpec.builder().index("0..*").arity("0..*").type(List.class)
                 .auxiliaryTypes(String.class).hidden(true).build());
-        spec.usageMessage().customSynopsis("${COMMAND-FULL-NAME} [OPTIONS] " + (verb.takes(0) ? "" : verb.operands()));
+        spec.usageMessage().customSynopsis("${COMMAND-FULL-NAME} [OPTIONS] "
+                + (verb.takes(0) && !verb.takes(1) ? "" : verb.operands()));
         if (verb == Verb.QUEUE_WORK) {
             spec.usageMessage().description(verb.meaning(), QUEUE_WORK_HELP);
         }
         return spec;
+    }
+
+    private void addSwitch(boolean applies, String flag, String description) {
+        if (applies) {
+            spec.addOption(OptionSpec.builder(flag).type(boolean.class).description(description).build());
+        }
     }
 
     @Override
@@ -63,12 +80,18 @@ final class OperatorCommand implements Callable<Integer> {
     private ExitCode send(ParseResult parsed) throws InterruptedException {
         boolean json = parsed.matchedOptionValue("--json", false);
         ApiRequest request = ApiRequest.of(verb, parsed, json);
-        byte[] input = request.importing() ? input() : new byte[0];
+        byte[] input = request.input() ? input() : request.form().getBytes(StandardCharsets.UTF_8);
         PrintWriter err = spec.commandLine().getErr();
         ConsoleClient client = console.client(prompt, err);
         try (WaitNotice notice = new WaitNotice(err, verb + ": waiting for the server")) {
-            return report(console.url(), verb.changes() ? client.post(request.path(), json, input)
-                    : client.get(request.path(), json));
+            Conversation conversation = new Conversation(verb, parsed, client, err);
+            ConsoleAnswer answer = conversation.run(request, input);
+            answer.notices().forEach(err::println);
+            if (request.streamed() && answer.status() == 200) {
+                return Download.copy(answer.body(), rawOut.get(), err, verb != Verb.DOWNLOAD);
+            }
+            ExitCode code = report(console.url(), answer);
+            return code == ExitCode.DONE && conversation.waits() && answer.isIncomplete() ? ExitCode.REFUSED : code;
         } catch (IOException unreachable) {
             err.println("no console answers at " + console.url() + ": " + unreachable);
             return ExitCode.UNREACHABLE;
@@ -83,10 +106,10 @@ final class OperatorCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode report(URI url, HttpResponse<String> answer) {
+    private ExitCode report(URI url, ConsoleAnswer answer) throws IOException {
         PrintWriter err = spec.commandLine().getErr();
-        String text = answer.body().stripTrailing();
-        return switch (answer.statusCode()) {
+        String text = answer.text().stripTrailing();
+        return switch (answer.status()) {
             case 200 -> {
                 spec.commandLine().getOut().println(text);
                 yield ExitCode.DONE;
@@ -97,12 +120,16 @@ final class OperatorCommand implements Callable<Integer> {
                 yield ExitCode.NOT_LOGGED_IN;
             }
             case 400, 403, 404, 409 -> {
-                err.println(text.isEmpty() || text.startsWith("<") ? "the server answered " + answer.statusCode()
+                err.println(text.isEmpty() || text.startsWith("<") ? "the server answered " + answer.status()
                         + " at " + url : text);
-                yield answer.statusCode() == 400 ? ExitCode.USAGE : ExitCode.REFUSED;
+                yield answer.status() == 400 ? ExitCode.USAGE : ExitCode.REFUSED;
             }
             default -> {
-                err.println("the server answered " + answer.statusCode() + " at " + url + "; is the console there?");
+                if (text.contains("BSTP1600E") || text.contains("The journal is unavailable")) {
+                    err.println(text);
+                    yield ExitCode.REFUSED;
+                }
+                err.println("the server answered " + answer.status() + " at " + url + "; is the console there?");
                 yield ExitCode.UNREACHABLE;
             }
         };

@@ -4,6 +4,7 @@ package io.github.backstop.cli;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The commands. */
 enum Verb {
@@ -12,8 +13,8 @@ enum Verb {
     EVENTS("PORT", "/history", false, "List a port's events, newest first."),
     MESSAGES("PORT", "/messages", false, "List the first messages on one of a port's queues."),
     MESSAGE("PORT ID", "", false, "Show a message's headers, body and cause of failure."),
-    START("PORT", "/start", true, "Start a port."),
-    STOP("PORT", "/stop", true, "Stop a port."),
+    START("PORT [PORT...]", "/start", true, "Start ports."),
+    STOP("PORT [PORT...]", "/stop", true, "Stop ports."),
     START_EVERYWHERE("PORT", "/start-everywhere", true, "Start a port on all servers of its cluster."),
     STOP_EVERYWHERE("PORT", "/stop-everywhere", true, "Stop a port on all servers of its cluster."),
     MOVE("PORT ID", "/move", true, "Move a message to the backout or dead-letter queue."),
@@ -26,7 +27,22 @@ enum Verb {
     REDRIVE_ALL("PORT", "/redrive", true, "Start redriving all matching dead letters."),
     REDRIVE_STATE("PORT", "/redrive", false, "Show the progress of the current or last redrive."),
     REDRIVE_CANCEL("PORT", "/redrive/cancel", true, "Cancel the current redrive."),
-    QUEUE_WORK("PORT VERB QUEUE [TARGET]", "/queue-work", true, "Browse, export, import, copy, move or delete.");
+    QUEUE_WORK("PORT VERB QUEUE [TARGET]", "/queue-work", true, "Browse, export, import, copy, move or delete."),
+    FAILURE_GROUPS("", "api/failure-groups", false, "Count the failed messages by cause."),
+    FAILED_MESSAGES("", "api/failed-messages", false, "List or search failed messages, a page at a time."),
+    FAILED_MESSAGE("ID", "api/failed-message", false, "Show a failed message's cause, headers and body."),
+    SEARCH_CANCEL("SEARCH", "api/searches/{id}/cancel", true, "Cancel a search."),
+    DOWNLOAD("ID", "api/failed-message/body", false, "Write a failed message's body to standard output."),
+    EXPORT_FAILED("[ID...]", "api/failed-messages/export", false, "Write failed messages to standard output."),
+    RESEND_FAILED("[ID...]", "api/jobs/resend", true, "Resend failed messages to the queues they came from."),
+    MOVE_FAILED("[ID...]", "api/jobs/move", true, "Move failed messages to another queue."),
+    DELETE_FAILED("[ID...]", "api/jobs/delete", true, "Delete failed messages permanently."),
+    EDIT_RESEND("ID", "api/failed-message/edit-and-resend", true, "Resend with a new body from standard input."),
+    JOBS("", "api/jobs", false, "List running and recent jobs."),
+    JOB("JOB", "api/jobs/{id}", false, "Show a job's progress."),
+    JOB_CANCEL("JOB", "api/jobs/{id}/cancel", true, "Cancel a job."),
+    HISTORY("", "api/history", false, "List failures, events and operator actions from the journal."),
+    JOURNAL("", "api/journal", false, "Show the journal's state.");
 
     private final String operands;
     private final String path;
@@ -43,7 +59,8 @@ enum Verb {
     /** Whether so many words may follow the command. */
     boolean takes(int words) {
         String[] names = operands.isEmpty() ? new String[0] : operands.split(" ");
-        return words <= names.length && Arrays.stream(names).skip(words).allMatch(name -> name.startsWith("["));
+        return (words <= names.length || operands.endsWith("...]"))
+                && Arrays.stream(names).skip(words).allMatch(name -> name.startsWith("["));
     }
 
     /** The words that follow the command. */
@@ -55,7 +72,15 @@ enum Verb {
         return changes;
     }
 
-    /** Behind the path of port and message. */
+    boolean startsJob() {
+        return this == RESEND_FAILED || this == MOVE_FAILED || this == DELETE_FAILED;
+    }
+
+    boolean writesFile() {
+        return this == DOWNLOAD || this == EXPORT_FAILED;
+    }
+
+    /** A whole path if it starts with {@code api/}; otherwise it follows the path of port and message. */
     String path() {
         return path;
     }
@@ -81,12 +106,27 @@ enum Verb {
             case MESSAGE -> List.of(VerbOption.PLACE, VerbOption.BODY);
             case MOVE, SKIP, DELETE, RESEND -> List.of(VerbOption.PLACE);
             case DEAD_LETTERS -> List.of(VerbOption.FILTER, VerbOption.MOST_LISTED);
-            case DEAD_LETTER -> List.of(VerbOption.BODY);
+            case DEAD_LETTER, FAILED_MESSAGE -> List.of(VerbOption.BODY);
             case REDRIVE, REDRIVE_ALL ->
                     List.of(VerbOption.DRY_RUN, VerbOption.FILTER, VerbOption.MOST, VerbOption.PER_SECOND);
-            case QUEUE_WORK -> List.of(VerbOption.BODY, VerbOption.ID, VerbOption.MOST);
+            case QUEUE_WORK -> List.of(VerbOption.BODY, VerbOption.ID, VerbOption.MOST, VerbOption.FORMAT);
+            case FAILURE_GROUPS -> List.of(VerbOption.PORT);
+            case FAILED_MESSAGES -> conditionsAnd(VerbOption.MOST_LISTED, VerbOption.CURSOR);
+            case EXPORT_FAILED -> conditionsAnd(VerbOption.ALL, VerbOption.FORMAT);
+            case RESEND_FAILED, MOVE_FAILED, DELETE_FAILED -> conditionsAnd(VerbOption.ALL, VerbOption.DRY_RUN,
+                    VerbOption.MOST, VerbOption.PER_SECOND,
+                    this == DELETE_FAILED ? VerbOption.CONFIRM : VerbOption.TARGET);
+            case EDIT_RESEND -> List.of(VerbOption.TARGET);
+            case HISTORY -> List.of(VerbOption.PORT, VerbOption.KIND, VerbOption.ENTRY_MESSAGE, VerbOption.JOB,
+                    VerbOption.BEFORE, VerbOption.MOST_LISTED);
             default -> List.of();
         };
+    }
+
+    static List<VerbOption> conditionsAnd(VerbOption... others) {
+        return Stream.concat(Stream.of(VerbOption.PORT, VerbOption.QUEUE, VerbOption.FAILED_PLACE, VerbOption.GROUP,
+                VerbOption.ID_START, VerbOption.CORRELATION_ID, VerbOption.FROM, VerbOption.TO, VerbOption.PROPERTY,
+                VerbOption.BODY_TEXT, VerbOption.TEXT), Stream.of(others)).toList();
     }
 
     @Override

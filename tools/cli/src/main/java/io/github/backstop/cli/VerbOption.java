@@ -9,13 +9,33 @@ import picocli.CommandLine.ParseResult;
 /** An option that limits what an operator command does, and the API parameter that carries it. */
 enum VerbOption {
     PLACE("--place", "PLACE", "place", "INPUT, BACKOUT or DEAD_LETTER. Default: INPUT; for resend, BACKOUT."),
-    MOST_LISTED("--most", "N", "most", "List at most N messages, 1 to 1000. Default: 50."),
+    MOST_LISTED("--most", "N", "most", "List at most N, 1 to 1000. Default: 50."),
     MOST("--most", "N", "most", "Act on at most N messages, up to 999999. Default: 0, which means all."),
     BODY("--body", "N", "body", "Show N bytes of the body. Default: 4000; for queue-work browse, 256."),
     FILTER("--filter", "PATTERNS", "filter", "Patterns as in a rules table: 'DESTQ(ORDERS) REASON(MQRC_Q_FULL)'."),
-    PER_SECOND("--per-second", "N", "perSecond", "Send at most N messages per second. Default: no limit."),
-    DRY_RUN("--dry-run", "", "dryRun", "Count the messages that would be sent, and change nothing."),
-    ID("--id", "ID", "messageId", "Act on the message with this id. Default: all messages.");
+    PER_SECOND("--per-second", "N", "perSecond", "Act on at most N messages per second. Default: no limit."),
+    DRY_RUN("--dry-run", "", "dryRun", "Count the messages, and change nothing."),
+    ID("--id", "ID", "messageId", "Act on the message with this id. Default: all messages."),
+    FORMAT("--format", "FORMAT", "format", "The format of an export: backstop (the default) or dmpmqmsg."),
+    PORT("--port", "PORT", "port", "Only those of this listener port."),
+    QUEUE("--queue", "QUEUE", "queue", "Only messages that are on this queue."),
+    FAILED_PLACE("--place", "PLACE", "place", "BACKOUT or DEAD_LETTER. Default: both."),
+    GROUP("--group", "GROUP", "group", "Only messages with this cause: an id from failure-groups."),
+    ID_START("--message-id", "ID", "messageId", "Only messages whose JMSMessageID starts with this."),
+    CORRELATION_ID("--correlation-id", "ID", "correlationId", "Only messages with this correlation id."),
+    FROM("--from", "TIME", "from", "Only messages that failed at or after a time, such as 2026-01-31T08:00:00Z."),
+    TO("--to", "TIME", "to", "Only messages that failed before this time."),
+    PROPERTY("--property", "NAME[=VALUE]", "property", "Only messages with this property."),
+    BODY_TEXT("--body-text", "TEXT", "body", "Only messages with this text in their body. For operators."),
+    TEXT("--text", "TEXT", "text", "Search ids, properties, exceptions and, for operators, bodies."),
+    ALL("--all", "", "all", "Select every failed message."),
+    CURSOR("--cursor", "CURSOR", "cursor", "Continue where the previous page ended."),
+    TARGET("--target", "QUEUE", "target", "Where to move messages, or to resend those whose origin is unknown."),
+    CONFIRM("--confirm", "N", "confirm", "Delete only if exactly N messages are selected. --dry-run counts them."),
+    KIND("--kind", "KIND", "kind", "FAILURE, MOVE, EVENT or ACTION (the audit). Default: all."),
+    ENTRY_MESSAGE("--message-id", "ID", "messageId", "Only entries about this JMSMessageID."),
+    JOB("--job", "JOB", "job", "Only entries of this job."),
+    BEFORE("--before", "ENTRY", "before", "Continue where the previous page ended.");
 
     private final String flag;
     private final String label;
@@ -37,9 +57,13 @@ enum VerbOption {
         return parameter;
     }
 
+    boolean isSwitch() {
+        return label.isEmpty();
+    }
+
     OptionSpec spec() {
         OptionSpec.Builder option = OptionSpec.builder(flag).description(description);
-        return (this == DRY_RUN ? option.type(boolean.class) : option.type(String.class).paramLabel(label)).build();
+        return (isSwitch() ? option.type(boolean.class) : option.type(String.class).paramLabel(label)).build();
     }
 
     /** An empty value is usually an unset shell variable, so it never stands for "no limit". */
@@ -63,8 +87,8 @@ enum VerbOption {
             case MOST_LISTED -> value.matches("0*([1-9]\\d{0,2}|1000)");
             case MOST, BODY -> value.matches("\\d{1,6}");
             case PER_SECOND -> value.matches("\\d{1,6}(\\.\\d{1,6})?");
-            case DRY_RUN -> value.equals("true");
-            case PLACE, FILTER, ID -> !value.isEmpty();
+            case DRY_RUN, ALL -> value.equals("true");
+            default -> !value.isEmpty();
         };
     }
 }

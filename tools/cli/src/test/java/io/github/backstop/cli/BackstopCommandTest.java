@@ -68,6 +68,7 @@ class BackstopCommandTest {
         }
         byte[] body = (session ? "user: alice\nrole: backstop-operator\ntoken: t0ken\n" : "what the server says\n")
                 .getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().add("Connection", "close"); // a reused one waits for a delayed ACK
         exchange.sendResponseHeaders(known ? session ? 200 : status : 401, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -79,10 +80,14 @@ class BackstopCommandTest {
     }
 
     private ExitCode run(String... words) throws Exception {
+        return command(Map.of(), withLogin(words));
+    }
+
+    private String[] withLogin(String... words) {
         List<String> all = new ArrayList<>(List.of("--url", "http://127.0.0.1:" + server.getAddress().getPort()
                 + "/backstop", "--user", "alice", "--password-file", password.toString()));
         all.addAll(List.of(words));
-        return command(Map.of(), all.toArray(String[]::new));
+        return all.toArray(String[]::new);
     }
 
     private ExitCode command(Map<String, String> environment, String... words) throws Exception {
@@ -216,9 +221,14 @@ class BackstopCommandTest {
     @EnumSource(Verb.class)
     void eachOptionIsSentOrRefused(Verb verb) throws Exception {
         String command = verb + (verb.takes(0) ? "" : verb.takes(1) ? " LP" : verb.takes(2) ? " LP ID" : " LP move Q");
+        // one tree for all options, because building it takes longer than a request
+        CommandTree tree = new CommandTree("backstop", new ByteArrayInputStream(in), Map.of(), null);
         for (VerbOption option : VerbOption.values()) {
-            String given = option.flag() + (option == VerbOption.DRY_RUN ? "" : "=7");
-            if (run((command + " " + given).split(" ")) == ExitCode.USAGE) {
+            asked.clear();
+            err.reset();
+            String given = option.flag() + (option.isSwitch() ? "" : "=7");
+            String[] words = withLogin((command + " " + given).split(" "));
+            if (tree.execute(new PrintStream(out), new PrintStream(err), words) == ExitCode.USAGE.number()) {
                 assertThat(asked).as(given).isEmpty();
                 assertThat(err.toString()).contains(option.flag());
             } else {

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** An answer of the console. Its headers report progress, so the command can pass the body on without parsing it. */
+final class ConsoleAnswer {
+
+    private final HttpResponse<InputStream> response;
+    private String text;
+
+    ConsoleAnswer(HttpResponse<InputStream> response) {
+        this.response = response;
+    }
+
+    int status() {
+        return response.statusCode();
+    }
+
+    InputStream body() {
+        return response.body();
+    }
+
+    /** Reads the body, which frees the connection. */
+    String text() throws IOException {
+        if (text == null) {
+            try (InputStream body = body()) {
+                text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            }
+        }
+        return text;
+    }
+
+    boolean isRunning() {
+        return header("X-Backstop-Outcome").equals("running");
+    }
+
+    boolean isIncomplete() {
+        return header("X-Backstop-Outcome").equals("incomplete");
+    }
+
+    boolean hasOutcome() {
+        return !header("X-Backstop-Outcome").isEmpty();
+    }
+
+    String job() {
+        return header("X-Backstop-Job");
+    }
+
+    /** A server or proxy may join repeated headers with commas. */
+    List<String> notices() {
+        return response.headers().allValues("X-Backstop-Notice").stream().flatMap(value -> Stream.of(value.split(",")))
+                .map(notice -> URLDecoder.decode(notice.strip(), StandardCharsets.UTF_8)).toList();
+    }
+
+    private String header(String name) {
+        return response.headers().firstValue(name).orElse("");
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine.ParseResult;
+
+/** The requests of one command: its own, and those that find a message or wait for background work. */
+final class Conversation {
+
+    private static final long FIRST_PAUSE_MILLIS = 25;
+    private static final long LONGEST_PAUSE_MILLIS = 1000;
+
+    private final Verb verb;
+    private final ParseResult parsed;
+    private final ConsoleClient client;
+    private final PrintWriter err;
+    private final boolean json;
+
+    Conversation(Verb verb, ParseResult parsed, ConsoleClient client, PrintWriter err) {
+        this.verb = verb;
+        this.parsed = parsed;
+        this.client = client;
+        this.err = err;
+        json = parsed.matchedOptionValue("--json", false);
+    }
+
+    boolean waits() {
+        return verb == Verb.FAILED_MESSAGES || verb == Verb.FAILURE_GROUPS || isSet("--wait")
+                || (verb.startsJob() && !isSet("--no-wait"));
+    }
+
+    /** Returns the answer to show. */
+    ConsoleAnswer run(ApiRequest request, byte[] body) throws IOException, InterruptedException {
+        if ((verb.startsJob() || verb == Verb.EXPORT_FAILED) && !parsed.hasMatchedPositional(0)) {
+            // the console does not act on a search that is still running
+            poll(client.get(ApiRequest.matching(parsed), json), ApiRequest.matching(parsed)).text();
+        }
+        ConsoleAnswer answer = verb.changes() ? client.post(request.path(), json, contentType(request), body)
+                : client.get(request.path(), json);
+        if (verb == Verb.MESSAGE && answer.status() == 404 && !parsed.hasMatchedOption(VerbOption.PLACE.flag())) {
+            return findElsewhere(request.path(), answer);
+        }
+        if (answer.status() != 200 || !waits()) {
+            return answer;
+        }
+        if (verb == Verb.REDRIVE_ALL && !isSet(VerbOption.DRY_RUN.flag())) {
+            err.println(answer.text().strip());
+            String progress = request.path().split("\\?", 2)[0];
+            return poll(client.get(progress, json), progress);
+        }
+        return poll(answer, verb.startsJob() ? "api/jobs/" + PercentCode.segment(answer.job()) : request.path());
+    }
+
+    private ConsoleAnswer findElsewhere(String path, ConsoleAnswer notFound) throws IOException, InterruptedException {
+        for (String place : List.of("BACKOUT", "DEAD_LETTER")) {
+            ConsoleAnswer answer = client.get(path + (path.contains("?") ? "&" : "?") + "place=" + place, json);
+            if (answer.status() == 200) {
+                err.println("Found with --place " + place + ".");
+                return answer;
+            } else if (answer.status() != 404) {
+                err.println(place + " was not searched: " + answer.text().strip());
+            }
+        }
+        return notFound;
+    }
+
+    private ConsoleAnswer poll(ConsoleAnswer first, String path) throws IOException, InterruptedException {
+        if (isSet("--wait") && !isSet(VerbOption.DRY_RUN.flag()) && first.status() == 200 && !first.hasOutcome()) {
+            throw new UsageException("this console is too old for --wait; follow the redrive with redrive-state");
+        }
+        ConsoleAnswer answer = first;
+        List<String> shown = List.of();
+        for (long pause = FIRST_PAUSE_MILLIS; answer.isRunning(); pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+            List<String> progress = answer.notices().stream().limit(1).toList();
+            if (!progress.equals(shown)) {
+                progress.forEach(err::println);
+                shown = progress;
+            }
+            answer.text();
+            Thread.sleep(pause);
+            answer = client.get(path, json);
+        }
+        return answer;
+    }
+
+    private String contentType(ApiRequest request) {
+        if (!request.form().isEmpty()) {
+            return "application/x-www-form-urlencoded";
+        }
+        return isSet("--binary") ? "application/octet-stream" : "text/plain; charset=UTF-8";
+    }
+
+    private boolean isSet(String flag) {
+        return parsed.matchedOptionValue(flag, false);
+    }
+}

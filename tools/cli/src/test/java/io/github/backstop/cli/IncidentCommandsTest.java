@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Commands of several requests, against scripted answers. The server contract tests run them on the real console. */
+class IncidentCommandsTest {
+
+    private record Reply(int status, String outcome, String body) { }
+
+    private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
+    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private HttpServer server;
+    private Map<String, String> environment;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/api/session", exchange -> reply(exchange, new Reply(200, "", "token: t")));
+        server.createContext("/", exchange -> {
+            asked.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
+                    + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)).strip());
+            reply(exchange, Objects.requireNonNullElse(replies.poll(), new Reply(200, "done", "ok")));
+        });
+        server.start();
+        environment = Map.of("BACKSTOP_URL", "http://127.0.0.1:" + server.getAddress().getPort(), "BACKSTOP_USER",
+                "alice", "BACKSTOP_PASSWORD_FILE", Files.writeString(directory.resolve("password"), "p").toString());
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"start A lp/b, POST /api/start-ports port=A&port=lp%2Fb", "job-cancel j1, POST /api/jobs/j1/cancel",
+        "delete-failed a b --confirm 2, POST /api/jobs/delete?confirm=2 id=a&id=b",
+        "edit-resend a, POST /api/failed-message/edit-and-resend?id=a new body",
+        "queue-work P browse Q --json, POST /api/ports/P/queue-work?verb=browse&queue=Q&format=json",
+        "redrive-all P --dry-run --wait, POST /api/ports/P/redrive?dryRun=true"})
+    void sendsOneRequest(String command, String request) {
+        assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(asked).containsExactly(request);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redrive-all P --most 5 --wait, /api/ports/P/redrive, incomplete, REFUSED",
+        "redrive-state P --wait, /api/ports/P/redrive, done, DONE", "resend-failed a, /api/jobs/j1, done, DONE",
+        "job j1 --wait, /api/jobs/j1, incomplete, REFUSED",
+        "failed-messages --text x, /api/failed-messages?text=x, incomplete, REFUSED"})
+    void waitsAndExitsWithTheOutcome(String command, String polled, String outcome, ExitCode code) {
+        replies.addAll(List.of(new Reply(200, "running", "1"), new Reply(200, "running", "2"),
+                new Reply(200, outcome, "3")));
+
+        assertThat(run(command)).isEqualTo(code);
+        assertThat(asked).hasSize(3).endsWith("GET " + polled);
+        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo("3");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("1,000 of 3,000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redrive-state P, incomplete", "resend-failed a --no-wait, running"})
+    void withoutWaitingTheOutcomeDoesNotCount(String command, String outcome) {
+        replies.add(new Reply(200, outcome, "1"));
+
+        assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void messageLooksOnTheOtherQueuesUnlessAPlaceIsNamed() {
+        replies.addAll(List.of(new Reply(404, "", "no"), new Reply(404, "", "no"), new Reply(409, "", "no BOQNAME")));
+
+        assertThat(run("message P 1 --place INPUT")).isEqualTo(ExitCode.REFUSED);
+        assertThat(run("message P 1 --body 9")).isEqualTo(ExitCode.DONE);
+        assertThat(asked).endsWith("GET /api/ports/P/messages/1?body=9&place=DEAD_LETTER");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"queue-work P export Q, REFUSED", "export-failed a, REFUSED", "download a, DONE"})
+    void anExportThatBrokeOffFails(String command, ExitCode code) {
+        String body = "x".repeat(65_530) + "\nBSTP1601E this output is incomplete\n";
+        replies.add(new Reply(200, "", body));
+
+        assertThat(run(command)).isEqualTo(code);
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(body);
+    }
+
+    @Test
+    void jsonIsUtf8InTheCLocale() throws IOException {
+        replies.add(new Reply(200, "", "\"Привет 注文\""));
+        ProcessBuilder command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp", System.getProperty("java.class.path"), BackstopCommand.class.getName(), "message", "P", "1",
+                "--json");
+        command.environment().putAll(environment);
+        command.environment().putAll(Map.of("LANG", "C", "LC_ALL", "C"));
+
+        assertThat(command.start().getInputStream()).asString(StandardCharsets.UTF_8).contains("Привет 注文");
+    }
+
+    private ExitCode run(String command) {
+        return new BackstopCommand(new ByteArrayInputStream("new body".getBytes(StandardCharsets.UTF_8)),
+                new PrintStream(out), new PrintStream(err), environment, null).run(command.split(" "));
+    }
+
+    private static void reply(HttpExchange exchange, Reply reply) throws IOException {
+        exchange.getResponseHeaders().add("X-Backstop-Outcome", reply.outcome());
+        exchange.getResponseHeaders().add("X-Backstop-Job", "j1");
+        exchange.getResponseHeaders().add("X-Backstop-Notice", "1%2C000+of+3%2C000");
+        exchange.sendResponseHeaders(reply.status(), 0);
+        exchange.getResponseBody().write(reply.body().getBytes(StandardCharsets.UTF_8));
+        exchange.close();
+    }
+}
