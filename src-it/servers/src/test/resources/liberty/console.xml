@@ -14,6 +14,8 @@
   <keyStore id="defaultKeyStore" password="only-for-this-test"/>
   <basicRegistry>
     <user name="alice" password="only-for-this-test"/>
+    <user name="victor" password="only-for-this-test"/>
+    <group name="backstop-viewer"><member name="victor"/></group>
     <group name="backstop-operator"><member name="alice"/></group>
   </basicRegistry>
   <application type="ear" location="backstop-no-rar.ear"/>

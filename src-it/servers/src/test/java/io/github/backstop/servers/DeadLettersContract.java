@@ -16,28 +16,33 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /**
  * Dead letters on a server that is not Payara: the console's page explains one, and its timer has the port work through
  * them once there is a file with rules.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class DeadLettersContract {
     static final String USER = "alice";
     static final String PASSWORD = "only-for-this-test";
 
-    private static final Duration LONGEST = Duration.ofMinutes(3);
+    static final Duration LONGEST = Duration.ofMinutes(3);
 
-    private final ClientQueues queues = new ClientQueues("QM1", ServerContract.DEFINITIONS + """
+    final ClientQueues queues = new ClientQueues("QM1", ServerContract.DEFINITIONS + """
             DEFINE QLOCAL(DLQ)
             ALTER QMGR DEADQ(DLQ)
             DEFINE QLOCAL(RATES) MAXDEPTH(1)
             DEFINE SUB(RATES) TOPICSTR('rates') DEST(RATES)
             DEFINE QLOCAL(PARKED)
+            DEFINE QLOCAL(LARGE)
             """);
     private final HttpClient http = HttpClient.newHttpClient();
     private ServerProcess server;
+    private Path rules;
 
     /**
      * Starts one with adapter, beans and console, and the user.
@@ -48,7 +53,7 @@ abstract class DeadLettersContract {
 
     abstract int httpPort();
 
-    @AfterEach
+    @AfterAll
     void end() {
         if (server != null) {
             server.close();
@@ -56,13 +61,17 @@ abstract class DeadLettersContract {
         queues.close();
     }
 
-    @Test
-    void oneIsExplainedAndGoesWhereTheRulesSayOnceThereAreSome() throws Exception {
+    @BeforeAll
+    void startServer() {
         Site site = Site.prepare(getClass().getSimpleName(), System.getProperty("servers.client"), queues.port(),
                 List.of());
         site.add("backstop-no-rar.ear");
-        Path rules = site.directory().resolve("dlq.rules");
+        rules = site.directory().resolve("dlq.rules");
         server = start(site, rules);
+    }
+
+    @Test
+    void oneIsExplainedAndGoesWhereTheRulesSayOnceThereAreSome() throws Exception {
         queues.publish("rates", "fits");
         queues.publish("rates", "does not fit");
         assertThat(queues.depth("DLQ")).isEqualTo(1);

@@ -3,7 +3,7 @@ package io.github.backstop.servers;
 
 import java.nio.file.Path;
 
-class LibertyDeadLettersIT extends DeadLettersContract {
+class LibertyDeadLettersIT extends ConsoleContract {
 
     private static final String CONSOLE = Liberty.SERVER + "configDropins/overrides/console.xml";
 
@@ -13,6 +13,7 @@ class LibertyDeadLettersIT extends DeadLettersContract {
     ServerProcess start(Site site, Path rules) {
         site.move("backstop-no-rar.ear", Liberty.SERVER + "apps/backstop-no-rar.ear");
         site.guide("liberty/console.xml", CONSOLE, "9080", String.valueOf(http));
+        site.write("backstop.messages.edit=true\n", Liberty.SERVER + "bootstrap.properties");
         return new Liberty().start(site, "maximumRetries=\"3\"", "maximumRetries=\"3\" deadLetterRules=\"" + rules
                 + "\" deadLetterInterval=\"1\"");
     }

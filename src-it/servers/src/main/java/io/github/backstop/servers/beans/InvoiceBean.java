@@ -4,6 +4,8 @@ package io.github.backstop.servers.beans;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.MessageListener;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** Has its poison moved before the port would stop. */
 @MessageDriven(messageListenerInterface = MessageListener.class, activationConfig = {
@@ -12,4 +14,13 @@ import jakarta.jms.MessageListener;
     @ActivationConfigProperty(propertyName = "maximumRetries", propertyValue = "5"),
     @ActivationConfigProperty(propertyName = "queueName", propertyValue = "INVOICES")})
 public class InvoiceBean extends ScriptedBean {
+
+    /** Fails on "ANYTHING needs FILE" until the file exists, like an outage that ends. */
+    @Override
+    void work(String text) {
+        String[] parts = text.split(" needs ", 2);
+        if (parts.length == 2 && !Files.exists(Path.of(parts[1]))) {
+            throw new IllegalStateException("the ledger is closed");
+        }
+    }
 }

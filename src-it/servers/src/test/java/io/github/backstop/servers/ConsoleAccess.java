@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.cli.BackstopCommand;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.stream.Stream;
+import org.json.JSONObject;
+
+/** One user of a server's console, by HTTP and by the command. */
+final class ConsoleAccess {
+
+    record Result(int exitCode, String out, String err) { }
+
+    private final HttpClient http = HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+    private final String url;
+    private final String user;
+    private final Path password;
+
+    ConsoleAccess(int port, String user, Path password) {
+        url = "http://127.0.0.1:" + port + "/backstop/";
+        this.user = user;
+        this.password = password;
+    }
+
+    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return send(request(path));
+    }
+
+    JSONObject json(String path) throws IOException, InterruptedException {
+        HttpResponse<String> answer = get(path);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return new JSONObject(answer.body());
+    }
+
+    HttpResponse<String> post(String path, String type, String body) throws IOException, InterruptedException {
+        return send(request(path).header("X-Backstop-Token", json("api/session").getString("token"))
+                .header("Content-Type", type).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    /** Runs a command that must succeed, and returns its standard output. */
+    String run(String command) throws InterruptedException {
+        Result result = attempt(command);
+        assertThat(result.exitCode()).as(command + ": " + result.err() + result.out()).isZero();
+        return result.out();
+    }
+
+    Result attempt(String command) throws InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        String[] words = Stream.concat(Stream.of(command.split(" ")),
+                Stream.of("--url", url, "--user", user, "--password-file", password.toString())).toArray(String[]::new);
+        int code = BackstopCommand.run(words, new PrintStream(out), new PrintStream(err));
+        return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    private HttpRequest.Builder request(String path) throws IOException {
+        byte[] login = (user + ":" + Files.readString(password)).getBytes(StandardCharsets.UTF_8);
+        return HttpRequest.newBuilder(URI.create(url + path)).timeout(DeadLettersContract.LONGEST)
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+}
