@@ -8,6 +8,7 @@ import io.github.backstop.ra.overlay.GatedEndpoint;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.resource.ResourceException;
+import java.time.Duration;
 
 /**
  * One unit of work on one session: begin the transaction, get the message, call the bean, end the transaction.
@@ -15,6 +16,9 @@ import jakarta.resource.ResourceException;
  * <p>The client may move a message during the get and return none. That unit of work must be committed too.
  */
 final class DeliveryAttempt {
+
+    private static final long FIRST_RETRY_MILLIS = 250;
+    private static final long LONGEST_RETRY_MILLIS = 10_000;
 
     private final DeliveryLoop loop;
     private final PooledSession session;
@@ -37,8 +41,17 @@ final class DeliveryAttempt {
         guard = new PoisonGuard(loop.requeue());
     }
 
+    /** While the server cannot begin, this keeps trying, so the message keeps its turn. */
+    void runUntilBegun() {
+        long wait = FIRST_RETRY_MILLIS;
+        while (!spoiled && !run() && loop.isAdmitting()) {
+            loop.pause(Duration.ofMillis(wait));
+            wait = Math.min(2 * wait, LONGEST_RETRY_MILLIS);
+        }
+    }
+
     /** Returns false if no delivery began. The queue was not touched then, and this may be called again. */
-    boolean run() {
+    private boolean run() {
         try {
             if (loop.isOpen()) {
                 deliver();
@@ -186,10 +199,6 @@ final class DeliveryAttempt {
     /** Returns whether a message that was backed out may be next. Only the finder sees those. */
     boolean needsFinder() {
         return redelivered || refused || wentBack();
-    }
-
-    boolean hasSpoiledSession() {
-        return spoiled;
     }
 
     boolean isSessionReusable() {

@@ -25,9 +25,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class DeliveryLoop {
 
-    private static final long FIRST_RETRY_MILLIS = 250;
-    private static final long LONGEST_RETRY_MILLIS = 10_000;
-
     /** What a finder does on a thread of its own, again and again. */
     @FunctionalInterface
     public interface Search {
@@ -248,17 +245,10 @@ public final class DeliveryLoop {
         });
     }
 
-    /** While the server cannot begin, this keeps trying, so the message keeps its turn. */
     DeliveryAttempt attempt(PooledSession session, Fetch fetch) {
         DeliveryAttempt attempt = new DeliveryAttempt(this, session, fetch);
         try {
-            for (long wait = FIRST_RETRY_MILLIS; !attempt.run() && isAdmitting();
-                    wait = Math.min(2 * wait, LONGEST_RETRY_MILLIS)) {
-                pause(Duration.ofMillis(wait));
-                if (attempt.hasSpoiledSession()) {
-                    break;
-                }
-            }
+            attempt.runUntilBegun();
             attempt.movePoison();
         } catch (JMSException | MQException | RuntimeException | Error e) {
             reports.sessionFailed(e);
