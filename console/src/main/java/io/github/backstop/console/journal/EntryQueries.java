@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** Reads entries. */
 final class EntryQueries {
 
-    private static final int IDS_PER_QUERY = 200;
+    private static final int IDS_PER_QUERY = 100;
 
     private EntryQueries() { }
 

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class FailureMatches {
 
-    private static final int IDS_PER_QUERY = 200;
+    private static final int IDS_PER_QUERY = 100;
     private static final int MAX_CANDIDATES = 5000;
     private static final String SELECT = "select id, kind, occurred_at, message_id, fingerprint, put_time_hash "
             + "from backstop_entry where ";

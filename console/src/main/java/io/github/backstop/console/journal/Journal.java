@@ -104,11 +104,15 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Exempts the messages' causes from retention. Call it when a message is first seen on a queue, and at least hourly
-     * while it stays there.
+     * Returns the messages' causes and exempts them from retention. Call it when a message is first seen on a queue,
+     * and at least hourly while it stays there.
      */
-    public void retain(Collection<MessageKey> messages) {
-        read(connection -> Retention.mark(connection, messages, clock.instant()));
+    public Map<MessageKey, JournalEntry> retain(Collection<MessageKey> messages) {
+        Map<MessageKey, JournalEntry> causes = causes(messages);
+        return database.transaction(connection -> {
+            Retention.mark(connection, causes.values(), clock.instant());
+            return causes;
+        });
     }
 
     private <T> T read(JournalDatabase.Work<T> query) {

@@ -49,15 +49,12 @@ final class Retention {
         due = started.plus(Duration.ofMinutes(5));
     }
 
-    /** Notes that the messages are still on a queue. */
-    static int mark(Connection connection, Collection<MessageKey> messages, Instant now) throws SQLException {
-        int marked = 0;
-        for (List<Long> ids : Sql.partition(FailureMatches.of(connection, messages).values().stream()
-                .map(newestFirst -> newestFirst.get(0)).sorted().toList(), STEP)) {
-            marked += Sql.update(connection, "update backstop_entry set queued_at = ? where id in " + list(ids)
+    /** Notes that the messages of these failures are still on a queue. */
+    static void mark(Connection connection, Collection<JournalEntry> causes, Instant now) throws SQLException {
+        for (List<Long> ids : Sql.partition(causes.stream().map(JournalEntry::id).sorted().toList(), STEP)) {
+            Sql.update(connection, "update backstop_entry set queued_at = ? where id in " + list(ids)
                     + " and (queued_at is null or queued_at < ?)", now, now.minus(MARK_INTERVAL));
         }
-        return marked;
     }
 
     void written(int rows) {

@@ -2,13 +2,18 @@
 package io.github.backstop.console.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class H2JournalTest extends JournalContract {
@@ -63,9 +68,7 @@ class H2JournalTest extends JournalContract {
 
     @Test
     void anotherProcessKeepsItsFileUntilItIsKilled() throws Exception {
-        Process other = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), OtherServer.class.getName(),
-                directory.toString()).redirectErrorStream(true).start();
+        Process other = start(OtherServer.class);
         try {
             assertThat(other.inputReader().lines().anyMatch("written"::equals)).isTrue();
             assertThat(console.deploy().journal.status().problem()).contains("in use by another process");
@@ -77,6 +80,42 @@ class H2JournalTest extends JournalContract {
         }
 
         assertThat(console.texts()).containsExactly("before the crash");
+    }
+
+    /** Needs Linux's prlimit. */
+    @Test
+    @Tag("external")
+    void aFileThatCannotGrowLosesNothingOnceThereIsRoom() throws Exception {
+        Process full = start(FullDisk.class);
+        String output = full.inputReader().lines().collect(Collectors.joining("\n"));
+        assertThat(full.waitFor()).as(output).isZero();
+
+        assertThat(console.deploy().texts()).hasSize(900).doesNotHaveDuplicates();
+    }
+
+    private Process start(Class<?> main) throws IOException {
+        return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), main.getName(),
+                directory.toString()).redirectErrorStream(true).start();
+    }
+
+    /** Limits the size of its own files for a while. */
+    static final class FullDisk {
+        public static void main(String[] arguments) throws Exception {
+            Path directory = Path.of(arguments[0]);
+            try (TestConsole console = new TestConsole("full", new H2Store(directory, false), directory).deploy()) {
+                limit("100000");
+                IntStream.range(0, 900).forEach(i -> console.ports.failed(TestConsole.key(i), 1, "no " + i));
+                await().atMost(Duration.ofMinutes(1)).until(() -> !console.journal.status().available());
+                limit("unlimited");
+                console.written();
+            }
+        }
+
+        private static void limit(String bytes) throws Exception {
+            assertThat(new ProcessBuilder("prlimit", "--pid=" + ProcessHandle.current().pid(), "--fsize=" + bytes + ":")
+                    .start().waitFor()).isZero();
+        }
     }
 
     /** Writes one entry and waits to be killed. */
