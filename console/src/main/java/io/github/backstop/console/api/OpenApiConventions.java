@@ -2,6 +2,7 @@
 package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.DeclaredParameter;
+import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.security.ConsoleSession;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.core.MediaType;
@@ -98,12 +99,20 @@ public class OpenApiConventions implements OASFilter {
         }
         for (DeclaredParameter declared : DeclaredParameter.of(method)) {
             if (declared.name().equals(parameter.getName()) && !declared.repeatable()) {
-                Object byDefault = parameter.getSchema().getDefaultValue();
-                parameter.setSchema(OASFactory.createSchema().defaultValue("".equals(byDefault) ? null : byDefault)
+                String byDefault = Objects.toString(parameter.getSchema().getDefaultValue(), "");
+                parameter.setSchema(OASFactory.createSchema().defaultValue(typed(byDefault, declared.rule()))
                         .type(Schema.SchemaType.valueOf(declared.rule().schemaType().toUpperCase(Locale.ROOT)))
                         .description(declared.rule().expected()));
             }
         }
+    }
+
+    private static Object typed(String value, ValueRule rule) {
+        return value.isEmpty() ? null : switch (rule.schemaType()) {
+            case "string" -> value;
+            case "boolean" -> Boolean.valueOf(value);
+            default -> Integer.valueOf(value);
+        };
     }
 
     private static Schema string() {

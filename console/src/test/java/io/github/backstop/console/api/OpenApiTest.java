@@ -88,6 +88,12 @@ class OpenApiTest {
         assertThat(Route.all().map(route -> operation(route).getString("operationId"))).doesNotHaveDuplicates();
     }
 
+    @Test
+    void defaultsHaveTheTypeOfTheirParameter() {
+        assertThat(operation(Route.named("startResend")).toString()).contains("\"default\":false", "\"default\":0")
+                .doesNotContain("\"default\":\"");
+    }
+
     private void check(String where, JsonObject given, JsonValue value) {
         JsonObject schema = resolve(given);
         if (value == JsonValue.NULL) {

@@ -77,7 +77,7 @@ abstract class DeadLettersContract {
         assertThat(queues.depth("DLQ")).isEqualTo(1);
 
         await().atMost(LONGEST).ignoreExceptions().untilAsserted(() -> assertThat(page("dead-letters/list"))
-                .as(server.output()).contains("RATES", "MQRC_Q_FULL 2053", "the queue was full", "Send back"));
+                .as(server.output()).contains("RATES", "MQRC_Q_FULL 2053", "the queue was full", "Resend"));
         assertThat(page("dead-letters")).contains("Dead letters");
         assertThat(queues.depth("DLQ")).as("there is no file with rules yet").isEqualTo(1);
 
