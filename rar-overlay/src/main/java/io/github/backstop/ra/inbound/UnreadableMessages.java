@@ -35,10 +35,12 @@ final class UnreadableMessages {
     private final DeliveryLoop loop;
     private final AtomicInteger unexplained = new AtomicInteger();
     private final AtomicInteger searches = new AtomicInteger();
+    private final BackoutQueueSearch backoutQueue;
     private int scan = FIRST_SCAN; // guarded by this
 
     UnreadableMessages(DeliveryLoop loop) {
         this.loop = loop;
+        backoutQueue = new BackoutQueueSearch(loop);
     }
 
     /** Returns whether a get failed inside the client, and not with an answer of the queue manager. */
@@ -72,6 +74,9 @@ final class UnreadableMessages {
         String id = messageId.orElse("(id unknown)");
         String why = FailureCause.of(cause).line();
         InboundMessage.UNREADABLE.log(loop.source().port(), id, why);
+        if (messageId.isEmpty() && loop.source().destination() instanceof PortQueue) {
+            backoutQueue.start(why);
+        }
         if (unexplained.incrementAndGet() >= MOST_UNEXPLAINED) {
             loop.activation.consumerFailed(MOST_UNEXPLAINED + " gets in a row failed, the last of message " + id + ": "
                     + why + "; with BOTHRESH and BOQNAME on the queue, or the model queue of a topic, it is moved");
@@ -82,10 +87,8 @@ final class UnreadableMessages {
         if (!loop.access().byId()) {
             return false;
         }
-        // Not the loop's connection: closing a consumer there would wait for the connection consumer's thread.
         try (DescriptorBrowser browser = DescriptorBrowser.open(loop, 0);
-                Connection connection = new MqConnections(loop.source().connections().settings().withoutClientId())
-                        .connection(MqConnections.queueManagerId(loop.connection()))) {
+                Connection connection = connect(loop)) {
             connection.start();
             JmsLookup lookup = new JmsLookup(connection.createSession(true, Session.SESSION_TRANSACTED),
                     loop.source().queue().queue());
@@ -99,6 +102,12 @@ final class UnreadableMessages {
             }
             return false;
         }
+    }
+
+    /** Not the loop's connection: closing a consumer there would wait for the connection consumer's thread. */
+    static Connection connect(DeliveryLoop loop) throws JMSException {
+        return new MqConnections(loop.source().connections().settings().withoutClientId())
+                .connection(MqConnections.queueManagerId(loop.connection()));
     }
 
     private List<String> backedOut(DescriptorBrowser browser) throws MQException {

@@ -178,4 +178,17 @@ class UnreadableMessagesTest {
         assertThat(site.depth("BOQ")).isEqualTo(threshold == 0 ? 0 : 1);
         assertThat(log.lines()).anyMatch(line -> line.contains("BSTP0371W") && line.contains("NumberFormat"));
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "NON_ASF", "MARKING"})
+    void isLoggedWithItsIdWhenAnotherSessionMovesItFirst(Consumers consumer) throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(1)");
+        site.start("port", bean(true), consumer.with(spec -> spec.setMaximumSessions("4")));
+
+        put(site, numbered(1, EMPTY_EXPIRY));
+
+        soon().untilAsserted(() -> assertThat(log.lines())
+                .anyMatch(line -> line.contains("ID:" + id(1)) && line.contains("NumberFormatException")));
+        soon().until(() -> site.depth("BOQ") == 1 && site.depth("Q1") == 0);
+    }
 }

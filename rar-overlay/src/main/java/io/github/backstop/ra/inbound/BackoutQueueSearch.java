@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.move.QueueCursor;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.requeue.QueueInquiry;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Names unreadable messages that IBM's client moved at BOTHRESH before the port could identify them. It only serves the
+ * log, so it gives up on a deep backout queue or one that it may not browse. Thread safe.
+ */
+final class BackoutQueueSearch {
+    private static final int MAX_DEPTH = 1000;
+    private static final int NEWEST = 32;
+    private static final long FIRST_PAUSE_MILLIS = 250;
+    private static final long LAST_PAUSE_MILLIS = 128_000;
+
+    private final DeliveryLoop loop;
+    private final AtomicBoolean running = new AtomicBoolean();
+    private List<MessageName> examined = List.of(); // used by the one running search
+
+    BackoutQueueSearch(DeliveryLoop loop) {
+        this.loop = loop;
+    }
+
+    /** Looks repeatedly in the background: a move inside a blocking receive commits only when that receive ends. */
+    void start(String cause) {
+        if (running.compareAndSet(false, true)) {
+            BackgroundThreads.start("identify", loop.source().port(), () -> search(cause));
+        }
+    }
+
+    private void search(String cause) {
+        try {
+            for (long millis = FIRST_PAUSE_MILLIS; millis <= LAST_PAUSE_MILLIS && loop.isOpen(); millis *= 2) {
+                List<String> ids = newlyUnreadable();
+                if (!ids.isEmpty()) {
+                    InboundMessage.UNREADABLE.log(loop.source().port(), String.join(" or ", ids), cause);
+                    return;
+                }
+                loop.pause(Duration.ofMillis(millis));
+            }
+        } catch (JMSException | MQException e) {
+            AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
+        } finally {
+            running.set(false);
+        }
+    }
+
+    /** Returns the ids of the newest messages that JMS cannot browse, each only once. */
+    private List<String> newlyUnreadable() throws JMSException, MQException {
+        try (DescriptorBrowser browser = DescriptorBrowser.open(loop, 0);
+                Connection connection = UnreadableMessages.connect(loop)) {
+            String queue = QueueInquiry.rule(browser.connection(), loop.source().queue().name()).backoutQueue();
+            if (queue.isEmpty()) {
+                return List.of();
+            }
+            connection.start();
+            JmsLookup lookup = new JmsLookup(connection.createSession(), MqConnections.queue(queue));
+            List<MessageName> newest = newest(browser.connection(), queue);
+            List<String> ids = new ArrayList<>();
+            for (MessageName name : newest) {
+                if (!examined.contains(name) && !lookup.shows(1, name.messageId(), null)) {
+                    ids.add(name.messageId());
+                }
+            }
+            examined = newest;
+            return ids;
+        }
+    }
+
+    private static List<MessageName> newest(MQQueueManager manager, String queue) throws MQException {
+        try (QueueCursor cursor = QueueCursor.open(manager, queue, CMQC.MQOO_INQUIRE)) {
+            List<MessageName> names = new ArrayList<>();
+            boolean shallow = cursor.depth() <= MAX_DEPTH;
+            while (shallow && names.size() < MAX_DEPTH && cursor.next(null, 0, 0).isPresent()) {
+                names.add(cursor.currentName());
+            }
+            return names.subList(Math.max(0, names.size() - NEWEST), names.size());
+        }
+    }
+}
