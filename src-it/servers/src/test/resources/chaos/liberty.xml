@@ -29,5 +29,7 @@
   <jmsActivationSpec id="chaos/AsfBooking"><properties.backstop/></jmsActivationSpec>
   <jmsActivationSpec id="chaos/NonAsfBooking"><properties.backstop/></jmsActivationSpec>
   <jmsActivationSpec id="chaos/MarkingBooking"><properties.backstop/></jmsActivationSpec>
+  <jmsActivationSpec id="chaos/HaltingBean"><properties.backstop/></jmsActivationSpec>
+  <jmsActivationSpec id="chaos/LingeringBean"><properties.backstop/></jmsActivationSpec>
   <application type="ejb" location="chaos.jar"/>
 </server>

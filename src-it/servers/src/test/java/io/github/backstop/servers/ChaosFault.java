@@ -14,14 +14,14 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         CUT, CUT_ALL, SILENCE, QUEUE_MANAGER_SIGTERM, QUEUE_MANAGER_KILL, REDEPLOY, SERVER_KILL,
         /** The queue manager dies, and so does the server before it could repeat the commit. */
         BOTH_KILLED,
-        /** The server dies, and starts again while the queue manager is down. */
+        /** A bean halts the server, which starts again while the queue manager is down. */
         SERVER_KILL_AND_OUTAGE
     }
 
     /** A cut on either side of every step, the other faults at commit, then random ones up to {@code count}. */
     static List<ChaosFault> plan(int count, Random random) {
         List<ChaosFault> plan = new ArrayList<>();
-        for (Step step : Step.values()) {
+        for (Step step : Step.OF_A_TRANSACTION) {
             plan.add(new ChaosFault(Kind.CUT, step, false));
             plan.add(new ChaosFault(Kind.CUT, step, true));
         }
@@ -34,7 +34,7 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         kinds.addAll(Collections.nCopies(5, Kind.CUT_ALL));
         kinds.addAll(Collections.nCopies(2, Kind.QUEUE_MANAGER_KILL));
         kinds.addAll(List.of(Kind.SILENCE, Kind.QUEUE_MANAGER_SIGTERM, Kind.REDEPLOY));
-        List<Step> steps = new ArrayList<>(List.of(Step.values()));
+        List<Step> steps = new ArrayList<>(Step.OF_A_TRANSACTION);
         steps.addAll(List.of(Step.PREPARE, Step.COMMIT, Step.COMMIT));
         while (plan.size() < count) {
             plan.add(new ChaosFault(kinds.get(random.nextInt(kinds.size())), steps.get(random.nextInt(steps.size())),

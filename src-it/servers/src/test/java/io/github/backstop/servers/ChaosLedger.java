@@ -43,7 +43,7 @@ final class ChaosLedger {
             if (queueManager.depth(queue) < BACKLOG) {
                 List<String> texts = sent.get(queue);
                 for (int i = 0; i < BATCH; i++) {
-                    boolean poison = texts.size() % 100 == 15;
+                    boolean poison = isPoison(queue);
                     String text = queue + "-" + texts.size() + "-fault" + fault + (poison ? "-poison" : "");
                     byte[] id = new byte[CMQC.MQ_MSG_ID_LENGTH]; // zeros ask for a unique one
                     if (random.nextInt(poison ? 2 : 5) == 0) {
@@ -55,6 +55,11 @@ final class ChaosLedger {
             }
         }
         queueManager.commit();
+    }
+
+    /** Whether the queue's next input is. The queues take turns, so that a rollback is never far away. */
+    private boolean isPoison(String queue) {
+        return sent.get(queue).size() % 100 == 15 + 33 * ChaosQueueManager.INPUTS.indexOf(queue);
     }
 
     /** Returns a condition that holds when each port has booked an input that was sent after this call. */
@@ -75,8 +80,8 @@ final class ChaosLedger {
                 return true;
             }
         }
-        if (probes.isEmpty() || queueManager.texts(queue).isEmpty()) { // the last may be in doubt or backed out
-            String text = queue + "-" + sent.get(queue).size() + (sent.get(queue).size() % 100 == 15 ? "-poison" : "");
+        if (probes.isEmpty() || queueManager.texts(queue, 1).isEmpty()) { // the last may be in doubt or backed out
+            String text = queue + "-" + sent.get(queue).size() + (isPoison(queue) ? "-poison" : "");
             queueManager.put(queue, text, new byte[CMQC.MQ_MSG_ID_LENGTH]);
             queueManager.commit();
             sent.get(queue).add(text);

@@ -10,6 +10,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +24,9 @@ final class ChaosNetwork implements AutoCloseable {
     private static final int TYPE = 17;
 
     enum Step {
-        START(0xa1), END(0xa2), PREPARE(0xa5), COMMIT(0xa6), ROLLBACK(0xa7);
+        START(0xa1), END(0xa2), PREPARE(0xa5), COMMIT(0xa6), ROLLBACK(0xa7), RECOVER(0xa9);
+
+        static final List<Step> OF_A_TRANSACTION = List.of(START, END, PREPARE, COMMIT, ROLLBACK);
 
         private final int segmentType;
 
@@ -107,6 +111,7 @@ final class ChaosNetwork implements AutoCloseable {
                     int length = in.readInt();
                     ByteBuffer frame = ByteBuffer.allocate(length).putInt(eyecatcher).putInt(length);
                     in.readFully(frame.array(), frame.position(), frame.remaining());
+                    noteDirectReceive(frame.array());
                     if (trap != null && !silent && eyecatcher == CONVERSATION_HEADER) {
                         trap.see(this, frame, from == client);
                     }
@@ -134,6 +139,7 @@ final class ChaosNetwork implements AutoCloseable {
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private final int target;
     private volatile Trap trap;
+    private final Set<String> directQueues = ConcurrentHashMap.newKeySet();
 
     ChaosNetwork(int target) throws IOException {
         this.target = target;
@@ -156,6 +162,18 @@ final class ChaosNetwork implements AutoCloseable {
     Trap hold(Step step, boolean reply, int skip) {
         trap = new Trap(step, reply, skip);
         return trap;
+    }
+
+    /** Returns the queues on which a session has opened a consumer for a backlog. */
+    Set<String> directQueues() {
+        return directQueues;
+    }
+
+    private void noteDirectReceive(byte[] frame) {
+        String text = new String(frame, StandardCharsets.ISO_8859_1);
+        if (text.contains("Root.MQMD.BackoutCount")) {
+            ChaosQueueManager.INPUTS.stream().filter(text::contains).forEach(directQueues::add);
+        }
     }
 
     void cutAll() {

@@ -39,6 +39,9 @@ final class ChaosQueueManager implements AutoCloseable {
             DEFINE CHANNEL(LEDGER) CHLTYPE(SVRCONN) REPLACE
             DEFINE QLOCAL(REPLIES) MAXDEPTH(999999) REPLACE
             DEFINE QLOCAL(BACKOUT) MAXDEPTH(999999) REPLACE
+            DEFINE QLOCAL(HALT) REPLACE
+            DEFINE QLOCAL(LINGER) BOTHRESH(1) BOQNAME(LINGER.BACKOUT) REPLACE
+            DEFINE QLOCAL(LINGER.BACKOUT) REPLACE
             DEFINE QLOCAL(ASF) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
             DEFINE QLOCAL(NONASF) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
             DEFINE QLOCAL(MARKING) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
@@ -112,16 +115,21 @@ final class ChaosQueueManager implements AutoCloseable {
     }
 
     List<String> texts(String name) throws IOException, MQException {
+        return texts(name, Integer.MAX_VALUE);
+    }
+
+    List<String> texts(String name, int limit) throws IOException, MQException {
         MQQueue queue = connection.accessQueue(name, CMQC.MQOO_BROWSE);
         List<String> texts = new ArrayList<>();
         try {
-            while (true) {
+            while (texts.size() < limit) {
                 MQGetMessageOptions options = new MQGetMessageOptions();
                 options.options = CMQC.MQGMO_BROWSE_NEXT | CMQC.MQGMO_NO_PROPERTIES;
                 MQMessage message = new MQMessage();
                 queue.get(message, options);
                 texts.add(message.readStringOfByteLength(message.getDataLength()));
             }
+            return texts;
         } catch (MQException e) {
             if (e.getReason() != CMQC.MQRC_NO_MSG_AVAILABLE) {
                 throw e;

@@ -4,7 +4,9 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.servers.ChaosFault.Kind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -26,20 +28,56 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
             ChaosFault fault = plan.get(i - 1);
             System.out.println(LocalTime.now() + " fault " + i + ": " + fault);
             if (fault.kind() == Kind.REDEPLOY) {
-                CompletableFuture<Void> redeployment = CompletableFuture.runAsync(server::redeploy);
-                feedUntil(i, redeployment::isDone);
-                redeployment.join();
+                redeploy(i);
             } else {
-                inject(i, fault, random.nextInt(fault.step() == ChaosNetwork.Step.ROLLBACK ? 3 : 12));
+                inject(i, fault, random.nextInt(fault.step() == ChaosNetwork.Step.ROLLBACK ? 3 : 24));
             }
             awaitPorts("fault " + i + ", " + fault);
         }
         // a message in a running transaction is on no queue yet; waiting cures neither a loss nor a duplicate
-        await().pollInSameThread().pollInterval(Duration.ofSeconds(2)).atMost(PATIENCE).untilAsserted(ledger::check);
+        await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(2)).atMost(PATIENCE)
+                .untilAsserted(ledger::check);
+        assertThat(network.directQueues()).as("ports that met a backlog").contains("ASF", "MARKING");
+        checkHaltAndRedeployment();
         return ledger.check();
     }
 
+    private void checkHaltAndRedeployment() throws Exception {
+        try (ServerPorts ports = ServerPorts.of(server.process.java())) {
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(ports.port("HALT").text("Reason"))
+                    .contains("ID:", "stopBeforeDelivery"));
+        }
+        assertThat(signal("HALT")).as("the bean does not see the message again").doesNotExist();
+        assertThat(eventually(() -> queueManager.texts("HALT").size() == 1)).as("the message stays").isTrue();
+        if (server.rollsBackAtRedeployment()) {
+            assertThat(queueManager.texts("LINGER.BACKOUT")).hasSize(1);
+            assertThat(server.everLogged("BSTP0365W port LINGER")).as("the log names the undeployment").isTrue();
+        }
+    }
+
+    private void redeploy(int number) throws Exception {
+        if (server.rollsBackAtRedeployment() && !Files.exists(signal("LINGER"))) {
+            occupyBean("LINGER");
+        }
+        CompletableFuture<Void> redeployment = CompletableFuture.runAsync(server::redeploy);
+        feedUntil(number, redeployment::isDone);
+        redeployment.join();
+    }
+
+    private Path signal(String queue) {
+        return server.site.directory().resolve(queue + ".busy");
+    }
+
+    private void occupyBean(String queue) throws Exception {
+        queueManager.put(queue, signal(queue).toString(), new byte[CMQC.MQ_MSG_ID_LENGTH]);
+        queueManager.commit();
+        await().atMost(PATIENCE).until(() -> Files.exists(signal(queue)));
+    }
+
     private void inject(int number, ChaosFault fault, int skip) throws Exception {
+        if (fault.kind() == Kind.SERVER_KILL_AND_OUTAGE) {
+            occupyBean("HALT");
+        }
         try (ChaosNetwork.Trap trap = network.hold(fault.step(), fault.reply(), skip)) {
             feedUntil(number, trap::isHolding);
             switch (fault.kind()) {
@@ -77,13 +115,22 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
     }
 
     private void restartServerFirst() throws Exception {
-        server.kill();
-        queueManager.kill();
+        server.endBy(() -> assertThat(signal("HALT").toFile().delete()).isTrue());
         network.cutAll();
+        assertThat(eventually(() -> !queueManager.texts("HALT").isEmpty())).as("it is backed out").isTrue();
+        queueManager.kill();
         CompletableFuture<Void> restart = CompletableFuture.runAsync(server::restart);
-        await().atMost(PATIENCE.multipliedBy(3)).until(() -> server.logged("BSTP0441W") > 0
-                || (restart.isDone() && server.hasTriedRecovery()));
-        queueManager.start();
+        await().pollInterval(Duration.ofMillis(500)).atMost(PATIENCE.multipliedBy(3))
+                .until(() -> server.logged("BSTP0441W") > 0 || (restart.isDone() && server.hasTriedRecovery()));
+        if (server.logged("BSTP0441W") == 0) {
+            queueManager.start();
+        } else { // Payara scans only once, so break that too
+            try (ChaosNetwork.Trap scan = network.hold(ChaosNetwork.Step.RECOVER, false, 0)) {
+                queueManager.start();
+                await().atMost(PATIENCE).until(scan::isHolding);
+                scan.cutItsSocket();
+            }
+        }
         restart.join();
     }
 

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.servers.booking.AsfBooking;
 import io.github.backstop.servers.booking.Booking;
+import io.github.backstop.servers.booking.HaltingBean;
+import io.github.backstop.servers.booking.LingeringBean;
 import io.github.backstop.servers.booking.MarkingBooking;
 import io.github.backstop.servers.booking.NonAsfBooking;
 import java.io.IOException;
@@ -34,6 +36,11 @@ abstract class ChaosServer implements AutoCloseable {
 
     abstract void redeploy();
 
+    /** Whether it rolls back what beans are working on, rather than wait for them. */
+    boolean rollsBackAtRedeployment() {
+        return false;
+    }
+
     /** Asked after {@link #restart} has returned. */
     boolean hasTriedRecovery() {
         return true;
@@ -43,7 +50,8 @@ abstract class ChaosServer implements AutoCloseable {
         Files.copy(Path.of(Class.forName("org.postgresql.Driver").getProtectionDomain().getCodeSource().getLocation()
                 .toURI()), site.directory().resolve("postgresql.jar"));
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(site.directory().resolve("chaos.jar")))) {
-            for (Class<?> bean : List.of(Booking.class, AsfBooking.class, NonAsfBooking.class, MarkingBooking.class)) {
+            for (Class<?> bean : List.of(Booking.class, AsfBooking.class, NonAsfBooking.class, MarkingBooking.class,
+                    HaltingBean.class, LingeringBean.class)) {
                 String name = bean.getName().replace('.', '/') + ".class";
                 add(jar, name, name);
             }
@@ -64,10 +72,26 @@ abstract class ChaosServer implements AutoCloseable {
         return process.output().lines().filter(line -> line.contains(text)).count();
     }
 
+    /** Looks in the logs of earlier processes too. */
+    boolean everLogged(String text) throws IOException {
+        for (int i = 1; i <= kills; i++) {
+            if (Files.readString(site.directory().resolve("server-" + i + ".log")).contains(text)) {
+                return true;
+            }
+        }
+        return logged(text) > 0;
+    }
+
     void kill() throws IOException {
+        endBy(this::close);
+    }
+
+    /** Waits until the action has ended the server's process. */
+    void endBy(Runnable action) throws IOException {
         ProcessHandle java = process.java();
-        close();
+        action.run();
         await().atMost(ChaosRun.PATIENCE).until(() -> java.info().command().isEmpty());
+        close();
         Path log = site.directory().resolve("server.log");
         Files.move(log, log.resolveSibling("server-" + ++kills + ".log"));
         Files.createFile(log);
@@ -97,7 +121,12 @@ abstract class ChaosServer implements AutoCloseable {
         void restart() {
             process = new Command(site.directory(), "server", "bash", Site.server("payara").resolve("bin/asadmin"),
                     "start-domain", "--verbose", "--domaindir", site.directory().resolve("domains"), "domain1").start();
-            process.awaitOutput("startup time");
+            process.awaitOutput("Loading application chaos done");
+        }
+
+        @Override
+        boolean rollsBackAtRedeployment() {
+            return true;
         }
 
         @Override
