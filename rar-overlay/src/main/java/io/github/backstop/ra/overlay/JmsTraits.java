@@ -73,14 +73,24 @@ public final class JmsTraits {
     private static void readBody(Message message, Map<String, String> traits) throws JMSException {
         if (message instanceof TextMessage text) {
             traits.put(TEXT, checksum(Objects.requireNonNullElse(text.getText(), "")));
-        } else if (message instanceof BytesMessage) {
-            traits.put(BYTES, checksum(Objects.requireNonNullElse(message.getBody(byte[].class), new byte[0])));
+        } else if (message instanceof BytesMessage bytes) {
+            traits.put(BYTES, checksum(body(bytes)));
         } else if (message instanceof MapMessage map) {
             traits.put(ELEMENTS, checksum(elements(map)));
         } else if (message instanceof StreamMessage stream) {
             traits.put(ELEMENTS, checksum(elements(stream)));
         } else if (message instanceof ObjectMessage object) {
             SerializedBody.of(object).ifPresent(bytes -> traits.put(BYTES, checksum(bytes)));
+        }
+    }
+
+    /** IBM's getBody leaves the read position at the end, where the next reader would silently get zeros. */
+    private static byte[] body(BytesMessage message) throws JMSException {
+        message.reset();
+        try {
+            return Objects.requireNonNullElse(message.getBody(byte[].class), new byte[0]);
+        } finally {
+            message.reset();
         }
     }
 
