@@ -79,6 +79,7 @@ class ConsoleIT {
 
         HttpResponse<String> document = operator.get("api/openapi.json", "Authorization", operator.basic());
         assertThat(document.statusCode()).isEqualTo(200);
-        assertThat(document.body()).contains("\"openapi\": \"3.0.3\"", "/ports/{port}/messages/{messageId}/resend");
+        assertThat(document.body()).containsPattern("\"openapi\" ?: \"3.0.3\"")
+                .contains("/ports/{port}/messages/{messageId}/resend");
     }
 }

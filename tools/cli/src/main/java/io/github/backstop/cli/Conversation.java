@@ -35,7 +35,12 @@ final class Conversation {
     ConsoleAnswer run(ApiRequest request, byte[] body) throws IOException, InterruptedException {
         if ((verb.startsJob() || verb == Verb.EXPORT_FAILED) && !parsed.hasMatchedPositional(0)) {
             // the console does not act on a search that is still running
-            poll(client.get(ApiRequest.matching(parsed), json), ApiRequest.matching(parsed)).text();
+            String matching = ApiRequest.matching(parsed);
+            ConsoleAnswer search = poll(client.get(matching, json), matching);
+            search.text();
+            if (search.status() != 200 || search.isIncomplete()) {
+                return search;
+            }
         }
         ConsoleAnswer answer = verb.changes() ? client.post(request.path(), json, contentType(request), body)
                 : client.get(request.path(), json);

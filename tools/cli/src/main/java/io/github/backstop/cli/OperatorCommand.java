@@ -87,6 +87,10 @@ final class OperatorCommand implements Callable<Integer> {
             Conversation conversation = new Conversation(verb, parsed, client, err);
             ConsoleAnswer answer = conversation.run(request, input);
             answer.notices().forEach(err::println);
+            if ((verb.startsJob() || request.streamed()) && answer.isIncomplete() && answer.job().isEmpty()) {
+                err.println("The search did not finish, so nothing was done.");
+                return ExitCode.REFUSED;
+            }
             if (request.streamed() && answer.status() == 200) {
                 return Download.copy(answer.body(), rawOut.get(), err, verb != Verb.DOWNLOAD);
             }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands of several requests, against scripted answers. The server contract tests run them on the real console. */
 class IncidentCommandsTest {
@@ -93,6 +94,16 @@ class IncidentCommandsTest {
         assertThat(asked).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"resend-failed --no-wait", "export-failed"})
+    void cancellingItsSearchEndsAnAction(String command) {
+        replies.addAll(List.of(new Reply(200, "running", "1"), new Reply(200, "incomplete", "2")));
+
+        assertThat(run(command + " --body-text x")).isEqualTo(ExitCode.REFUSED);
+        assertThat(asked).containsOnly("GET /api/failed-messages?body=x&most=1");
+        assertThat(out.size()).isZero();
+    }
+
     @Test
     void messageLooksOnTheOtherQueuesUnlessAPlaceIsNamed() {
         replies.addAll(List.of(new Reply(404, "", "no"), new Reply(404, "", "no"), new Reply(409, "", "no BOQNAME")));
@@ -131,7 +142,8 @@ class IncidentCommandsTest {
 
     private static void reply(HttpExchange exchange, Reply reply) throws IOException {
         exchange.getResponseHeaders().add("X-Backstop-Outcome", reply.outcome());
-        exchange.getResponseHeaders().add("X-Backstop-Job", "j1");
+        exchange.getResponseHeaders().add("X-Backstop-Job",
+                exchange.getRequestURI().getPath().startsWith("/api/jobs") ? "j1" : "");
         exchange.getResponseHeaders().add("X-Backstop-Notice", "1%2C000+of+3%2C000");
         exchange.sendResponseHeaders(reply.status(), 0);
         exchange.getResponseBody().write(reply.body().getBytes(StandardCharsets.UTF_8));
