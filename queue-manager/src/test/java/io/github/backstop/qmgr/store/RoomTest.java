@@ -44,6 +44,14 @@ class RoomTest {
         return waiting.result();
     }
 
+    private static ReasonCode force(Store store) {
+        Waiting forced = new Waiting();
+        store.force(forced);
+        ReasonCode result = forced.result();
+        assertThat(result).isIn(ReasonCode.NONE, ReasonCode.PAGESET_FULL);
+        return result;
+    }
+
     private static Entry message(long number, int length) {
         byte[] content = new byte[length];
         return new Entry(number, Kind.MESSAGE, () -> content);
@@ -191,9 +199,11 @@ class RoomTest {
                     long soon = store.number();
                     store.writeSoon(new Change().add(message(soon, 50_000)));
                     numbers.add(soon);
-                    Waiting forced = new Waiting();
-                    store.force(forced);
-                    assertThat(forced.result()).isIn(ReasonCode.NONE, ReasonCode.PAGESET_FULL);
+                    if (force(store) != ReasonCode.NONE) {
+                        // Writing on during a repair would pile up more than the larger disk holds.
+                        await().atMost(60, TimeUnit.SECONDS)
+                                .until(() -> disk.refused() != before || force(store) == ReasonCode.NONE);
+                    }
                 }
                 disk.hasSize(20 * MEGABYTE);
                 awaitRoom(store);
