@@ -28,7 +28,7 @@ public final class DlqCommand implements Callable<Integer> {
         @Override
         public String[] getVersion() {
             return new String[] {"Backstop " + Objects.requireNonNullElse(
-                    DlqCommand.class.getPackage().getImplementationVersion(), "development build")};
+                    DlqCommand.class.getPackage().getImplementationVersion(), "(development build)")};
         }
     }
 }
