@@ -110,6 +110,8 @@
     <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
     <maven-antrun-plugin.version>3.1.0</maven-antrun-plugin.version>
     <maven-assembly-plugin.version>3.7.1</maven-assembly-plugin.version>
+    <maven-source-plugin.version>3.3.1</maven-source-plugin.version>
+    <maven-javadoc-plugin.version>3.11.2</maven-javadoc-plugin.version>
     <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
   </properties>
 
@@ -352,6 +354,8 @@
           <version>${maven-war-plugin.version}</version>
           <configuration>
             <recompressZippedFiles>false</recompressZippedFiles>
+            <!-- or classes that were moved since the last build stay in the archive -->
+            <outdatedCheckPath>/</outdatedCheckPath>
           </configuration>
         </plugin>
         <plugin>
@@ -454,12 +458,80 @@
       </modules>
     </profile>
     <profile>
+      <!-- a test that is asked for by name runs whatever its tags -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+      <modules>
+        <module>src-it/fuzz</module>
+        <module>src-it/arquillian</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+      <modules>
+        <module>src-it/fuzz</module>
+        <module>src-it/arquillian</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- repeats the tests tagged "client" with the second version of IBM's client -->
       <id>next-client</id>
       <properties>
         <next-client.phase>test</next-client.phase>
         <excludedGroups/>
       </properties>
+    </profile>
+    <profile>
+      <!-- adds source and Javadoc jars -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>${maven-source-plugin.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>${maven-javadoc-plugin.version}</version>
+            <configuration>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <use>false</use>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Fails on compiler warnings, and writes the class paths that .ci/checks/lint.py compiles against. Each JDK

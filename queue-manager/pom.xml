@@ -91,7 +91,8 @@
           <workingDirectory>${project.build.directory}</workingDirectory>
           <!-- Tests wait for peers most of their time. -->
           <forkCount>3</forkCount>
-          <argLine>${test.jvm} -Xmx512m -Dio.netty.leakDetection.level=paranoid ${test.arguments}</argLine>
+          <argLine>${test.jvm} -Xmx512m -Dio.netty.leakDetection.level=paranoid
+            -Dio.netty.leakDetection.targetRecords=0 ${test.arguments}</argLine>
           <systemPropertyVariables>
             <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms-${surefire.forkNumber}.log</com.ibm.msg.client.commonservices.log.outputName>
             <com.ibm.msg.client.commonservices.ffst.outputName>${project.build.directory}/FFDC</com.ibm.msg.client.commonservices.ffst.outputName>

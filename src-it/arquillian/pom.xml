@@ -18,6 +18,7 @@
     what is inside the archives.</description>
 
   <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <build-helper-maven-plugin.version>3.6.0</build-helper-maven-plugin.version>
     <!-- what Payara 6 needs of Java 17 -->
     <payara.options>

@@ -17,6 +17,7 @@
     deployed there. Only with -Pbrowser: it needs /usr/bin/chromium and /usr/bin/chromedriver.</description>
 
   <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- password hashing is many times slower without the optimizing compiler -->
     <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <payara.version>6.2025.9</payara.version>

@@ -17,6 +17,7 @@
     sources are the beans, orders.jar, the same file on every server.</description>
 
   <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- password hashing is many times slower without the optimizing compiler -->
     <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <!-- the profile skips the tests of the other modules only -->

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that of the random seed backstop.channel.seed.
  */
 @ClientTest
+@Tag("slow")
 class ChannelSoakTest {
 
     private static final int MESSAGES = Integer.getInteger("backstop.channel.messages", 2000);

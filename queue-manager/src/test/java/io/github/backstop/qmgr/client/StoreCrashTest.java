@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is the system property backstop.crashes, default 5, and that of the random seed backstop.crashes.seed.
  */
 @ClientTest
+@Tag("slow")
 class StoreCrashTest {
 
     private static final int CRASHES = Integer.getInteger("backstop.crashes", 5);

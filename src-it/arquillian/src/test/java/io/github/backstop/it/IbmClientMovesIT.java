@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.demo.ports.PortByJmx;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** IBM MQ with thresholds and backout queues of the queues: IBM's client moves what has failed too often. */
+@Tag("slow")
 class IbmClientMovesIT extends IbmMqIT {
 
     @Override

@@ -21,11 +21,13 @@ import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A WebSphere cell's listener port, by the commands and the descriptor that the migration writes: it is there. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class MigrationIT {
 
     private static final String QUEUE = "MIGRATED";

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** IBM MQ by the port's own connection consumer, engine=BACKSTOP, and what only that can do. */
+@Tag("slow")
 class OwnConsumerIT extends ProviderContract {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

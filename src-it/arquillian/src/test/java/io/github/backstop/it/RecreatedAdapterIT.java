@@ -16,12 +16,14 @@ import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server makes a new adapter while the application stays, and forgets its bean: the adapter does not (0014). */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class RecreatedAdapterIT {
 
     private static final String QUEUE = "RECREATED";
