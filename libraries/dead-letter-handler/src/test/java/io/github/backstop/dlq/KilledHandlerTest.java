@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * killed, default 6; backstop.dlq.seed the seed of what is random.
  */
 @ClientTest
+@Tag("slow")
 class KilledHandlerTest {
     private static final int MESSAGES = Integer.getInteger("backstop.dlq.messages", 2_000);
     private static final int KILLS = Integer.getInteger("backstop.dlq.kills", 6);

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
  * order. {@code -Dbackstop.redrive.messages} is another number of them.
  */
 @ClientTest
+@Tag("slow")
 class ManyRedrivenTest {
     private static final int MESSAGES = Integer.getInteger("backstop.redrive.messages", 10_000);
 

@@ -21,11 +21,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** However a handler ends, each message is on one queue, once. */
 @ClientTest
+@Tag("slow")
 class NothingLostTest {
     private static final int MESSAGES = 200;
     /** Bytes: somewhere in the work, behind the connecting. */
@@ -73,6 +75,7 @@ class NothingLostTest {
         Path rules = Files.writeString(directory.resolve("rules"), "WAIT(YES)\nACTION(RETRY)\n");
         try (Link link = new Link(site.queueManager().port(), true, () -> IN_THE_MIDDLE)) {
             Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                     "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                     Main.class.getName(), "--address", "127.0.0.1(" + link.port() + ")", "--rules", rules.toString(),
                     "DLQ").redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();

@@ -11,6 +11,7 @@ import io.github.backstop.qmgr.QueuedMessage;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * random ones are tried is the system property backstop.dlq.roundTrips, default 300; the seed backstop.dlq.seed.
  */
 @ClientTest
+@Tag("slow")
 class RoundTripTest {
     private static final int MESSAGES = Integer.getInteger("backstop.dlq.roundTrips", 300);
 
