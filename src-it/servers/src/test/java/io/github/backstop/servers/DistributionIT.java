@@ -30,8 +30,9 @@ class DistributionIT {
     @BeforeEach
     void unpack(@TempDir Path temporary) throws IOException {
         String name = "backstop-" + System.getProperty("servers.version");
-        new Command(temporary, "unzip", "unzip", "-q", "-d", "my downloads",
-                Path.of("../../tools/distribution/target", name + "-dist.zip").toAbsolutePath()).run();
+        Path zip = Path.of(System.getProperty("distribution.directory", "../../tools/distribution/target"),
+                name + "-dist.zip");
+        new Command(temporary, "unzip", "unzip", "-q", "-d", "my downloads", zip.toAbsolutePath()).run();
         site = new Site(temporary.resolve("my downloads").resolve(name), mqPort, List.of());
         environment.putAll(Map.of("MQSERVER", "SYSTEM.DEF.SVRCONN/TCP/127.0.0.1(" + mqPort + ")",
                 "BACKSTOP_PASSWORD_FILE", site.write(PASSWORD, "password").toString(),
@@ -55,6 +56,18 @@ class DistributionIT {
             shell("asadmin", "asadmin() { bash \"$ASADMIN\" --host 127.0.0.1 --port " + payara.adminPort()
                     + " --passwordfile asadmin-password \"$@\"; }\n" + readme("asadmin ")).run();
             stopAndRestartThePort(payara.httpPort());
+        }
+    }
+
+    @Test
+    void payaraMicro() throws IOException {
+        int httpPort = FreePorts.one();
+        site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "operator.password");
+        Path commands = site.write(read("setup/payara.asadmin").replace("# create-file-user", "create-file-user"),
+                "setup/payara.asadmin");
+        try (ServerProcess server = PayaraMicro.launch(site, commands, httpPort)) {
+            PayaraMicro.awaitStart(server);
+            stopAndRestartThePort(httpPort);
         }
     }
 
