@@ -72,6 +72,14 @@ class SignalsIT {
         assertThat(metrics.body()).contains("backstop_port_state{port=\"SIGNALS\",backstop_port_state=\"stopped\"} 1\n",
                 "backstop_port_stops_total{port=\"SIGNALS\",stopped_by=\"poison\"} 1\n").endsWith("# EOF\n");
 
+        // reading the ports makes them poll their queues
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            viewer.get("api/ports", "Authorization", viewer.basic());
+            assertThat(viewer.get("metrics", "Authorization", viewer.basic()).body())
+                    .containsPattern("backstop_input_queue_depth_messages\\{port=\"SIGNALS\",.*queue_manager=.*} 1\n")
+                    .contains("backstop_journal_dropped_entries_total{} ");
+        });
+
         moveAway(port.text("LastFailedMessageId"));
         port.start();
 
