@@ -11,6 +11,9 @@ package io.github.backstop.qmgr.queue;
  */
 record Scan(Search search, Position upTo, long stamp) {
 
+    /** So many newer messages are looked at again by each get, to keep what is known of those behind them. */
+    private static final int MOST_NEWER = 16;
+
     static boolean helps(Retrieval wanted, Cursor cursor) {
         Search search = wanted.search();
         return cursor.hasSelector() && !wanted.browse() && wanted.from() == Retrieval.From.FIRST
@@ -23,6 +26,9 @@ record Scan(Search search, Position upTo, long stamp) {
         Scan known = cursor.scan != null && cursor.scan.search.equals(wanted.search()) ? cursor.scan : null;
         StoredMessage found = known == null ? null : known.amongNewer(messages, wanted, cursor, now);
         if (found != null) {
+            if (messages.appearances().last() - known.stamp > MOST_NEWER) {
+                cursor.scan = new Scan(wanted.search(), found.copy(), messages.appearances().last());
+            }
             return found;
         }
         StoredMessage message = known == null ? messages.next(Search.ANY, null)

@@ -134,6 +134,16 @@ class VisitsTest {
         assertThat(queue.visited() - before).isLessThanOrEqualTo(2);
     }
 
+    @Test
+    void aSelectingGetterLooksThroughANewBacklogOnce() throws SelectorException {
+        Cursor selecting = new Cursor(queue, false, Selector.parse("Root.MQMD.BackoutCount = 0"));
+        Retrieval any = wanted(MD, 0, 0, new byte[16]);
+        assertThat(queue.retrieve(any, selecting, null).message()).isNull();
+        fill(3000);
+        assertThat(queue.retrieve(any, selecting, null).message()).isNotNull();
+        assertThat(visits(() -> queue.retrieve(any, selecting, null))).isLessThanOrEqualTo(3);
+    }
+
     /** A segment of 8 bytes, or a report about one. */
     private void putSegment(MessageDescriptorBuilder segment, int number, int of) {
         segment.groupId(id(1)).offset(8 * number).messageFlags(number == of - 1 ? 6 : 2).originalLength(8);
