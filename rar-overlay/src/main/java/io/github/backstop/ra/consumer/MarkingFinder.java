@@ -6,6 +6,7 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
+import io.github.backstop.ra.inbound.DirectReceiver;
 import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.JmsLookup;
@@ -45,6 +46,12 @@ final class MarkingFinder implements Finder {
     /** Before a message that could not be delivered or moved is looked at again. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /**
+     * How a session gets a marked message. For a new message each way follows a miss of the one before. Its id alone
+     * comes last, because another session may receive it and fail in the meantime, and it would then skip its delay.
+     */
+    private enum Get { FIRST_NEW, NEW_BY_ID, BY_ID }
+
     private final DeliveryLoop loop;
     private final QueueAccess access;
     private final RedeliveryTimes times;
@@ -54,6 +61,7 @@ final class MarkingFinder implements Finder {
     private SelectingBrowser selecting; // null without a selector
     private long lastFound = System.nanoTime();
     private int passed;
+    private volatile MessageReference missedById;
 
     MarkingFinder(DeliveryLoop loop, QueueAccess access, RedeliveryTimes times,
                   Supplier<Optional<List<String>>> selectors) {
@@ -123,8 +131,10 @@ final class MarkingFinder implements Finder {
             }
             return null;
         }
-        boolean direct = found.backoutCount() == 0 && due == null && (selecting == null || !selecting.suspects(found));
-        MarkedMessage marked = new MarkedMessage(found, condition(found), direct);
+        boolean byId = found.backoutCount() > 0 || found.equals(missedById)
+                || (selecting != null && selecting.suspects(found));
+        MarkedMessage marked = new MarkedMessage(found, condition(found),
+                byId ? Get.BY_ID : due == null ? Get.FIRST_NEW : Get.NEW_BY_ID);
         inFlight.add(marked);
         return marked;
     }
@@ -162,12 +172,12 @@ final class MarkingFinder implements Finder {
 
         private final MessageReference message;
         private final String condition;
-        private boolean direct;
+        private Get way;
         private volatile boolean asked;
 
-        MarkedMessage(MessageReference message, String condition, boolean direct) {
+        MarkedMessage(MessageReference message, String condition, Get way) {
             this.message = message;
-            this.direct = direct;
+            this.way = way;
             this.condition = condition;
         }
 
@@ -179,22 +189,28 @@ final class MarkingFinder implements Finder {
         private Message get(PooledSession session) throws JMSException {
             Message received = null;
             try {
-                direct = direct && loop.direct().open(session);
-                received = direct ? loop.direct().receive(session) : getById(session);
+                if (way != Get.BY_ID && !loop.direct().open(session)) {
+                    way = Get.BY_ID;
+                }
+                received = way == Get.FIRST_NEW ? loop.direct().receive(session) : getById(session);
                 return received;
             } finally {
                 asked = true;
-                if (direct && (received == null || !message.isSameMessage(loop.requeue().reference(received)))) {
+                if (way != Get.BY_ID
+                        && (received == null || !message.isSameMessage(loop.requeue().reference(received)))) {
                     times.recheck(message); // it may still be there, and marked
                 }
             }
         }
 
         private Message getById(PooledSession session) throws JMSException {
+            String wanted = way == Get.BY_ID ? condition : JmsLookup.both(DirectReceiver.NEVER_BACKED_OUT, condition);
             try (MessageConsumer consumer = session.jms().createConsumer(loop.source().queue().queue(),
-                    JmsLookup.selector(message.messageId(), condition))) {
+                    JmsLookup.selector(message.messageId(), wanted))) {
                 Message received = consumer.receiveNoWait();
-                if (received != null && !received.getJMSRedelivered()) {
+                if (received == null && way == Get.NEW_BY_ID) {
+                    missedById = message;
+                } else if (received != null && way == Get.BY_ID && !received.getJMSRedelivered()) {
                     loop.direct().overlooked();
                 }
                 return received;
@@ -203,7 +219,7 @@ final class MarkingFinder implements Finder {
 
         @Override
         public Optional<String> messageId() {
-            return direct ? Optional.empty() : Optional.of(message.messageId());
+            return way == Get.FIRST_NEW ? Optional.empty() : Optional.of(message.messageId());
         }
 
         @Override

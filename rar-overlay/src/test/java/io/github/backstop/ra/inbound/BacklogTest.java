@@ -6,14 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
+import jakarta.jms.Connection;
+import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -92,6 +97,31 @@ class BacklogTest {
 
         soon().until(() -> port.getCommitted() == 2);
         assertThat(bean.bodies()).containsExactly("urgent", "marked");
+    }
+
+    @Test
+    void aMarkedMessageThatFailsElsewhereBeforeItsGetStillWaits() throws Exception {
+        site.send("marked");
+        Semaphore gets = new Semaphore(0);
+        TestBean bean = bean(true);
+        bean.whenBegun(gets::acquireUninterruptibly);
+        ListenerPortMXBean port = site.start("port", bean, spec -> spec.setRedeliveryDelay("3600000"));
+        soon().until(() -> bean.transactions().size() == 1);
+        Consumers.put(site, Original.text("urgent").with(fields -> fields.priority = 9));
+        gets.release();
+        soon().until(() -> bean.transactions().size() == 2); // about to get the marked one by its id
+
+        try (Connection other = new MqConnections(ConnectionSettings.of(site.adapter(), null)).connection()) {
+            other.start();
+            Session session = other.createSession(true, Session.SESSION_TRANSACTED);
+            assertThat(session.createConsumer(session.createQueue("Q1")).receiveNoWait()).isNotNull();
+            session.rollback();
+        }
+        site.send("last");
+        gets.release(10);
+
+        soon().until(() -> port.getCommitted() >= 2);
+        assertThat(bean.bodies()).containsExactly("urgent", "last");
     }
 
     @Test
