@@ -24,8 +24,7 @@ step() {
   printf '== %-13s %s in %s\n' "$name" $result "$(duration $((SECONDS - start)))" | tee -a "$results"
 }
 
-# Each argument is a lane: steps that run in turn. Lanes run side by side and to their end, so one run shows all
-# their failures.
+# Each argument is a lane: steps that run in turn. Lanes run side by side. A failed step does not stop the others.
 lanes() {
   local lane name
   for name in $*; do
@@ -41,7 +40,13 @@ lanes() {
   done
   set +m
   wait
-  for name in $*; do
+  started+=($*)
+}
+
+# Ends the run unless these steps have passed.
+require() {
+  local name
+  for name; do
     grep -q "^== $name  *passed" "$results" || exit 1
   done
 }
@@ -64,5 +69,6 @@ finish() {
 }
 
 mkdir -p "$work"
+started=()
 results=$(mktemp)
 trap finish EXIT
