@@ -43,10 +43,11 @@ record PortMessages(String port) {
         }
     }
 
-    /** By queue, as they were last looked at. */
-    Map<String, Long> depths() {
+    /** By queue, after a new poll. */
+    Map<String, Long> depths(String attribute) {
+        invoke("refreshWatchedQueues", new Object[] {0L, 60_000L}, "long", "long");
         try {
-            return Arrays.stream((CompositeData[]) SERVER.getAttribute(name(), "QueueDepths")).collect(Collectors.toMap(
+            return Arrays.stream((CompositeData[]) SERVER.getAttribute(name(), attribute)).collect(Collectors.toMap(
                     depth -> (String) depth.get("queue"), depth -> (Long) depth.get("depth")));
         } catch (JMException failed) {
             throw new IllegalStateException(failed);

@@ -130,13 +130,14 @@ abstract class WrappedContract extends ProviderContract {
         assertThat(texts("MOVED.DLQ")).containsExactly("of somebody else");
     }
 
-    /** Which happens each minute. */
     @Test
     void whatIsOnBackoutAndDeadLetterQueueIsCounted() {
         PortMessages messages = stopped("WATCHED");
         jms.send("WATCHED.BOQ", List.of("one", "two"));
-        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(messages.depths())
+        jms.send("WATCHED", List.of("waits"));
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(messages.depths("QueueDepths"))
                 .containsEntry("WATCHED.BOQ", 2L).containsEntry("WATCHED.DLQ", 0L));
+        await().untilAsserted(() -> assertThat(messages.depths("WatchedQueues")).containsEntry("WATCHED", 1L));
     }
 
     /** Of each kind, and as it was. */
