@@ -29,10 +29,12 @@ public final class MessageIndex implements AutoCloseable {
     private final IndexFile file;
     private final MVMap<Integer, String[]> rows;
     private final MVMap<String, Integer> ids;
-    private final MVMap<String, Integer> correlationIds;
+    // By row: correlation ids are random, and sorting by them would rewrite a page for every message.
+    private final MVMap<Integer, String> correlationIds;
     private final Timeline timeline;
     private final Map<String, BitSet> queues = new HashMap<>();
     private int nextNumber;
+    private Optional<List<Bucket.Totals>> totals = Optional.empty();
 
     MessageIndex(IndexFile file) {
         this.file = file;
@@ -51,9 +53,10 @@ public final class MessageIndex implements AutoCloseable {
             old.ifPresent(known -> remove(known.number()));
             rows.put(row.number(), row.encode());
             idKeys(row).forEach(key -> ids.put(key, row.number()));
-            correlationKey(row).ifPresent(key -> correlationIds.put(key, row.number()));
+            correlationIds.put(row.number(), correlationDigits(message.correlationId()));
             timeline.add(row);
             queues.computeIfAbsent(queueKey, any -> new BitSet()).set(row.number());
+            changed();
         }
         return row.number();
     }
@@ -62,10 +65,16 @@ public final class MessageIndex implements AutoCloseable {
         get(number).ifPresent(row -> {
             rows.remove(number);
             idKeys(row).forEach(ids::remove);
-            correlationKey(row).ifPresent(correlationIds::remove);
+            correlationIds.remove(number);
             timeline.remove(row);
             queues.get(row.queueKey()).clear(number);
+            changed();
         });
+    }
+
+    private void changed() {
+        totals = Optional.empty();
+        file.spill();
     }
 
     public synchronized Optional<IndexedMessage> get(int number) {
@@ -86,17 +95,19 @@ public final class MessageIndex implements AutoCloseable {
     }
 
     public synchronized BitSet withIdPrefix(String prefix) {
-        return startingWith(ids, plain(prefix));
+        return startingWith(plain(prefix));
     }
 
     /** Takes an exact name or a whole JMSMessageID. */
     public synchronized BitSet withId(String id) {
-        BitSet exact = startingWith(ids, plain(id) + SEPARATOR);
-        return exact.isEmpty() && plain(id).matches("[0-9a-f]{48}") ? startingWith(ids, plain(id) + '-') : exact;
+        BitSet exact = startingWith(plain(id) + SEPARATOR);
+        return exact.isEmpty() && plain(id).matches("[0-9a-f]{48}") ? startingWith(plain(id) + '-') : exact;
     }
 
     public synchronized BitSet withCorrelationId(String id) {
-        return startingWith(correlationIds, correlationDigits(id) + SEPARATOR);
+        String wanted = correlationDigits(id);
+        return correlationIds.entrySet().stream().filter(row -> !wanted.isEmpty() && row.getValue().equals(wanted))
+                .mapToInt(Map.Entry::getKey).collect(BitSet::new, BitSet::set, BitSet::or);
     }
 
     public synchronized BitSet select(IndexFilter filter) {
@@ -104,9 +115,10 @@ public final class MessageIndex implements AutoCloseable {
     }
 
     public synchronized List<Bucket.Totals> totals() {
-        return timeline.buckets().stream().map(bucket -> new Bucket.Totals(bucket,
+        totals = totals.or(() -> Optional.of(timeline.buckets().stream().map(bucket -> new Bucket.Totals(bucket,
                 timeline.count(bucket, Timeline.Range.ALL), message(timeline.first(bucket)).time(),
-                message(timeline.last(bucket)))).toList();
+                message(timeline.last(bucket)))).toList()));
+        return totals.orElseThrow();
     }
 
     /** A cursor names the position that the page is after or before, so changes elsewhere do not shift it. */
@@ -134,9 +146,9 @@ public final class MessageIndex implements AutoCloseable {
         return get(number).orElseThrow().message();
     }
 
-    private static BitSet startingWith(MVMap<String, Integer> map, String prefix) {
+    private BitSet startingWith(String prefix) {
         BitSet found = new BitSet();
-        Cursor<String, Integer> cursor = map.cursor(prefix);
+        Cursor<String, Integer> cursor = ids.cursor(prefix);
         while (cursor.hasNext() && cursor.next().startsWith(prefix)) {
             found.set(cursor.getValue());
         }
@@ -153,11 +165,6 @@ public final class MessageIndex implements AutoCloseable {
     private static String plain(String id) {
         String lower = id.toLowerCase(Locale.ROOT);
         return lower.startsWith("id:") ? lower.substring("id:".length()) : lower;
-    }
-
-    private static Optional<String> correlationKey(IndexedMessage row) {
-        return Optional.of(row.message().correlationId()).filter(id -> !id.isEmpty())
-                .map(id -> correlationDigits(id) + SEPARATOR + row.number());
     }
 
     /** Makes text equal to its bytes in a CorrelId, which senders pad with zeros or blanks. */

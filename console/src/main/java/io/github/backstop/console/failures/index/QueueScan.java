@@ -58,9 +58,7 @@ final class QueueScan {
             return Map.of();
         }
         try {
-            Map<MessageKey, JournalEntry> found = context.journal().causes(batch.stream().map(QueueScan::key).toList());
-            context.journal().retain(found.keySet());
-            return found;
+            return context.journal().retain(batch.stream().map(QueueScan::key).toList());
         } catch (JournalUnavailableException e) {
             journalFailed = true;
             return Map.of();
