@@ -22,7 +22,7 @@
     <!-- short: about 35 minutes; full: some hours -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->
-    <bench.only>0,1,2,3,4,5,6,7,9,10</bench.only>
+    <bench.only>0,1,2,3,4,5,6,7,9,10,11</bench.only>
     <!-- of benchmark 0 -->
     <bench.parts>workloads,sessions,latency,idle</bench.parts>
     <bench.results>${project.build.directory}/results</bench.results>
@@ -41,6 +41,12 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-rar-overlay</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-console</artifactId>
+      <version>${project.version}</version>
+      <classifier>classes</classifier>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench;
 
+import io.github.backstop.bench.failures.FailedMessageScaling;
 import io.github.backstop.bench.mdb.BeanThroughput;
 import io.github.backstop.bench.report.Report;
 import io.github.backstop.bench.scaling.InputScaling;
@@ -29,17 +30,18 @@ import java.util.function.Supplier;
 /** Runs the benchmarks and writes the report: {@code <short|full|smoke> <numbers> <results> <logs>}. */
 public final class Bench {
 
-    private static final Map<String, Supplier<Benchmark>> BENCHMARKS = new TreeMap<>(Map.of(
-            "0", BeanThroughput::new,
-            "1", OverlayTax::new,
-            "2", HandOff::new,
-            "3", DepthScaling::new,
-            "4", RollbackCost::new,
-            "5", Selectors::new,
-            "6", Memory::new,
-            "7", StartUp::new,
-            "9", Durability::new,
-            "10", InputScaling::new));
+    private static final Map<String, Supplier<Benchmark>> BENCHMARKS = new TreeMap<>(Map.ofEntries(
+            Map.entry("0", BeanThroughput::new),
+            Map.entry("1", OverlayTax::new),
+            Map.entry("2", HandOff::new),
+            Map.entry("3", DepthScaling::new),
+            Map.entry("4", RollbackCost::new),
+            Map.entry("5", Selectors::new),
+            Map.entry("6", Memory::new),
+            Map.entry("7", StartUp::new),
+            Map.entry("9", Durability::new),
+            Map.entry("10", InputScaling::new),
+            Map.entry("11", FailedMessageScaling::new)));
 
     private Bench() {
     }

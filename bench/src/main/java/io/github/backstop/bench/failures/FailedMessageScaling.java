@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.bench.failures;
+
+import io.github.backstop.bench.process.WorkerProcess;
+import io.github.backstop.bench.report.Reach;
+import io.github.backstop.bench.report.Sample;
+import io.github.backstop.bench.report.Section;
+import io.github.backstop.bench.report.Table;
+import io.github.backstop.bench.suite.Benchmark;
+import io.github.backstop.bench.suite.Setting;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Benchmark 11: the console's services at 1,000, 10,000 and 100,000 failed messages, each in the same small heap. */
+public final class FailedMessageScaling implements Benchmark {
+    private static final String HEAP = "128m";
+    private static final int ALLOWED_RATIO = 2;
+    private static final int ALLOWED_FOR_TENFOLD = 15;
+
+    private record Probe(int size, Process process, PrintStream requests, BufferedReader answers) {
+        double measure(Figure figure) throws IOException {
+            requests.println(figure);
+            String answer = answers.readLine();
+            if (answer == null) {
+                throw new IOException(figure + " failed; see failures-" + size + ".log");
+            }
+            return Double.parseDouble(answer);
+        }
+    }
+
+    @Override
+    public Section run(Setting setting) throws IOException {
+        List<Integer> sizes = isSmoke(setting) ? List.of(50, 60, 70) : List.of(1000, 10_000, 100_000);
+        Path scratch = Files.createTempDirectory("backstop-failures");
+        List<Probe> probes = new ArrayList<>();
+        try (EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").start()) {
+            for (int size : sizes) {
+                queueManager.mqsc("DEFINE QLOCAL(IN#) BOTHRESH(2) BOQNAME(BOQ#)\nDEFINE QLOCAL(BOQ#) MAXDEPTH(#)"
+                        .replace("#", String.valueOf(size)));
+                Probe probe = start(queueManager.port(), size, scratch, setting.logs());
+                probes.add(probe);
+                probe.measure(Figure.HEAP); // answered once its queue is full
+            }
+            return measure(probes, setting);
+        } finally {
+            probes.forEach(probe -> probe.process().destroyForcibly().onExit().join());
+            try (Stream<Path> files = Files.walk(scratch)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private static boolean isSmoke(Setting setting) {
+        return setting.form().name().equals("smoke");
+    }
+
+    private static Probe start(int port, int size, Path scratch, Path logs) throws IOException {
+        Path directory = Files.createDirectory(scratch.resolve(String.valueOf(size)));
+        List<String> command = new ArrayList<>(WorkerProcess.javaCommand(HEAP, Files.createDirectories(logs)));
+        command.add("-Dcom.sun.aas.instanceRoot=" + directory); // keeps the adapter's files there
+        command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", ConsoleProbe.class.getName(), String.valueOf(port),
+                String.valueOf(size), directory.toString()));
+        Process process = new ProcessBuilder(command).directory(directory.toFile())
+                .redirectError(logs.resolve("failures-" + size + ".log").toFile()).start();
+        return new Probe(size, process, new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8),
+                process.inputReader(StandardCharsets.UTF_8));
+    }
+
+    private static Section measure(List<Probe> probes, Setting setting) throws IOException {
+        Section section = new Section("11. Failed messages").say("The console's services without HTTP. Each size has "
+                + "a JVM with -Xmx" + HEAP + ", a port and an H2 journal. Messages have 1 KB and one of three causes.");
+        Table table = new Table(Stream.concat(Stream.of("messages"), probes.stream()
+                .map(probe -> String.valueOf(probe.size()))).toArray(String[]::new));
+        for (Figure figure : Figure.values()) {
+            List<List<Double>> values = rounds(figure, probes, setting);
+            table.row(Stream.concat(Stream.of(figure.title), values.stream().map(Sample::of).map(Sample::toString))
+                    .toArray(String[]::new));
+            String name = figure.title.substring(0, figure.title.lastIndexOf(','));
+            if (Set.of(Figure.OVERVIEW, Figure.GROUPS, Figure.PAGE, Figure.CHECKED_PAGE).contains(figure)) {
+                section.reach(Reach.atMost(ALLOWED_RATIO, name + ": time at 100 times the failed messages",
+                        Sample.paired(values.get(2), values.get(0), (large, small) -> large / small), true));
+            } else if (figure == Figure.SEARCH) {
+                section.reach(Reach.atMost(ALLOWED_FOR_TENFOLD, name + ": time at 10 times the failed messages",
+                        Sample.paired(values.get(2), values.get(1), (large, small) -> large / small), true));
+            }
+        }
+        return section.table(table);
+    }
+
+    private static List<List<Double>> rounds(Figure figure, List<Probe> probes, Setting setting) throws IOException {
+        List<List<Double>> values = probes.stream().<List<Double>>map(probe -> new ArrayList<>()).toList();
+        for (int round = isSmoke(setting) ? figure.rounds - 1 : -figure.warmUps; round < figure.rounds; round++) {
+            for (int i = 0; i < probes.size(); i++) {
+                double value = probes.get(i).measure(figure);
+                if (round >= 0) {
+                    values.get(i).add(value);
+                    setting.report().raw("11 " + figure, String.valueOf(probes.get(i).size()), round,
+                            figure.title.substring(figure.title.lastIndexOf(' ') + 1), value);
+                }
+            }
+        }
+        return values;
+    }
+}
