@@ -41,6 +41,7 @@ public final class Indexer implements AutoCloseable {
     private final PortDirectory ports;
     private final QueueDiscovery discovery;
     private final ScheduledExecutorService thread;
+    private final Future<?> timer;
     private final Map<String, TrackedQueue> queues = new ConcurrentSkipListMap<>();
     private volatile IndexContext context;
     private volatile Optional<Instant> lastPass = Optional.empty();
@@ -56,7 +57,7 @@ public final class Indexer implements AutoCloseable {
         discovery = new QueueDiscovery(ports);
         context = new IndexContext(new MessageIndex(IndexFile.in(directory)), journal, clock);
         thread = Executors.newSingleThreadScheduledExecutor(threads);
-        Future<?> unused = thread.scheduleWithFixedDelay(this::startIfStale, UNATTENDED_INTERVAL.toSeconds(),
+        timer = thread.scheduleWithFixedDelay(this::tick, UNATTENDED_INTERVAL.toSeconds(),
                 UNATTENDED_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
@@ -82,6 +83,12 @@ public final class Indexer implements AutoCloseable {
     /** Makes the next request look at the queues, however recent the last pass is. */
     public synchronized void expire() {
         expired = true;
+    }
+
+    private synchronized void tick() {
+        if (pass.isDone()) {
+            start(false);
+        }
     }
 
     private synchronized CompletableFuture<Void> startIfStale() {
@@ -178,6 +185,7 @@ public final class Indexer implements AutoCloseable {
     /** A running pass ends at its next write. */
     @Override
     public void close() {
+        timer.cancel(false);
         thread.shutdown();
         index().close();
     }
