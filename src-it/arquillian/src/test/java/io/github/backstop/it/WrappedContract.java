@@ -33,7 +33,7 @@ abstract class WrappedContract extends ProviderContract {
     Site install(List<PortSpec> ports) {
         List<PortSpec> more = new ArrayList<>(ports);
         more.add(moving("KINDS", 1).with("initialState", "STOPPED"));
-        for (String handled : List.of("HANDLED", "KINDS.HANDLED")) {
+        for (String handled : List.of("HANDLED", "KINDS.HANDLED", "BULK")) {
             more.add(moving(handled, 3).with("initialState", "STOPPED"));
         }
         more.add(moving("WATCHED", 3).with("initialState", "STOPPED").with("deadLetterQueue", "WATCHED.DLQ"));
@@ -101,6 +101,28 @@ abstract class WrappedContract extends ProviderContract {
         assertThatThrownBy(() -> messages.handle("delete", "INPUT", "")).hasMessageContaining("without a JMSMessageID");
         assertThat(messages.history()).anyMatch(text -> text.contains("alice") && text.contains("was put to the end"));
         assertThat(texts("HANDLED")).containsExactly("one", "two");
+    }
+
+    @Test
+    void theConsoleListsSearchesResendsAndDeletesAndSaysWhatItCannotDo() throws Exception {
+        PortMessages messages = stopped("BULK");
+        jms.send("BULK", List.of("order one", "order two"));
+        messages.on("INPUT").forEach(id -> messages.handle("move", "INPUT", id));
+        ConsoleUser user = ConsoleUser.create("backstop-operator");
+        user.logIn();
+        String[] login = {"X-Backstop-Token", user.token()};
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+                user.get("api/failed-messages?queue=BULK.BOQ&body=two", login).body())
+                .contains("\"total\":1", "\"origin\":\"BULK\"", "DONE"));
+        assertThat(user.post("api/jobs/move?queue=BULK.BOQ&target=OTHER", login).body()).contains("wrapped adapter");
+        assertThat(user.get("api/failed-messages/export?queue=BULK.BOQ", login).body()).contains("wrapped adapter");
+
+        assertThat(user.post("api/jobs/resend?queue=BULK.BOQ&body=two", login).body()).contains("\"total\":1");
+        await().atMost(Duration.ofMinutes(1)).until(() -> user.get("api/jobs", login).body().contains("DONE"));
+        assertThat(user.post("api/jobs/delete?queue=BULK.BOQ&confirm=1", login).body()).contains("\"total\":1");
+        await().atMost(Duration.ofMinutes(1)).until(() -> texts("BULK.BOQ").isEmpty());
+        assertThat(texts("BULK")).containsExactly("order two");
     }
 
     @Test
