@@ -4,15 +4,23 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
+import org.json.JSONArray;
+import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.postgresql.Driver;
 
 /** stopScope=CLUSTER: two servers in processes of their own, with one port each on one queue of one queue manager. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -22,11 +30,16 @@ class ClusterIT {
     private static final String POISON = "throw on both";
 
     /** A server with what is seen of it. */
-    private record Member(ServerProcess server, ServerPorts ports, ServerPort port) {
-        static Member of(ServerProcess server) {
+    private record Member(ServerProcess server, ServerPorts ports, ServerPort port, ConsoleAccess console) {
+        static Member of(ServerProcess server, ConsoleAccess console) {
             PayaraMicro.awaitStart(server);
             ServerPorts ports = ServerPorts.of(server.java());
-            return new Member(server, ports, ports.port("LP.ORDERS"));
+            return new Member(server, ports, ports.port("LP.ORDERS"), console);
+        }
+
+        List<JSONObject> history(String query) throws Exception {
+            JSONArray entries = console.json("api/history?" + query).getJSONArray("entries");
+            return IntStream.range(0, entries.length()).mapToObj(entries::getJSONObject).toList();
         }
 
         void end() {
@@ -35,21 +48,23 @@ class ClusterIT {
         }
     }
 
+    private ChaosDatabase database;
     private ClientQueues queues;
     private Member one;
     private Member two;
 
     @BeforeAll
-    void start() {
+    void start() throws Exception {
+        database = new ChaosDatabase();
         queues = new ClientQueues("QM1", ServerContract.DEFINITIONS);
-        ServerProcess first = launch();
-        ServerProcess second = launch();
-        one = Member.of(first);
-        two = Member.of(second);
+        Supplier<Member> first = launch("one");
+        Supplier<Member> second = launch("two");
+        one = first.get();
+        two = second.get();
     }
 
     @AfterAll
-    void end() {
+    void end() throws Exception {
         for (Member member : new Member[] {one, two}) {
             if (member != null) {
                 member.end();
@@ -58,11 +73,43 @@ class ClusterIT {
         if (queues != null) {
             queues.close();
         }
+        if (database != null) {
+            database.close();
+        }
     }
 
-    private ServerProcess launch() {
+    /** Starts a server whose console writes to the shared journal. The result waits for it. */
+    private Supplier<Member> launch(String name) throws Exception {
         Site site = Site.prepare("ClusterIT", System.getProperty("servers.client"), queues.port(), List.of());
-        return PayaraMicro.launch(site, site.guide("micro/cluster.asadmin", "cluster.asadmin"));
+        try (FileSystem ear = FileSystems.newFileSystem(site.add("backstop-no-rar.ear"))) { // Micro deploys no EAR
+            Files.copy(ear.getPath("backstop-console.war"), site.directory().resolve("backstop-console.war"));
+        }
+        Files.copy(Path.of(Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()),
+                site.directory().resolve("postgresql.jar"));
+        site.write("AS_ADMIN_USERPASSWORD=" + DeadLettersContract.PASSWORD, "password");
+        String commands = Files.readString(site.guide("micro/cluster.asadmin", "cluster.asadmin"))
+                + Files.readString(site.guide("payara/journal.asadmin", "journal.asadmin",
+                        "localhost:portNumber=5432:databaseName=backstop:user=backstop",
+                        "127.0.0.1:portNumber=" + database.port() + ":databaseName=postgres:user=ledger")) + """
+                create-system-properties backstop.journal.serverName=%s
+                create-file-user --passwordfile password --groups backstop-operator %s
+                deploy --contextroot /backstop backstop-console.war
+                """.formatted(name, DeadLettersContract.USER);
+        int http = FreePorts.one();
+        ServerProcess server = PayaraMicro.launch(site, site.write(commands, "all.asadmin"), http);
+        return () -> Member.of(server, new ConsoleAccess(http, DeadLettersContract.USER,
+                site.write(DeadLettersContract.PASSWORD, "console-password")));
+    }
+
+    /** Both consoles list every failed delivery of the message that failed last, whichever server it failed on. */
+    private void awaitSharedHistory(long deliveries, String... servers) {
+        String query = "kind=FAILURE&messageId=" + one.port().text("LastFailedMessageId");
+        for (Member member : List.of(one, two)) {
+            soon().ignoreExceptions().untilAsserted(() -> assertThat(member.history(query)).hasSize((int) deliveries)
+                    .allMatch(entry -> entry.getString("text").startsWith("java.lang.IllegalArgumentException: "
+                            + "cannot work with " + POISON))
+                    .extracting(entry -> entry.getString("server")).containsOnly(servers));
+        }
     }
 
     private static ConditionFactory soon() {
@@ -124,6 +171,7 @@ class ClusterIT {
         awaitBackoutCountOf(first + 1);
         deliverOnceMore(two, before + first + 2);
         awaitBackoutCountOf(first + 2);
+        awaitSharedHistory(first + 2, "one", "two");
 
         queues.take(QUEUE, POISON);
         soon().untilAsserted(() -> {
@@ -137,7 +185,7 @@ class ClusterIT {
     }
 
     @Test
-    void aServerThatWasDownObeysWhenItStartsUntilAnOperatorStartsIt() {
+    void aServerThatWasDownObeysWhenItStartsUntilAnOperatorStartsIt() throws Exception {
         awaitBoth();
         two.end();
         two = null;
@@ -146,7 +194,8 @@ class ClusterIT {
         assertThat(one.port().text("StoppedBy")).isEqualTo("POISON");
         soon().untilAsserted(() -> assertThat(queues.backoutCounts(QUEUE)).containsExactly(3, 0));
 
-        two = Member.of(launch());
+        two = launch("two").get();
+        awaitSharedHistory(3, "one");
         soon().untilAsserted(() -> assertThat(two.port().text("StoppedBy")).as(() -> two.port().text("Reason"))
                 .isEqualTo("MEMBER"));
         assertThat(two.port().text("Reason")).contains("was stopped (POISON, ", "3 failed deliveries of message "
