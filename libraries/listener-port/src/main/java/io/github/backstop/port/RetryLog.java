@@ -20,11 +20,11 @@ final class RetryLog {
         OptionalLong limit = RetryPolicy.of(settings).deliveriesBeforeStop();
         if (limit.isPresent()) {
             log.write(PortMessage.DELIVERY_FAILED, port, failure.deliveryCount(), failure.messageId(),
-                    limit.getAsLong(), next, failure.cause().line());
+                    limit.getAsLong(), next + "; cause: " + failure.cause().line());
         } else {
             // it may fail for ever, and would fill the log
             log.debug(PortMessage.DELIVERY_FAILED, port, failure.deliveryCount(), failure.messageId(), "none",
-                    next, failure.cause().text());
+                    next + "; cause: " + failure.cause().text());
         }
     }
 

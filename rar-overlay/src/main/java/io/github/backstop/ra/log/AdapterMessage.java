@@ -58,7 +58,7 @@ public enum AdapterMessage {
             + "not be asked: %s; give the user +inq on it"),
     QUEUE_IN_DOUBT("BSTP0157I", "port %s: which queue %s is could not be asked: %s; it counts as the same as those of "
             + "other ports; give the user +inq on it and on the queue manager"),
-    QUEUE_FILLS("BSTP0158W", "port %s: queue %s (%s) has %s messages, the oldest since %s%s; see why in the console, "
+    QUEUE_FILLS("BSTP0158W", "port %s: queue %s (%s) has %s messages, the oldest since %s; see why in the console, "
             + "then send them again or delete them (warned from queueWatchDepth=%s, or after queueWatchAge=%s s)"),
     QUEUES_NOT_WATCHED("BSTP0159W", "port %s: not all of its queues can be watched: %s; give its user "
             + "the authority to look at them (IBM MQ: +inq on them and on the queue manager), or set "

@@ -37,8 +37,8 @@ final class QueueWarnings {
             warned.remove(key);
         } else if (warned.add(key)) {
             AdapterMessage.QUEUE_FILLS.log(port, queue.queue(), queue.place(), queue.depth(),
-                    Objects.toString(queue.oldest(), "an unknown time"),
-                    sample.queueManager().isEmpty() ? "" : ", on queue manager " + sample.queueManager(),
+                    Objects.toString(queue.oldest(), "an unknown time")
+                            + (sample.queueManager().isEmpty() ? "" : ", on queue manager " + sample.queueManager()),
                     settings.depth(), settings.age().toSeconds());
         }
     }

@@ -14,7 +14,7 @@ public enum PortMessage {
     STOPPED_BY_BEAN("BSTP0026W", "stopped: %s; start it again from the console or JMX %s"),
     CLOSED("BSTP0005I", "closed: %s"),
     STOPPING("BSTP0010I", "stopping (%s): %s; no further message is let in, %s in flight may finish"),
-    DELIVERY_FAILED("BSTP0011I", "delivery %s of message %s failed (limit %s), %s; cause: %s"),
+    DELIVERY_FAILED("BSTP0011I", "delivery %s of message %s failed (limit %s), %s"),
     MESSAGE_MOVED("BSTP0018W", "message %s %s"),
     ENGINE("BSTP0019I", "engine for messages that fail too often: %s; %s; messages come through %s"),
     STOPPED_BY_POISON("BSTP0012W", "stopped after %s; the message stays on the queue; start it again from the console "
