@@ -78,7 +78,7 @@ abstract class DeadLettersContract {
 
         await().atMost(LONGEST).ignoreExceptions().untilAsserted(() -> assertThat(page("dead-letters/list"))
                 .as(server.output()).contains("RATES", "MQRC_Q_FULL 2053", "the queue was full", "Resend"));
-        assertThat(page("dead-letters")).contains("Dead letters");
+        assertThat(page("dead-letters")).contains("Dead-letter queue");
         assertThat(queues.depth("DLQ")).as("there is no file with rules yet").isEqualTo(1);
 
         Files.writeString(rules, "DESTQ(NOWHERE) ACTION(DISCARD)\nDESTQ(RATES) ACTION(FWD) FWDQ(PARKED) HEADER(NO)\n");
