@@ -12,8 +12,8 @@
 
   <artifactId>backstop-admin-console-it</artifactId>
   <packaging>jar</packaging>
-  <name>Backstop :: Payara's admin console</name>
-  <description>An administrator at the admin console of a full Payara, in Chromium. The main sources are the bean that is
+  <name>Backstop :: Browser tests</name>
+  <description>Backstop's console and the admin console of a full Payara, in Chromium. The main sources are a bean that is
     deployed there. Only with -Pbrowser: it needs /usr/bin/chromium and /usr/bin/chromedriver.</description>
 
   <properties>

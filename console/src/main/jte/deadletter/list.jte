@@ -41,7 +41,9 @@
             <code class="quiet">${kind.reason()}</code></td>
           <td class="tight">${letter.putBy()}</td>
           <td class="number">${Format.size(letter.length())}</td>
-          <td>@if(visit.operator())<button data-action="redrive" data-message="${letter.id()}">Resend</button>@endif</td>
+          <td>
+            @if(visit.operator())<button data-action="redrive" data-message="${letter.id()}">Resend</button>@endif
+          </td>
         </tr>
       @endfor
       </tbody>

@@ -29,7 +29,7 @@
               <td class="number count">${Format.number(group.count())}</td>
               <td class="fill">
                 <a class="cause" href="${members.href()}">${group.cause().title()}</a>
-                <span class="clip" title="${group.example()}">${group.example()}</span>
+                <span class="clip" title="${group.example()}">${Format.withoutClasses(group.example())}</span>
                 <code class="clip quiet" title="${group.cause().frame()}">${group.cause().frame()}</code>
                 <p class="quiet">${group.cause().isKnown() ? group.cause().advice()
                     : "The journal has no failure for these messages."}</p>

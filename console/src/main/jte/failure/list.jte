@@ -34,14 +34,17 @@
       !{String shortId = Format.shortId(Format.or(message.messageId(), "No id"));}
       <tr data-key="${message.id()}">
         @if(operator)
-          <td class="select"><input type="checkbox" name="id" value="${message.id()}" aria-label="Select ${shortId}"></td>
+          <td class="select">
+            <input type="checkbox" name="id" value="${message.id()}" aria-label="Select ${shortId}">
+          </td>
         @endif
         <td class="tight"><a href="${Link.to("message").with("id", message.id()).href()}"
                              title="${message.messageId()}"><code>${shortId}</code></a></td>
         <td class="tight"><span class="clip" title="${message.correlationId()}">${message.correlationId()}</span></td>
         <td class="quiet">@template.part.time(message.time())</td>
         <td class="fill"><span class="clip" title="${message.detail()}">
-          <bdi>${Format.unqualified(message.cause().title())}</bdi> <bdi class="quiet">${message.detail()}</bdi>
+          <bdi>${Format.unqualified(message.cause().title())}</bdi>
+          <bdi class="quiet">${Format.withoutClasses(message.detail())}</bdi>
         </span></td>
         <td class="tight" data-label="From"><bdi class="clip">${Format.or(message.origin(), "Unknown")}</bdi></td>
         <td class="tight quiet extra"><span class="clip">${message.queue()}</span></td>

@@ -2,7 +2,7 @@
 @import io.github.backstop.console.failures.Freshness
 @param Freshness freshness
 @if(freshness.indexing())
-  <p class="notice info">Backstop is still reading the queues. Counts and lists may be incomplete.</p>
+  <p class="notice info corner" data-key="indexing">Reading the queues. Counts and lists may be incomplete.</p>
 @endif
 @if(freshness.warnings().size() > 2)
   <details class="notice warn">

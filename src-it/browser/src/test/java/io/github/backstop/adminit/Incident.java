@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
@@ -51,6 +52,9 @@ final class Incident {
         try (JMSContext context = installation.connect()) {
             IntStream.range(0, PAYMENTS).forEach(i -> send(context, "PAYMENTS", order(i), fault(i)));
         }
+        // or Payara logs several stack traces for each of the 6,000 failures
+        installation.server().asadmin("set-log-levels",
+                "javax.enterprise.ejb.container=SEVERE:javax.enterprise.system.container.ejb.mdb=SEVERE");
         installation.server().asadmin("deploy", application().toString());
         await("the payments to be backed out").atMost(Duration.ofMinutes(15))
                 .until(() -> queueManager.queue("PAYMENTS.BOQ").depth() == PAYMENTS);
@@ -99,14 +103,20 @@ final class Incident {
                 InputStream code = BookingBean.class.getResourceAsStream("/" + bean)) {
             jar.putNextEntry(new JarEntry(bean));
             code.transferTo(jar);
-            jar.putNextEntry(new JarEntry("META-INF/ejb-jar.xml"));
-            jar.write("""
-                    <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
-                    <enterprise-beans>%s</enterprise-beans></ejb-jar>
-                    """.formatted(QUEUES.stream().map(this::bean).collect(Collectors.joining()))
-                    .getBytes(StandardCharsets.UTF_8));
+            describe(jar, "ejb-jar", "xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'", this::bean);
+            describe(jar, "glassfish-ejb-jar", "", """
+                    <ejb><ejb-name>%s</ejb-name><mdb-resource-adapter>
+                    <resource-adapter-mid>backstop</resource-adapter-mid></mdb-resource-adapter></ejb>
+                    """::formatted);
         }
         return file;
+    }
+
+    private static void describe(JarOutputStream jar, String root, String attributes, Function<String, String> bean)
+            throws IOException {
+        jar.putNextEntry(new JarEntry("META-INF/" + root + ".xml"));
+        jar.write("<%1$s %2$s><enterprise-beans>%3$s</enterprise-beans></%1$s>".formatted(root, attributes,
+                QUEUES.stream().map(bean).collect(Collectors.joining())).getBytes(StandardCharsets.UTF_8));
     }
 
     private String bean(String queue) {
@@ -116,9 +126,8 @@ final class Incident {
                 <transaction-type>Container</transaction-type><activation-config>%s</activation-config>
                 <env-entry><env-entry-name>directory</env-entry-name><env-entry-type>java.lang.String</env-entry-type>
                 <env-entry-value>%s</env-entry-value></env-entry></message-driven>
-                """.formatted(queue, BookingBean.class.getName(), property("resourceAdapter", "backstop")
-                + property("listenerPort", "LP." + queue) + property("destination", queue)
-                + property("maximumRetries", "5"), directory);
+                """.formatted(queue, BookingBean.class.getName(), property("listenerPort", "LP." + queue)
+                + property("destination", queue) + property("maximumRetries", "5"), directory);
     }
 
     private static String property(String name, String value) {

@@ -120,6 +120,7 @@ class IncidentIT {
 
         browser.click(By.linkText("3,000"));
         browser.awaitText(".groups .count", "1,500\n1,000\n500");
+        browser.awaitText(".groups", "; caused by connection pool exhausted");
         browser.click(ofGroup("NoSuchElementException", "Resend"));
         browser.awaitText("main", "Resend 500 messages", "PAYMENTS");
         browser.click(START_JOB);

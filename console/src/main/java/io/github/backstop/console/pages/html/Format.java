@@ -11,6 +11,8 @@ public final class Format {
 
     private static final Pattern PACKAGE = Pattern.compile("^(?:[a-z]\\w*+\\.)++(?=[A-Z])");
 
+    private static final Pattern CLASS_NAMES = Pattern.compile("(?:^|(?<=; caused by ))(?:[\\w$]++\\.)++[\\w$]++: ");
+
     private Format() { }
 
     public static String number(long value) {
@@ -39,6 +41,11 @@ public final class Format {
     /** Removes the package from a text that starts with a class name. */
     public static String unqualified(String text) {
         return PACKAGE.matcher(text).replaceFirst("");
+    }
+
+    /** Returns only the messages of an exception chain, for a row that already names the class. */
+    public static String withoutClasses(String chain) {
+        return CLASS_NAMES.matcher(chain).replaceAll("");
     }
 
     /** The ids of one queue manager differ only at their end. */

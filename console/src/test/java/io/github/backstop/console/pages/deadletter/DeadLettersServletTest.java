@@ -32,8 +32,8 @@ class DeadLettersServletTest {
     void eachHasItsReasonInWordsAndTheWayBackForOperators() throws Exception {
         FakeDeadLetters queue = new FakeDeadLetters().in(server, "LP");
         assertThat(get("/dead-letters/list", Http.OPERATOR, "name", "LP", "filter", "DESTQ(ORDERS)"))
-                .contains("For <b><bdi>ORDERS</bdi></b> at <bdi>QM1</bdi>: the queue was full.", "MQRC_Q_FULL 2053", "ID:4711",
-                        "data-action=\"redrive\" data-message=\"ID:4711\"");
+                .contains("For <b><bdi>ORDERS</bdi></b> at <bdi>QM1</bdi>: the queue was full.", "MQRC_Q_FULL 2053",
+                        "ID:4711", "data-action=\"redrive\" data-message=\"ID:4711\"");
         assertThat(queue.asked).containsExactly("browse DESTQ(ORDERS) 1000");
         assertThat(get("/dead-letters/list", Http.VIEWER, "name", "LP")).contains("ID:4711")
                 .doesNotContain("data-action");
