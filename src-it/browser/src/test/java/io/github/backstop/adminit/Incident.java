@@ -41,7 +41,7 @@ final class Incident {
         EmbeddedQueueManager queueManager = installation.queueManager();
         QUEUES.forEach(queue -> queueManager.mqsc("""
                 DEFINE QLOCAL(%1$s.BOQ)
-                DEFINE QLOCAL(%1$s) BOTHRESH(2) BOQNAME(%1$s.BOQ)
+                DEFINE QLOCAL(%1$s) BOTHRESH(1) BOQNAME(%1$s.BOQ)
                 """.formatted(queue)));
         queueManager.mqsc("""
                 DEFINE QLOCAL(PARKED)
@@ -52,7 +52,7 @@ final class Incident {
         try (JMSContext context = installation.connect()) {
             IntStream.range(0, PAYMENTS).forEach(i -> send(context, "PAYMENTS", order(i), fault(i)));
         }
-        // or Payara logs several stack traces for each of the 6,000 failures
+        // or Payara logs several stack traces for each failure
         installation.server().asadmin("set-log-levels",
                 "javax.enterprise.ejb.container=SEVERE:javax.enterprise.system.container.ejb.mdb=SEVERE");
         installation.server().asadmin("deploy", application().toString());

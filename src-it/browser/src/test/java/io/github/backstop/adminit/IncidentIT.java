@@ -50,7 +50,7 @@ class IncidentIT {
         incident = new Incident(shared);
         browser.visit("about:blank"); // nobody watches while it happens
         incident.stage();
-        shared.server().restart();
+        shared.restart();
         browser.errors();
     }
 
@@ -86,7 +86,7 @@ class IncidentIT {
         browser.click(ROWS + " a");
 
         browser.awaitText("#cause", "could not book ORD-102500", "SQLException: connection pool exhausted",
-                "BookingBean.book", "Delivery 1", "Delivery 2");
+                "BookingBean.book", "Delivery 1");
         browser.awaitText("#body", "\"order\": \"ORD-102500\",\n  \"amount\": 129.90", "CARDHOLDER");
         assertThat(download(By.linkText("Download"))).startsWith("{\"order\":\"ORD-102500\"").endsWith("}}");
     }
@@ -268,6 +268,11 @@ class IncidentIT {
         browser.click("[data-action=start-selected]");
         browser.awaitText(".heading", "1 not running");
         await().atMost(PATIENCE).until(() -> incident.booked().contains("SHIP-2"));
+
+        visit("failures?port=LP.SHIPPING");
+        browser.click(By.linkText("java.util.NoSuchElementException"));
+        browser.click("#list tbody a");
+        browser.awaitText("#cause", "Delivery 1", "Delivery 5");
     }
 
     @Test

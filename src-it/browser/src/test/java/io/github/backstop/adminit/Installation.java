@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.adminit;
 
+import static org.awaitility.Awaitility.await;
+
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -64,6 +68,13 @@ final class Installation implements AutoCloseable {
         server.asadmin("deploy", ARCHIVES.resolve("backstop.rar").toString());
         server.asadmin("deploy", ARCHIVES.resolve("backstop-no-rar.ear").toString());
         return this;
+    }
+
+    /** Payara reports its start before it has loaded the applications. */
+    void restart() throws Exception {
+        server.restart();
+        await("the console").atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(500)).ignoreExceptions()
+                .untilAsserted(() -> URI.create(url("login")).toURL().openStream().close());
     }
 
     Browser browser() {
