@@ -79,6 +79,7 @@ interface ProviderAdapter {
         @Override
         public void install(String factory) {
             Asadmin.run("set", SERVICE + "type=EMBEDDED");
+            Asadmin.run("set", SERVICE + "start-args=-Dimq.hostname=127.0.0.1");
             Asadmin.run("set", SERVICE + "jms-host.default_JMS_host.lazy-init=false");
             Asadmin.run("set", SERVICE + "jms-host.default_JMS_host.port=" + port);
             Asadmin.run("create-jms-resource", "--restype", "jakarta.jms.ConnectionFactory", factory);

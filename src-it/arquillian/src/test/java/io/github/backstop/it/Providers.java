@@ -5,6 +5,7 @@ import io.github.backstop.it.brokers.JmsBroker;
 import io.github.backstop.it.brokers.SeparateBrokers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +69,7 @@ final class Providers {
 
     // Payara wants to know the port before its broker has one
     private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

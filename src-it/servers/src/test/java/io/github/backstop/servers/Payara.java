@@ -74,7 +74,8 @@ final class Payara implements Server {
             String shifted = PORT.matcher(Files.readString(domain)).replaceAll(port ->
                     port.group(1) + (Integer.parseInt(port.group(2)) + offset));
             // without this element, the built-in broker's listener takes port 7676 of every address
-            String jms = "<jms-service type='EMBEDDED' default-jms-host='default_JMS_host'><jms-host"
+            String jms = "<jms-service type='EMBEDDED' default-jms-host='default_JMS_host'"
+                    + " start-args='-Dimq.hostname=127.0.0.1'><jms-host"
                     + " name='default_JMS_host' host='127.0.0.1' port='" + (JMS + offset) + "'/></jms-service>";
             Files.writeString(domain, shifted.replace("address=\"0.0.0.0\"", "address=\"127.0.0.1\"")
                     .replace("<network-listener port", "<network-listener address=\"127.0.0.1\" port")

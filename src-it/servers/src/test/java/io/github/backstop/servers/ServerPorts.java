@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import com.sun.tools.attach.AgentInitializationException;
+import com.sun.tools.attach.AgentLoadException;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
@@ -14,7 +18,7 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /**
- * The listener ports of a server in another process, by JMX as any console sees them. Reached as jconsole does it: no
+ * The listener ports of a server in another process, by JMX as any console sees them. Reached by attaching: no
  * server needs a setting for it.
  */
 final class ServerPorts implements AutoCloseable {
@@ -31,16 +35,24 @@ final class ServerPorts implements AutoCloseable {
         try {
             VirtualMachine machine = VirtualMachine.attach(String.valueOf(java.pid()));
             try {
+                machine.loadAgent(agent().toString());
                 return new ServerPorts(JMXConnectorFactory.connect(
-                        new JMXServiceURL(machine.startLocalManagementAgent())));
+                        new JMXServiceURL(machine.getSystemProperties().getProperty(LoopbackJmxAgent.ADDRESS))));
             } finally {
                 machine.detach();
             }
-        } catch (AttachNotSupportedException refused) {
+        } catch (AttachNotSupportedException | AgentLoadException | AgentInitializationException refused) {
             throw new IllegalStateException(refused);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    private static Path agent() throws IOException {
+        Path jar = Files.createTempFile("jmx-agent", ".jar");
+        jar.toFile().deleteOnExit();
+        return new Archive().classes("", LoopbackJmxAgent.class).text("META-INF/MANIFEST.MF",
+                "Manifest-Version: 1.0\nAgent-Class: " + LoopbackJmxAgent.class.getName() + "\n").write(jar);
     }
 
     /** The port, whether it is there or not. */

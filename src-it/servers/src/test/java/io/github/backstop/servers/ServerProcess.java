@@ -56,10 +56,21 @@ final class ServerProcess implements AutoCloseable {
         return command.text();
     }
 
-    /** Asks its processes to end, and ends them if they do not. */
+    /** Asks its processes to end, and ends them if they do not. Fails if one listened beyond loopback. */
     @Override
     public void close() {
         List<ProcessHandle> all = tree().toList();
+        try {
+            if (process.isAlive()) {
+                assertThat(ListeningSockets.of(all)).as("sockets of %s", command)
+                        .allMatch(ListeningSockets::isLoopback, "loopback");
+            }
+        } finally {
+            stop(all);
+        }
+    }
+
+    private void stop(List<ProcessHandle> all) {
         all.get(all.size() - 1).destroy(); // a script waits for what it has started
         try {
             await().atMost(LONGEST_END).until(() -> all.stream().noneMatch(ProcessHandle::isAlive));

@@ -3,6 +3,7 @@ package io.github.backstop.it.brokers.separate;
 
 import io.github.backstop.it.brokers.JmsBroker;
 import io.github.backstop.it.brokers.JmsQueues;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,7 +57,7 @@ public final class ArtemisBroker implements JmsBroker {
 
     // Artemis does not tell which port it took
     private static int freePort() throws java.io.IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
