@@ -53,18 +53,20 @@ final class QueueMetrics {
     }
 
     void write() {
-        write("backstop_queue", "a backout or dead-letter queue", use -> !use.isInput());
-        write("backstop_input_queue", "an input queue", Use::isInput);
+        write("backstop_queue_depth_messages", "backstop_queue_oldest_message_age_seconds",
+                "a backout or dead-letter queue", use -> !use.isInput());
+        write("backstop_input_queue_depth_messages", "backstop_input_queue_oldest_message_age_seconds",
+                "an input queue", Use::isInput);
         metrics.gauge("backstop_port_queue", "", "1 for each watched queue that the port uses, shared or not.");
         uses.forEach(use -> metrics.sample(use.labels(), 1));
     }
 
-    private void write(String prefix, String kind, Predicate<Use> wanted) {
+    private void write(String depthName, String ageName, String kind, Predicate<Use> wanted) {
         Collection<List<Use>> queues = uses.stream().filter(wanted)
                 .collect(Collectors.groupingBy(Use::identity, LinkedHashMap::new, Collectors.toList())).values();
-        metrics.gauge(prefix + "_depth_messages", "messages", "Depth of " + kind + " at the last poll.");
+        metrics.gauge(depthName, "messages", "Depth of " + kind + " at the last poll.");
         queues.forEach(same -> metrics.sample(same.get(0).labels(), same.get(0).queue().depth()));
-        metrics.gauge(prefix + "_oldest_message_age_seconds", "seconds", "Age of the oldest message seen on " + kind
+        metrics.gauge(ageName, "seconds", "Age of the oldest message seen on " + kind
                 + "; 0 if it is empty. Absent without browse authority.");
         queues.forEach(same -> same.stream().map(Use::queue)
                 .filter(queue -> queue.oldest() != null || queue.depth() == 0).findFirst()
