@@ -33,7 +33,8 @@ final class Command {
                 .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(output().toFile())
                 .redirectInput(new File("/dev/null"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("JAVA_TOOL_OPTIONS", QUICK_START);
+        // Payara's own H2 databases would listen on every address
+        builder.environment().put("JAVA_TOOL_OPTIONS", QUICK_START + " -Dh2.bindAddress=127.0.0.1");
         builder.environment().put("JBOSS_JAVA_SIZING", "-Xms512m -Xmx512m");
     }
 
