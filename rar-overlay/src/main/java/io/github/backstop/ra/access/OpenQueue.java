@@ -92,8 +92,8 @@ final class OpenQueue implements AutoCloseable {
         }
         Set<String> seen = new HashSet<>();
         for (int pass = 0; pass < 2; pass++) {
-            Optional<MQMessage> next;
-            while ((next = cursor.next(name.bytes(), HEAD, 0)).isPresent()) {
+            for (Optional<MQMessage> next = cursor.next(name.bytes(), HEAD, 0); next.isPresent();
+                    next = cursor.next(name.bytes(), HEAD, 0)) {
                 MessageName current = cursor.currentName();
                 if (current.equals(name)) {
                     return next;
