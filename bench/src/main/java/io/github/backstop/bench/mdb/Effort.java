@@ -11,7 +11,7 @@ record Effort(int rounds, double sliceSeconds, int warmUpSeconds, int delayed, L
         return switch (form.name()) {
             case "smoke" -> new Effort(1, 0.1, 0, 100, List.of(2));
             case "full" -> new Effort(15, 4, 300, 10_000, List.of(10, 100));
-            default -> new Effort(Integer.getInteger("bench.rounds", 5), 1.2, 75, 10_000, List.of(10, 100));
+            default -> new Effort(3, 1.2, 75, 10_000, List.of(10, 100));
         };
     }
 }
