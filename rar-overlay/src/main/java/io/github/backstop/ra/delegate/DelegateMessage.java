@@ -32,6 +32,7 @@ enum DelegateMessage {
     }
 
     void log(Object... arguments) {
-        LOG.log(id.endsWith("E") ? Level.ERROR : Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
+        LOG.log(id.endsWith("E") ? Level.ERROR : Level.WARNING,
+                id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
     }
 }
