@@ -26,7 +26,7 @@ public enum FailuresMessage {
     }
 
     /** Returns what to tell the user of a background task's failure. Logs it unless it is an ordinary refusal. */
-    public static String report(String task, RuntimeException failure) {
+    public static String report(String task, Throwable failure) {
         if (failure instanceof PortRefusedException) {
             return failure.getMessage();
         }

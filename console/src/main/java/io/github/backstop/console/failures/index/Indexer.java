@@ -123,7 +123,7 @@ public final class Indexer implements AutoCloseable {
             track(discovery.discover(sessions, now()));
             queues.values().forEach(queue -> queue.update(sessions, urgent));
             problem = "";
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
             problem = thread.isShutdown() ? "" : FailuresMessage.report("indexing", e);
         } finally {
             lastPass = Optional.of(now());
