@@ -8,16 +8,17 @@ import org.junit.jupiter.api.Test;
 class PayaraMicroIT extends ServerContract {
 
     private final int http = FreePorts.one();
+    private ServerProcess micro;
 
     @Override
     Server server() {
         return site -> {
             site.add("backstop-console.war");
-            ServerProcess server = PayaraMicro.launch(site, site.guide("payara/first-port.asadmin", "micro.asadmin",
+            micro = PayaraMicro.launch(site, site.guide("payara/first-port.asadmin", "micro.asadmin",
                     "deploy orders.jar", "deploy orders.jar\ndeploy --contextroot backstop backstop-console.war"),
                     http);
-            PayaraMicro.awaitStart(server);
-            return server;
+            PayaraMicro.awaitStart(micro);
+            return micro;
         };
     }
 
@@ -25,5 +26,7 @@ class PayaraMicroIT extends ServerContract {
     @Test
     void theConsoleRunsFromItsWar() throws Exception {
         assertThat(Http.get(http, "/backstop/health")).contains("backstop-listener-ports");
+        assertThat(micro.output()).doesNotContain("Unsupported deployment descriptors");
+        assertThat(Http.get(http, "/openapi")).as("needs no login").doesNotContain("failure-groups");
     }
 }
