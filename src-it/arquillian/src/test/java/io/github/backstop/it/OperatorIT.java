@@ -99,6 +99,8 @@ class OperatorIT {
 
         assertThat(run(operator, "resend", PORT, id)).as(err.toString()).isZero();
         await().atMost(PATIENCE).until(port::state, "STOPPED"::equals);
+        assertThat(run(operator, "stop", PORT, "lp/no such")).as("sent as a form").isEqualTo(1);
+        assertThat(err.toString()).contains("no listener port lp/no such");
         assertThat(run(viewer, "events", PORT)).isZero();
         assertThat(out.toString()).contains("BSTP0012W", "BSTP0041I", operator.name(), "was sent again");
         assertThat(run(operator, "delete", PORT, id)).as(err.toString()).isZero();
