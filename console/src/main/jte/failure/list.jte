@@ -32,6 +32,7 @@
     <tbody>
     @for(FailedMessage message : listing.page().messages())
       !{String shortId = Format.shortId(Format.or(message.messageId(), "No id"));}
+      !{String correlation = message.correlationId();}
       <tr data-key="${message.id()}">
         @if(operator)
           <td class="select">
@@ -40,7 +41,9 @@
         @endif
         <td class="tight"><a href="${Link.to("message").with("id", message.id()).href()}"
                              title="${message.messageId()}"><code>${shortId}</code></a></td>
-        <td class="tight"><span class="clip" title="${message.correlationId()}">${message.correlationId()}</span></td>
+        <td class="tight"><span class="clip" title="${correlation}">
+          ${correlation.startsWith("ID:") ? Format.shortId(correlation.replaceFirst("(00)+$", "")) : correlation}
+        </span></td>
         <td class="quiet">@template.part.time(message.time())</td>
         <td class="fill"><span class="clip" title="${message.detail()}">
           <bdi>${Format.unqualified(message.cause().title())}</bdi>

@@ -10,6 +10,7 @@
   <div class="heading" data-port="${visit.get("name")}" data-next="${port}">
     <h1>Message</h1>
     <code class="quiet wrap">${visit.get("id")}</code>
+    <a href="${Link.to("../history").with("messageId", visit.get("id")).href()}">History</a>
     @template.port.actions(visit, visit.get("id"), page.place())
   </div>
   <div class="columns">
@@ -20,7 +21,6 @@
           <h2>Failed at delivery ${failure.deliveryCount()}</h2>
           <pre tabindex="0">${failure.cause()}</pre>
           <p class="buttons quiet">Attempts: @for(String time : failure.times())@template.part.time(time)@endfor</p>
-          <p><a href="${Link.to("../history").with("messageId", visit.get("id")).href()}">Full history</a></p>
         </section>
       @endif
       @template.part.body(visit, page.body(), @`@if(!page.complete())Only the start of the body is shown.@endif`)

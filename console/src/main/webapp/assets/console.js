@@ -9,13 +9,19 @@ import { localizeTimeFields, localizeTimes } from "./times.js";
 const actions = { ...portActions, ...jobActions };
 const pending = new Set();
 
+// While a confirmation is open, a refresh may give the button another message or remove it.
+function snapshot(button) {
+  const { port, next } = button.closest("[data-port]")?.dataset ?? {};
+  return { ...button.dataset, port, next, form: button.form };
+}
+
 document.addEventListener("click", async ({ target }) => {
   const button = target.closest("button[data-action]");
   if (!button || pending.has(button)) return;
   pending.add(button);
   document.body.classList.add("busy");
   try {
-    const answer = await actions[button.dataset.action](button);
+    const answer = await actions[button.dataset.action](snapshot(button));
     if (answer) toast(answer);
   } finally {
     pending.delete(button);

@@ -39,7 +39,7 @@ async function editAndResend({ form }) {
 }
 
 async function cancel(kind, button) {
-  const answer = await post(`${kind}/${encodeURIComponent(button.dataset.key)}/cancel`);
+  const answer = await post(`${kind}/${encodeURIComponent(button.key)}/cancel`);
   return !answer.ok && answer;
 }
 

@@ -7,9 +7,8 @@ import { selectAll, selected } from "./selection.js";
 
 const STOP_EFFECT = "Deliveries in progress finish. Other messages wait on the queue until the next start.";
 
-const portOf = (button) => button.closest("[data-port]").dataset.port;
-const pathOf = (button) => `ports/${portOf(button).split("/").map(encodeURIComponent).join("/")}`;
-const onPort = (button) => post(`${pathOf(button)}/${button.dataset.action}`);
+const pathOf = (button) => `ports/${button.port.split("/").map(encodeURIComponent).join("/")}`;
+const onPort = (button) => post(`${pathOf(button)}/${button.action}`);
 const confirmStop = (what) => confirmed({ title: `Stop ${what}?`, text: STOP_EFFECT, yes: "Stop" });
 
 async function onPorts(verb) {
@@ -19,9 +18,8 @@ async function onPorts(verb) {
 }
 
 async function onMessage(button) {
-  const { action, message, place } = button.dataset;
+  const { action, message, place, next } = button;
   const answer = await post(`${pathOf(button)}/messages/${encodeURIComponent(message)}/${action}?place=${place}`);
-  const next = button.closest("[data-next]")?.dataset.next;
   if (answer.ok && next) location.replace(url(next));
   return answer;
 }
@@ -37,9 +35,9 @@ async function redrive(button, dryRun) {
 
 export const portActions = {
   start: onPort,
-  stop: async (button) => await confirmStop(portOf(button)) && onPort(button),
+  stop: async (button) => await confirmStop(button.port) && onPort(button),
   "start-everywhere": onPort,
-  "stop-everywhere": async (button) => await confirmStop(`${portOf(button)} on all servers`) && onPort(button),
+  "stop-everywhere": async (button) => await confirmStop(`${button.port} on all servers`) && onPort(button),
   "start-selected": () => onPorts("start"),
   "stop-selected": async () => await confirmStop(count(selected().length, "port")) && onPorts("stop"),
 
@@ -48,15 +46,15 @@ export const portActions = {
   resend: onMessage,
   delete: async (button) => await confirmed({
     title: "Delete this message?",
-    text: `${button.dataset.message} cannot be restored. The history keeps its id, but not its content.`,
+    text: `${button.message} cannot be restored. The history keeps its id, but not its content.`,
     yes: "Delete",
   }) && onMessage(button),
 
-  redrive: (button) => post(`${pathOf(button)}/dead-letters/${encodeURIComponent(button.dataset.message)}/redrive`),
+  redrive: (button) => post(`${pathOf(button)}/dead-letters/${encodeURIComponent(button.message)}/redrive`),
   "try-redrive": (button) => redrive(button, true),
   "redrive-all": async (button) => await confirmed({
     title: `Resend ${fields(button.form).has("filter") ? "the matching" : "all"} dead letters?`,
-    text: `Each goes to its original destination, as the user of ${portOf(button)}. You can cancel at any time.`,
+    text: `Each goes to its original destination, as the user of ${button.port}. You can cancel at any time.`,
     yes: "Resend",
     danger: false,
   }) && redrive(button, false),

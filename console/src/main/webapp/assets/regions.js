@@ -7,6 +7,7 @@ import { morph } from "./morph.js";
 import { clock, localizeTimes } from "./times.js";
 
 const POLL_MS = 2000;
+const PROGRESS_POLL_MS = 500;
 const POLL_TIMEOUT_MS = 15000;
 const latestRequest = new Map();
 let lastAnswer = new Date();
@@ -74,9 +75,10 @@ function showConnection(live, online) {
 }
 
 // Polling continues in a background tab, whose title is how an operator notices trouble.
-export function schedulePoll() {
+function schedulePoll() {
   clearTimeout(timer);
-  timer = setTimeout(poll, document.hidden ? 5 * POLL_MS : POLL_MS);
+  const delay = document.querySelector("#live progress") ? PROGRESS_POLL_MS : POLL_MS;
+  timer = setTimeout(poll, document.hidden ? 5 * POLL_MS : delay);
 }
 
 export async function poll() {

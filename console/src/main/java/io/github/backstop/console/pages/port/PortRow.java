@@ -85,9 +85,12 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
         return text.isEmpty() ? "" : PortStory.capital(text);
     }
 
-    /** Returns what the headline has not said. */
+    /** Returns what neither the headline nor the last failure says. */
     public String reason() {
         String reason = PortStory.reason(port());
+        if (isBlocked() && port().stoppedBy().equals("POISON") && port().problem().isEmpty()) {
+            return reason.split("; cause: ", 2)[0];
+        }
         return port().isStarted() || reason.equalsIgnoreCase(headline()) ? "" : reason;
     }
 
