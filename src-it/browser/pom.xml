@@ -186,6 +186,8 @@
           </execution>
         </executions>
         <configuration>
+          <!-- the incident counts ports and messages, so it gets the fresh server -->
+          <runOrder>reversealphabetical</runOrder>
           <environmentVariables>
             <!-- Selenium neither downloads a driver nor reports usage -->
             <SE_OFFLINE>true</SE_OFFLINE>
