@@ -52,11 +52,12 @@
     <project.build.outputTimestamp>2026-11-29T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Test JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.pool}</test.jvm>
     <!-- For tests that need that compiler: it gets only the hottest loops. -->
     <test.jvm.hot-loops>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:Tier4InvocationThreshold=200000
       -XX:Tier4MinInvocationThreshold=50000 -XX:Tier4CompileThreshold=1000000
-      -XX:Tier4BackEdgeThreshold=2000000</test.jvm.hot-loops>
+      -XX:Tier4BackEdgeThreshold=2000000 ${test.pool}</test.jvm.hot-loops>
+    <test.pool/>
     <argLine>${test.jvm}</argLine>
     <next-client.phase>none</next-client.phase>
     <!-- The profile "slow" runs these. -->
@@ -483,6 +484,21 @@
       <properties>
         <excludedGroups/>
       </properties>
+      <modules>
+        <module>src-it/fuzz</module>
+        <module>src-it/arquillian</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Tests block in CompletableFuture tasks. On two cores, JDK 25 gives all of those one thread. -->
+      <id>jdk25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <test.pool>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64</test.pool>
+      </properties>
+      <!-- an active profile turns off the default one -->
       <modules>
         <module>src-it/fuzz</module>
         <module>src-it/arquillian</module>
