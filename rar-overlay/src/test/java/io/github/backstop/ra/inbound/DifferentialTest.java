@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * results are compared to the last byte. docs/movers.md names what differs on purpose.
  */
 @Tag("client")
+@Tag("slow")
 class DifferentialTest {
     private static Differential site;
 
