@@ -9,6 +9,7 @@ import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.ResourceAdapter;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The wrapped adapters, each started when its first port starts and stopped with our own. A start that fails is the
@@ -18,6 +19,7 @@ public final class DelegateAdapters implements AutoCloseable {
     private final BootstrapContext context;
     // guarded by this
     private final Map<AdapterKey, ResourceAdapter> running = new LinkedHashMap<>();
+    private final Map<ResourceAdapter, Object> locks = new ConcurrentHashMap<>();
 
     public DelegateAdapters(BootstrapContext context) {
         this.context = context;
@@ -45,6 +47,11 @@ public final class DelegateAdapters implements AutoCloseable {
         running.put(key, fresh);
         AdapterMessage.DELEGATE_STARTED.log(key);
         return fresh;
+    }
+
+    /** Not the adapter's own monitor, which its threads may need during an activation. */
+    Object lockOf(ResourceAdapter adapter) {
+        return locks.computeIfAbsent(adapter, first -> new Object());
     }
 
     @Override

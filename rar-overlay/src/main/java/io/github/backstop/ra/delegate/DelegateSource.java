@@ -114,6 +114,11 @@ public final class DelegateSource {
         return provider == Provider.ACTIVEMQ;
     }
 
+    /** Returns the lock to hold while the adapter activates an endpoint. */
+    Object activationLock(DelegateAdapters adapters, ResourceAdapter adapter) {
+        return provider.activatesConcurrently() ? this : adapters.lockOf(adapter);
+    }
+
     /** How the provider's factory must be used. */
     AnsweredSend sending() {
         return provider.sending();

@@ -59,6 +59,14 @@ enum Provider {
         return this == ARTEMIS || this == OPENMQ || this == IBM;
     }
 
+    /**
+     * Whether several ports may start on the adapter at once. OpenMQ numbers its consumers without a lock, so two can
+     * get one number, and stopping one port then closes the other's consumer.
+     */
+    boolean activatesConcurrently() {
+        return this == ACTIVEMQ || this == ARTEMIS || this == IBM;
+    }
+
     AnsweredSend sending() {
         return switch (this) {
             case ACTIVEMQ -> AnsweredSend.RESPONSE_REQUIRED;

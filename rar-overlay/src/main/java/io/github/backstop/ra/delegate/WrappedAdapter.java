@@ -52,10 +52,12 @@ public final class WrappedAdapter implements Delegate {
         ActivationSpec spec = source.activationSpec(adapter, activation.settings());
         source.check(origin.port(), spec, activation.settings());
         factory.requeueWith(rescuing(requeue(activation), activation.settings()));
-        ContextLoader.callAs(adapter.getClass(), () -> {
-            adapter.endpointActivation(factory, spec);
-            return null;
-        });
+        synchronized (source.activationLock(adapters, adapter)) {
+            ContextLoader.callAs(adapter.getClass(), () -> {
+                adapter.endpointActivation(factory, spec);
+                return null;
+            });
+        }
         active = new Active(adapter, spec);
     }
 

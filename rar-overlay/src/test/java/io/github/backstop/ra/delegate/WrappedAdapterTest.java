@@ -144,6 +144,30 @@ class WrappedAdapterTest {
     }
 
     @Test
+    void portsStartOnTheirAdapterOneAtATime() throws Exception {
+        activate("one", spec -> { });
+        FakeAdapter fake = FakeAdapter.STARTED.get(0);
+        fake.network = new CompletableFuture<>();
+
+        adapter.endpointActivation(bean, spec("two", spec -> { }));
+        adapter.endpointActivation(bean, spec("three", spec -> { }));
+
+        await().until(() -> fake.network.getNumberOfDependents() + waitingToActivate() == 2);
+        int inside = fake.network.getNumberOfDependents();
+        fake.network.complete(null);
+        assertThat(inside).isEqualTo(1);
+        Ports.awaitState("two", "STARTED");
+        Ports.awaitState("three", "STARTED");
+        assertThat(fake.active).hasSize(3);
+    }
+
+    private static long waitingToActivate() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getState() == Thread.State.BLOCKED && thread.getValue().length > 0
+                        && thread.getValue()[0].getClassName().equals(WrappedAdapter.class.getName())).count();
+    }
+
+    @Test
     void aStopDeactivatesAndAStartActivatesAnew() throws Exception {
         ListenerPortMXBean port = activate("wrapped", spec -> { });
         FakeAdapter fake = FakeAdapter.STARTED.get(0);
