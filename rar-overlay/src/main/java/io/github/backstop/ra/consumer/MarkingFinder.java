@@ -118,7 +118,11 @@ final class MarkingFinder implements Finder {
             times.hold(found, PAUSE); // its mark ended before its session got it
             return null;
         }
+        boolean suspect = selecting != null && selecting.suspects(found);
         if (loop.requeue().holdsBack(found)) {
+            if (suspect) {
+                return fetch(found, Get.BY_ID);
+            }
             if (loop.isAdmitting() && loop.requeue().moveHeldBack(found) != MoveOutcome.MOVED) {
                 times.hold(found, PAUSE);
             }
@@ -131,10 +135,12 @@ final class MarkingFinder implements Finder {
             }
             return null;
         }
-        boolean byId = found.backoutCount() > 0 || found.equals(missedById)
-                || (selecting != null && selecting.suspects(found));
-        MarkedMessage marked = new MarkedMessage(found, condition(found),
-                byId ? Get.BY_ID : due == null ? Get.FIRST_NEW : Get.NEW_BY_ID);
+        boolean byId = found.backoutCount() > 0 || found.equals(missedById) || suspect;
+        return fetch(found, byId ? Get.BY_ID : due == null ? Get.FIRST_NEW : Get.NEW_BY_ID);
+    }
+
+    private Fetch fetch(MessageReference message, Get way) {
+        MarkedMessage marked = new MarkedMessage(message, condition(message), way);
         inFlight.add(marked);
         return marked;
     }

@@ -26,6 +26,10 @@ import java.util.function.Supplier;
  * wait, so a base handle waits for any new message. The browser also ends silently at a message that it cannot read,
  * so each message that is left on the queue after a pass is examined once. An unreadable one is offered to a session,
  * whose get applies the selector.
+ *
+ * <p>The browser moves a message that it meets at BOTHRESH, and ends silently if no queue takes it. A leftover at the
+ * threshold is therefore offered to a session too, whose get reports that. Browsing it without the selector would move
+ * another consumer's message.
  */
 final class SelectingBrowser {
 
@@ -44,7 +48,7 @@ final class SelectingBrowser {
     private Enumeration<?> shown;
     private long backouts; // of the loop, when the pass began
     private boolean queueEmpty;
-    private MessageReference unreadable;
+    private MessageReference offered;
 
     SelectingBrowser(DeliveryLoop loop, DescriptorBrowser marks, Supplier<Optional<List<String>>> selectors,
                      Consumer<MessageReference> passedOver) throws JMSException, MQException {
@@ -52,7 +56,8 @@ final class SelectingBrowser {
         this.loop = loop;
         this.marks = marks;
         leftovers = marks.another(0);
-        lookup = new JmsLookup(loop.connection().createSession(true, Session.SESSION_TRANSACTED),
+        // Not transacted, so that the client commits the moves that it makes while browsing.
+        lookup = new JmsLookup(loop.connection().createSession(false, Session.AUTO_ACKNOWLEDGE),
                 loop.source().queue().queue());
         unwanted = loop.settings().messageRetention() ? null : new UnwantedMessages(loop, marks, lookup, selectors);
         beginPass(); // refuses an invalid selector
@@ -83,9 +88,9 @@ final class SelectingBrowser {
         return marked;
     }
 
-    /** Returns whether {@link #mark} returned the message because it is unreadable, and so perhaps not selected. */
+    /** Returns whether {@link #mark} returned the message without knowing that it is selected. */
     boolean suspects(MessageReference message) {
-        return message.equals(unreadable);
+        return message.equals(offered);
     }
 
     private MessageReference examineLeftovers(Duration wait) throws JMSException, MQException {
@@ -96,10 +101,14 @@ final class SelectingBrowser {
         boolean postponed = false;
         while (!suspects.isEmpty()) {
             MessageReference suspect = suspects.remove();
+            if (loop.requeue().holdsBack(suspect)) {
+                offered = suspect;
+                return suspect;
+            }
             if (isUnreadable(suspect)) {
                 // A get would take a selected message with the same id first; then this one is examined again later.
                 if (!lookup.shows(1, suspect.messageId(), loop.source().selector())) {
-                    unreadable = suspect;
+                    offered = suspect;
                     return suspect;
                 }
                 leftovers.find(suspect, CMQC.MQGMO_UNMARK_BROWSE_HANDLE);

@@ -42,8 +42,7 @@ class BacklogTest {
 
     @ParameterizedTest
     @CsvSource({"ASF, true", "MARKING, true", "SELECTING, true", "ASF, false", "MARKING, false"})
-    void poisonIsDeliveredAsOftenAsTheThresholdSaysAndMovedByTheSameMover(Consumers consumer, boolean xa)
-            throws Exception {
+    void poisonIsDeliveredAsOftenAsTheThresholdSaysAndThenMoved(Consumers consumer, boolean xa) throws Exception {
         String[] sent = IntStream.range(0, 200).mapToObj(i -> (i % 40 == 30 ? "poison" : "good") + i)
                 .toArray(String[]::new);
         site.send(sent);
@@ -51,11 +50,29 @@ class BacklogTest {
 
         ListenerPortMXBean port = start(consumer, bean);
 
-        soon().until(() -> port.getCommitted() == 195 && site.depth("Q1") == 0 && site.depth("BOQ") == 5
-                && (consumer == Consumers.ASF || port.getMoved() == 5));
+        soon().until(() -> port.getCommitted() == 195 && site.depth("Q1") == 0 && site.bodies("BOQ").size() == 5);
         List<String> expected = new ArrayList<>(List.of(sent));
         site.bodies("BOQ").forEach(poison -> expected.addAll(List.of(poison, poison)));
         assertThat(bean.bodies()).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    /** At BOTHRESH, IBM's client may be first, and the port does not count the client's moves. */
+    @ParameterizedTest
+    @CsvSource({"MARKING, true", "SELECTING, true", "MARKING, false"})
+    void thePortMovesAtItsOwnThreshold(Consumers consumer, boolean xa) throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(0)");
+        site.send(IntStream.range(0, 200).mapToObj(i -> (i % 40 == 30 ? "poison" : "good") + i).toArray(String[]::new));
+        TestBean bean = bean(xa);
+
+        ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> {
+            spec.setMaximumSessions("4");
+            spec.setMaximumRetries("-1");
+            spec.setBackoutThreshold("3");
+        }));
+
+        soon().until(() -> port.getCommitted() == 195 && port.getMoved() == 5 && site.depth("Q1") == 0);
+        assertThat(site.bodies("BOQ")).hasSize(5).allMatch(body -> body.startsWith("poison"));
+        assertThat(bean.seen()).hasSize(195 + 3 * 5).doesNotHaveDuplicates();
     }
 
     @Test
