@@ -26,6 +26,7 @@ public final class InputScaling implements Benchmark {
     private static final int WARM_UP_ROUNDS = 3;
     private static final String QUEUE = "DEFINE QLOCAL(Q#) BOTHRESH(3) BOQNAME(BACKOUT) DEFPSIST(YES) REPLACE";
     private static final String AUTHORITY = "SET AUTHREC PROFILE(Q#) GROUP('g') OBJTYPE(QUEUE) AUTHADD(GET,PUT,INQ)";
+    private static final String RULE = "SET CHLAUTH(C#) TYPE(ADDRESSMAP) ADDRESS('192.0.2.1-9') USERSRC(NOACCESS)";
 
     private interface Task {
         /** Returns how long an input of this size took; {@code scratch} is an empty directory. */
@@ -43,6 +44,8 @@ public final class InputScaling implements Benchmark {
                     "DEFINE TOPIC(T#) TOPICSTR('t/#')\nDEFINE SUB(S#) TOPICOBJ(T#) DESTCLAS(MANAGED)", false)),
             new Input("authority records", 1000, script(AUTHORITY, false)),
             new Input("authority records, with a store", 500, script(AUTHORITY, true)),
+            new Input("channel rules", 1000, script(RULE, false)),
+            new Input("channel rules, with a store", 500, script(RULE, true)),
             new Input("listener ports to migrate", 300, PortMigration::nanos));
 
     /** Times the script alone: the fixed cost of a start would flatter the ratio. */

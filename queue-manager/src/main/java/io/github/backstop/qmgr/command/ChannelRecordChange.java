@@ -34,6 +34,11 @@ final class ChannelRecordChange implements RecordChange {
         }
     }
 
+    @Override
+    public boolean changesSeveral(Map<String, String> values) {
+        return "REMOVEALL".equals(values.get("ACTION"));
+    }
+
     /** A range is in another of the same kind of rule for the same channels, or around it, or apart from it. */
     private static void checkRanges(Map<String, Map<String, String>> records, String key, Map<String, String> values) {
         for (String word : List.of("ADDRESS", "ADDRLIST")) {

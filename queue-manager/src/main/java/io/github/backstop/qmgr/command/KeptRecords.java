@@ -16,7 +16,7 @@ public final class KeptRecords {
     private KeptRecords() {
     }
 
-    /** Takes up what was kept, and writes all records as one entry at every change. */
+    /** Takes up what was kept, and writes all records as one entry after every change or script. */
     public static void keep(Records records, String section, Definitions definitions) {
         if (definitions.durable()) {
             definitions.of(section).forEach(found -> records.restore(read(found.content())));

@@ -43,6 +43,16 @@ public final class Mqsc {
     public MqscResult run(String script) {
         List<Command> parsed = parse(script);
         List<String> replies = new ArrayList<>();
+        asScript(() -> run(parsed, replies));
+        return new MqscResult(replies);
+    }
+
+    /** A store keeps all channel rules in one entry, which is written once for all of these commands. */
+    void asScript(Runnable script) {
+        commands.records(View.CHLAUTH).inScript(script);
+    }
+
+    private void run(List<Command> parsed, List<String> replies) {
         for (Command command : parsed) {
             try {
                 replies.add(perform(command));
@@ -53,7 +63,6 @@ public final class Mqsc {
                 replies.add(e.getMessage());
             }
         }
-        return new MqscResult(replies);
     }
 
     /** Returns whether the failure is one that ends no script, and logs it if so. */

@@ -53,10 +53,12 @@ public final class ScriptLoader {
                     error -> errors.add(script.locate(error)));
         }
         errors.throwIfAny();
-        while (!steps.isEmpty()) {
-            Step step = steps.remove();
-            run(step.script(), step.command());
-        }
+        mqsc.asScript(() -> {
+            while (!steps.isEmpty()) {
+                Step step = steps.remove();
+                run(step.script(), step.command());
+            }
+        });
         warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
         errors.throwIfAny();
         return List.copyOf(warnings);

@@ -171,7 +171,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
         authorities.load(commands.records(View.AUTHREC).all());
         commands.records(View.AUTHREC).onChange(authorities::change);
         this.entrance = new Entrance(name, catalog, users, authorities, timer);
-        commands.records(View.CHLAUTH).follow(entrance::load);
+        entrance.readRulesFrom(commands.records(View.CHLAUTH)::all);
         commands.onRefresh(entrance::refresh);
         commands.onRunCheck(entrance::forecast);
         commands.handles(new ConnectedHandles(connections));

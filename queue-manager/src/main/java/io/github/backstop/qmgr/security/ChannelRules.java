@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** What SET CHLAUTH says of clients. Thread-safe. */
 final class ChannelRules {
@@ -13,19 +14,22 @@ final class ChannelRules {
     private static final Comparator<ChannelRule> MORE_SPECIFIC = Comparator.comparing(ChannelRule::channelWeight)
             .thenComparing(ChannelRule::identityWeight).reversed();
 
-    private List<Map<String, String>> records = List.of();
+    private Supplier<List<Map<String, String>>> source = List::of;
+    private List<Map<String, String>> records;
     /** Sorted when first needed, not for each rule of a script. */
     private List<ChannelRule> sorted;
 
-    /** @param records by the words of SET CHLAUTH */
-    synchronized void load(List<Map<String, String>> records) {
-        this.records = List.copyOf(records);
-        sorted = null;
+    /** @param source of the records, by the words of SET CHLAUTH; returns the same list until they change */
+    synchronized void readFrom(Supplier<List<Map<String, String>>> source) {
+        this.source = source;
     }
 
+    @SuppressWarnings("ReferenceEquality") // comparing the contents would read every rule
     private synchronized List<ChannelRule> rules() {
-        if (sorted == null) {
-            sorted = records.stream().map(ChannelRule::new).sorted(MORE_SPECIFIC).toList();
+        List<Map<String, String>> current = source.get();
+        if (current != records) {
+            sorted = current.stream().map(ChannelRule::new).sorted(MORE_SPECIFIC).toList();
+            records = current;
         }
         return sorted;
     }

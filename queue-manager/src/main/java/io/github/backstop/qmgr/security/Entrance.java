@@ -23,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a client may connect, and as whom. Later steps win: the user the client says it runs as, MCAUSER of
@@ -104,7 +105,13 @@ public final class Entrance implements AutoCloseable {
 
     /** Takes the place of the rules before. @param records by the words of SET CHLAUTH */
     public void load(List<Map<String, String>> records) {
-        rules.load(records);
+        List<Map<String, String>> copy = List.copyOf(records);
+        readRulesFrom(() -> copy);
+    }
+
+    /** As {@link #load}, but asks for the records at each check. The source returns the same list until they change. */
+    public void readRulesFrom(Supplier<List<Map<String, String>>> source) {
+        rules.readFrom(source);
     }
 
     /** @param answer hears it once, on {@code executor}; a wrong password after FAILDLAY */
