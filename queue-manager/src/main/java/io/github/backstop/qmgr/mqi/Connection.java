@@ -51,7 +51,7 @@ final class Connection implements MqConnection {
     private boolean started;
     private boolean held;
     private boolean ended;
-    private ReasonCode quiescing;
+    private volatile ReasonCode quiescing;
     private boolean stopping;
 
     Connection(QueueManager queueManager, ConnectRequest request, Executor executor) {
@@ -82,8 +82,9 @@ final class Connection implements MqConnection {
 
     /** The channel is to stop: waits that have FAIL_IF_QUIESCING end, and so will calls. From any thread. */
     void quiesce(ReasonCode why) {
+        // Not in the task: the connection's thread may read the next call before it runs that.
+        quiescing = why;
         later(() -> {
-            quiescing = why;
             if (pending != null && pending.failsIfQuiescing()) {
                 endWait(why.number());
             }

@@ -60,6 +60,8 @@ final class SocketHandler extends ChannelInboundHandlerAdapter {
     private int rounds;
     private boolean agreed;
     private boolean closing;
+    /** Set by the thread that cuts the socket: the event loop may read a call before it runs the task that closes. */
+    private volatile boolean cut;
 
     SocketHandler(ServerContext server, Channel channel, SegmentDecoder decoder) {
         this.server = server;
@@ -83,7 +85,7 @@ final class SocketHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (closing) {
+        if (closing || cut) {
             return;
         }
         writer.readBegins();
@@ -199,6 +201,7 @@ final class SocketHandler extends ChannelInboundHandlerAdapter {
 
         @Override
         public void cut() {
+            cut = true;
             channel.eventLoop().execute(SocketHandler.this::close);
         }
 

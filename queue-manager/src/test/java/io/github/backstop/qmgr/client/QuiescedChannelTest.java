@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQPutMessageOptions;
+import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
@@ -13,6 +14,8 @@ import jakarta.jms.JMSContext;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ClientTest
 class QuiescedChannelTest {
@@ -36,6 +39,21 @@ class QuiescedChannelTest {
 
         await().atMost(Duration.ofSeconds(40)).until(() -> mq.queue("Q").depth() == 0);
         assertThat(SecuredQueueManager.reason(connection::commit)).isEqualTo(CMQC.MQRC_CONNECTION_BROKEN);
+    }
+
+    /** IBM Documentation, "Stopping MQI channels": 2202 while the client may finish its work, then 2009. */
+    @ParameterizedTest
+    @CsvSource({"'', false, 2202", "'', true, 2009", "MODE(FORCE), false, 2009", "MODE(TERMINATE), false, 2009"})
+    void theFirstCallAfterStopFails(String mode, boolean restart, int reason) throws Exception {
+        MQQueueManager connection = new MQQueueManager("QM1", BaseConnection.properties(running));
+        MQQueue queue = connection.accessQueue("Q", CMQC.MQOO_OUTPUT);
+        MQPutMessageOptions options = new MQPutMessageOptions();
+        options.options = CMQC.MQPMO_FAIL_IF_QUIESCING;
+
+        mq.mqsc("STOP CHANNEL(BACKSTOP.SVRCONN) " + mode + (restart ? "\nSTART CHANNEL(BACKSTOP.SVRCONN)" : ""));
+
+        assertThat(SecuredQueueManager.reason(() -> queue.put(new MQMessage(), options))).isEqualTo(reason);
+        assertThat(mq.queue("Q").depth()).isZero();
     }
 
     @Test
