@@ -39,7 +39,7 @@ class PortsDeadLettersTest {
             await().atMost(Duration.ofSeconds(60)).until(() -> letters.browse("", 10).length == 1);
 
             OpenDeadLetter letter = letters.browse("DESTQ(Q1)", 10)[0];
-            assertThat(letter.getReasonInWords()).startsWith("it was backed out as often as");
+            assertThat(letter.getReasonInWords()).startsWith("the message reached its queue's BOTHRESH");
             mended.set(true);
             assertThat(letters.redrive("", letter.getMessageId(), 0, 0, false, "alice"))
                     .isEqualTo("1 of 1 messages were sent back");

@@ -67,7 +67,7 @@ class DeadLetterIT {
             out.reset();
             return run(viewer, "dead-letters", PORT) == 0 && out.toString().contains("2362");
         });
-        assertThat(out.toString()).contains("it was backed out as often as", PORT);
+        assertThat(out.toString()).contains("the message reached its queue's BOTHRESH", PORT);
 
         Files.writeString(RULES, "DESTQ(NOWHERE) ACTION(DISCARD)\nACTION(FWD) FWDQ(PARKED) HEADER(NO)\n");
         // until the commit the message counts at both
