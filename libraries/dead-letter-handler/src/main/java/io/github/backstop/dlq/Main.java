@@ -24,6 +24,7 @@ public final class Main {
 
     /** Ends the JVM with one of the exit codes that its usage names. */
     public static void main(String[] arguments) {
+        ClientLocale.useEnglishCaseRules();
         System.exit(new Main(System.in, System.out, System.err, System.getenv()).run(arguments));
     }
 

@@ -26,6 +26,7 @@ public final class QueueCommand {
 
     /** Ends the JVM with one of the exit codes that its usage names. */
     public static void main(String[] arguments) {
+        ClientLocale.useEnglishCaseRules();
         System.exit(new QueueCommand(System.in, System.out, System.err, System.getenv()).run(arguments));
     }
 

@@ -4,6 +4,7 @@ package io.github.backstop.command;
 import com.ibm.mq.MQException;
 import io.github.backstop.cli.CommandTree;
 import io.github.backstop.command.doctor.DoctorCommand;
+import io.github.backstop.dlq.ClientLocale;
 import io.github.backstop.dlq.DlqCommand;
 import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.qmgr.QueueManagerCommand;
@@ -20,6 +21,7 @@ public final class Backstop {
         // the commands report each failure once; IBM's client would also print it, and leave a log file behind
         MQException.log = null;
         System.getProperties().putIfAbsent("com.ibm.msg.client.commonservices.log.status", "OFF");
+        ClientLocale.useEnglishCaseRules();
         System.exit(run(System.out, System.err, arguments));
     }
 
