@@ -65,6 +65,19 @@ class StandaloneQueueManagerTest {
     }
 
     @Test
+    void aQmIniWithoutABrokerStanzaGivesANoteAndStarts(@TempDir Path directory) throws Exception {
+        Path qmIni = Files.writeString(directory.resolve("qm.ini"), "Channels:\n   MaxChannels=400\n");
+        Process process = run("--name", "QM1", "--port", "0", "--qm-ini", qmIni.toString());
+        try {
+            assertThat(process.inputReader().readLine()).startsWith("QM1 listening on");
+        } finally {
+            process.toHandle().destroy();
+        }
+        assertThat(process.errorReader().lines().filter(line -> line.contains("BSTP1511I"))).singleElement()
+                .asString().contains("no Broker stanza", "the defaults");
+    }
+
+    @Test
     void aPortInUseIsNamedAndNothingIsSaidToHaveStarted() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Process process = run("--name", "QM1", "--port", String.valueOf(taken.getLocalPort()));

@@ -24,10 +24,14 @@ class LimitsTest {
         cell = new TestCell(directory);
     }
 
-    private void assertRefusedWithSmallHeap(String message) throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    private Process startWithSmallHeap() throws IOException {
+        return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
                 Main.class.getName(), cell.root.toString(), cell.output.toString()).redirectErrorStream(true).start();
+    }
+
+    private void assertRefusedWithSmallHeap(String message) throws Exception {
+        Process process = startWithSmallHeap();
 
         assertThat(process.inputReader().lines().filter(line -> !line.startsWith("Picked up")))
                 .singleElement().asString().startsWith("BSTP0523E").endsWith(message);
@@ -61,6 +65,16 @@ class LimitsTest {
     void aDescriptorThatUnpacksTooLargeIsRefused() throws Exception {
         ear(InputsTest.zip(Map.of("a.jar", InputsTest.zip(Map.of("META-INF/ejb-jar.xml", new byte[33 << 20])))));
         assertRefusedWithSmallHeap("ejb-jar.xml: larger than the limit of 32 MiB");
+    }
+
+    @Test
+    void aVariableThatContainsItselfIsAFinding() throws Exception {
+        cell.replace("resources.xml", "CLAIMS.IN", "${A}").variables("", "A=" + "${A}".repeat(8));
+        Process process = startWithSmallHeap();
+
+        assertThat(process.inputReader().lines()).noneMatch(line -> line.contains("OutOfMemoryError"));
+        assertThat(process.waitFor()).isZero();
+        assertThat(cell.written("report.txt")).contains("BSTP0504W", "${A}");
     }
 
     @Test
