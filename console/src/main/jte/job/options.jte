@@ -19,7 +19,7 @@
   @elseif(verb.equals("move"))
     <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>
   @else
-    <p>Fix the cause first. The resend stops by itself if its first messages fail again.</p>
+    <p>Fix the cause first. A resend of more than 10 messages to a queue stops if the first ones fail again.</p>
     @if(plan.needsTarget() > 0)
       <p class="notice warn">The origin of ${Format.count(plan.needsTarget(), "message")} is unknown.
         @if(!plan.candidates().isEmpty())Possible origins: ${String.join(", ", plan.candidates())}.@endif</p>

@@ -8,7 +8,7 @@
 @template.layout.page(visit = job.visit(), title = job.title(), section = "jobs", content = @`
   <div class="sheet">
     <p class="crumbs"><a href="jobs">Jobs</a></p>
-    <div id="live" data-part="${job.isRunning() ? job.href() : null}" data-title="${job.state()}: ${job.title()}">
+    <div id="live" data-part="${job.isLive() ? job.href() : null}" data-title="${job.state()}: ${job.title()}">
       <div class="heading" data-status="${job.title()}: ${Format.label(status.state().name())}">
         <h1>${job.title()}</h1>
         <span class="badge ${job.tone()}">${job.state()}</span>
@@ -16,6 +16,12 @@
           <p class="buttons"><button data-action="cancel-job" data-key="${status.id()}">Cancel job</button></p>
         @endif
       </div>
+      @if(job.newFailures() > 0)
+        <p id="new-failures" class="notice warn" data-key="new-failures">
+          <a href="${job.newFailuresHref()}">${Format.count(job.newFailures(), "message")} failed</a>
+          since this job started. Check whether the resent messages failed again.
+        </p>
+      @endif
       <div class="card padded stack ${job.tone()}">
         <progress value="${job.handled()}" max="${Math.max(1, status.total())}" aria-label="Progress"></progress>
         <dl class="numbers">

@@ -77,7 +77,7 @@ function showConnection(live, online) {
 // Polling continues in a background tab, whose title is how an operator notices trouble.
 function schedulePoll() {
   clearTimeout(timer);
-  const delay = document.querySelector("#live progress") ? PROGRESS_POLL_MS : POLL_MS;
+  const delay = document.querySelector("#live .info progress") ? PROGRESS_POLL_MS : POLL_MS;
   timer = setTimeout(poll, document.hidden ? 5 * POLL_MS : delay);
 }
 

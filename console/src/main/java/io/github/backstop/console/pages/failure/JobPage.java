@@ -1,15 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.failure;
 
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.ports.PortStory;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
-/** A bulk job in words. */
-public record JobPage(Visit visit, JobStatus status) {
+/**
+ * A bulk job in words.
+ *
+ * @param newFailures messages of any port that have failed since a resend started; 0 for other jobs and in the list
+ */
+public record JobPage(Visit visit, JobStatus status, long newFailures) {
+
+    private static final Duration WATCH_AFTER_RESEND = Duration.ofMinutes(5);
+
+    static JobPage withNewFailures(Visit visit, JobStatus status, FailedMessages messages) {
+        return new JobPage(visit, status, isResend(status)
+                ? messages.page(failedSince(status).query(), "", 1, visit.requester()).total() : 0);
+    }
 
     public String title() {
         return Format.label(status.action().name()) + ' ' + Format.count(status.total(), "message")
@@ -47,7 +63,27 @@ public record JobPage(Visit visit, JobStatus status) {
         return status.state() == JobState.RUNNING;
     }
 
+    /** Resent messages may fail again after the job has ended, so its page keeps refreshing for a while. */
+    public boolean isLive() {
+        return isRunning() || isResend(status)
+                && status.ended().filter(end -> end.plus(WATCH_AFTER_RESEND).isAfter(Instant.now())).isPresent();
+    }
+
     public String href() {
         return Link.to("job").with("id", status.id()).href();
+    }
+
+    public String newFailuresHref() {
+        return failedSince(status).link().href();
+    }
+
+    private static boolean isResend(JobStatus status) {
+        return status.action() == JobRequest.Action.RESEND && !status.dryRun();
+    }
+
+    private static Criteria failedSince(JobStatus status) {
+        // failures are recorded to the millisecond
+        return new Criteria(Link.to("messages")
+                .with("from", status.started().truncatedTo(ChronoUnit.MILLIS).toString()));
     }
 }

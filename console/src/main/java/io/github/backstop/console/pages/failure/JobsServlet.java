@@ -40,9 +40,9 @@ public class JobsServlet extends ViewServlet {
     protected View view(Visit visit) {
         return switch (visit.link().path()) {
             case "confirm" -> new View("job/confirm", confirmation(visit));
-            case "job" -> new View("job/page", new JobPage(visit, jobs.status(visit.get("id"))));
+            case "job" -> new View("job/page", JobPage.withNewFailures(visit, jobs.status(visit.get("id")), messages));
             default -> new View("job/list",
-                    new Recent(visit, jobs.list().stream().map(job -> new JobPage(visit, job)).toList()));
+                    new Recent(visit, jobs.list().stream().map(job -> new JobPage(visit, job, 0)).toList()));
         };
     }
 

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.failure;
+
+import static io.github.backstop.console.failures.JobRequest.Action.MOVE;
+import static io.github.backstop.console.failures.JobRequest.Action.RESEND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.testing.Http;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class JobsServletTest {
+
+    private static final Instant STARTED = Instant.parse("2020-01-02T03:04:05.678999Z");
+    private static final String REFRESHES = "data-part=\"job?id=j1\"";
+
+    private final List<MessageQuery> queries = new ArrayList<>();
+
+    @Test
+    void aResendLinksToTheMessagesThatFailedSinceItStarted() throws IOException {
+        assertThat(page(RESEND, false, Instant.now(), 9))
+                .contains("9 messages failed", "messages?from=2020-01-02T03%3A04%3A05.678Z");
+        assertThat(queries).singleElement().extracting(MessageQuery::from)
+                .isEqualTo(Optional.of(Instant.parse("2020-01-02T03:04:05.678Z")));
+    }
+
+    @Test
+    void aFinishedResendRefreshesOnlyForAWhile() throws IOException {
+        assertThat(page(RESEND, false, Instant.now(), 0)).contains(REFRESHES).doesNotContain("new-failures");
+        assertThat(page(RESEND, false, STARTED, 0)).doesNotContain(REFRESHES);
+    }
+
+    @Test
+    void dryRunsAndMovesDoNotWatchForFailures() throws IOException {
+        assertThat(page(RESEND, true, Instant.now(), 9)).doesNotContain("new-failures", REFRESHES);
+        assertThat(page(MOVE, false, Instant.now(), 9)).doesNotContain("new-failures", REFRESHES);
+    }
+
+    private String page(JobRequest.Action action, boolean dryRun, Instant ended, int failed) throws IOException {
+        JobsServlet servlet = new JobsServlet();
+        servlet.jobs = stub(BulkJobs.class, arguments -> new JobStatus("j1", action, dryRun, "alice", JobState.DONE,
+                9, 9, 0, 0, Map.of("ORDERS", 9), "", STARTED, Optional.of(ended)));
+        servlet.messages = stub(FailedMessages.class, arguments -> {
+            queries.add((MessageQuery) arguments[0]);
+            return new MessagePage(List.of(), failed, 0, "", "", Optional.empty(),
+                    new Freshness(Optional.of(ended), false, List.of()));
+        });
+        Http http = Http.get("/job", null).parameter("id", "j1").as(Http.OPERATOR);
+        servlet.doGet(http.request(), http.response());
+        return http.body.toString();
+    }
+
+    private static <T> T stub(Class<T> service, Function<Object[], Object> answer) {
+        return service.cast(Proxy.newProxyInstance(service.getClassLoader(), new Class<?>[] {service},
+                (self, method, arguments) -> answer.apply(arguments)));
+    }
+}
