@@ -25,6 +25,9 @@
     @template.part.field("messageId", "Message id", visit.get("messageId"))
     @template.part.field("job", "Job", visit.get("job"))
     <button>Filter</button>
+    @if(!(visit.get("port") + visit.get("messageId") + visit.get("job")).isEmpty())
+      <a class="button" href="${Link.to("history").with("kind", kind).href()}">Clear</a>
+    @endif
   </form>
   <div class="card">
     @if(page.entries().isEmpty())

@@ -5,9 +5,19 @@
 @import java.util.List
 @param DeadLetterPage page
 !{Visit visit = page.visit();}
+!{String list = Link.port(visit.get("name")).at("dead-letters").href();}
 @template.layout.page(visit = visit, title = "Dead letter", section = "ports", content = @`
-  <p class="crumbs"><a href="${Link.port(visit.get("name")).at("../dead-letters").href()}">Dead-letter queue</a></p>
-  <div class="heading"><h1>Dead letter</h1><code class="quiet wrap">${visit.get("id")}</code></div>
+  <p class="crumbs"><a href="../${list}">Dead-letter queue</a></p>
+  <div class="heading" data-port="${visit.get("name")}" data-next="${list}">
+    <h1>Dead letter</h1>
+    <code class="quiet wrap">${visit.get("id")}</code>
+    <p class="buttons">
+      <a class="button" href="${Link.to("../history").with("messageId", visit.get("id")).href()}">History</a>
+      @if(visit.operator())
+        <button class="primary" data-action="redrive" data-message="${visit.get("id")}">Resend to DestQName</button>
+      @endif
+    </p>
+  </div>
   <div class="columns">
     <div>
       @for(String name : page.structures().keySet())

@@ -18,7 +18,9 @@
     <div id="list" data-key="list">
       @template.part.freshness(listing.page().freshness())
       @if(listing.page().total() == 0)
-        <p class="card empty">${listing.isComplete() ? "No messages match." : "No matches so far."}</p>
+        <p class="card empty">${listing.isComplete() ? "No messages match." : "No matches so far."}<br>
+          This list covers backout and dead-letter queues, not input queues.
+          Resent and deleted messages are in the <a href="history?kind=ACTION">audit</a>.</p>
       @else
         @template.failure.list(listing)
       @endif

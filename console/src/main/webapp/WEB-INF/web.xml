@@ -23,6 +23,11 @@
     <url-pattern>/*</url-pattern>
   </filter-mapping>
 
+  <error-page>
+    <error-code>404</error-code>
+    <location>/not-found</location>
+  </error-page>
+
   <session-config>
     <session-timeout>30</session-timeout>
     <cookie-config>

@@ -17,11 +17,16 @@ async function onPorts(verb) {
   return answer;
 }
 
-async function onMessage(button) {
-  const { action, message, place, next } = button;
-  const answer = await post(`${pathOf(button)}/messages/${encodeURIComponent(message)}/${action}?place=${place}`);
-  if (answer.ok && next) location.replace(url(next));
+// A message's own page is left once the message is gone.
+async function postAndLeave(button, path) {
+  const answer = await post(`${pathOf(button)}/${path}`);
+  if (answer.ok && button.next) location.replace(url(button.next));
   return answer;
+}
+
+function onMessage(button) {
+  const { action, message, place } = button;
+  return postAndLeave(button, `messages/${encodeURIComponent(message)}/${action}?place=${place}`);
 }
 
 async function redrive(button, dryRun) {
@@ -50,7 +55,7 @@ export const portActions = {
     yes: "Delete",
   }) && onMessage(button),
 
-  redrive: (button) => post(`${pathOf(button)}/dead-letters/${encodeURIComponent(button.message)}/redrive`),
+  redrive: (button) => postAndLeave(button, `dead-letters/${encodeURIComponent(button.message)}/redrive`),
   "try-redrive": (button) => redrive(button, true),
   "redrive-all": async (button) => await confirmed({
     title: `Resend ${fields(button.form).has("filter") ? "the matching" : "all"} dead letters?`,

@@ -63,6 +63,15 @@ class DeadLettersServletTest {
     }
 
     @Test
+    void anOperatorCanResendOneFromItsOwnPage() throws Exception {
+        new FakeDeadLetters().in(server, "LP");
+        assertThat(get("/dead-letters/message", Http.OPERATOR, "name", "LP", "id", "ID:4711"))
+                .contains("data-action=\"redrive\" data-message=\"ID:4711\"", "data-next=\"dead-letters?name=LP\"");
+        assertThat(get("/dead-letters/message", Http.VIEWER, "name", "LP", "id", "ID:4711"))
+                .contains("../history?messageId=ID%3A4711").doesNotContain("data-action");
+    }
+
+    @Test
     void manyAreTakenTogetherByQueueAndReasonAndTheFirstAreShown() throws Exception {
         new FakeDeadLetters().many(612).in(server, "LP");
         String first = get("/dead-letters/list", Http.OPERATOR, "name", "LP");
