@@ -25,6 +25,8 @@
           <button type="button" data-action="try-redrive">Dry run</button>
           <button type="button" class="primary" data-action="redrive-all">Resend matches</button>
         </div>
+        <p class="quiet">This page resends to the queue in the dead-letter header, which may be a backout queue.
+          To resend to a port's input queue, use <a href="messages?place=DEAD_LETTER">Failed messages</a>.</p>
       @endif
       <output id="answer" hidden></output>
     </form>

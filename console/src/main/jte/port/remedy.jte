@@ -11,6 +11,10 @@
     @if(!row.reason().isEmpty())<p>${row.reason()}</p>@endif
     @if(row.isBlocked())@template.port.failure(row)@endif
     @if(!PortStory.next(port).isEmpty())<p><b>Next:</b> ${PortStory.next(port)}</p>@endif
+    @if(row.isBlocked() && row.signals().backout().isEmpty() && row.signals().deadLetter().isPresent())
+      <p>No backout queue is known. Without one, a move goes to the dead-letter queue
+        <bdi>${row.signals().deadLetter().get().queue()}</bdi>.</p>
+    @endif
     @if(row.isBlocked())@template.port.actions(visit, port.lastFailedMessageId(), "INPUT")@endif
   @else
     <p>${PortStory.capital(row.handled())}.</p>
