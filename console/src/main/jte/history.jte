@@ -53,7 +53,7 @@
               @else
                 <bdi>${ShortText.cut(entry.text())}</bdi>
                 @if(!entry.text().contains(entry.operator()))
-                  <span class="quiet">by <bdi>${entry.operator()}</bdi></span>
+                  <span class="quiet">· by <bdi>${entry.operator()}</bdi></span>
                 @endif
                 @if(!entry.job().isEmpty())
                   · <a href="${Link.to("history").with("job", entry.job()).href()}">job</a>

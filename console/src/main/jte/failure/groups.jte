@@ -29,14 +29,14 @@
               <td class="number count">${Format.number(group.count())}</td>
               <td class="fill">
                 <a class="cause" href="${members.href()}">${group.cause().title()}</a>
-                <span class="clip" title="${group.example()}">${Format.withoutClasses(group.example())}</span>
-                <code class="clip quiet" title="${group.cause().frame()}">${group.cause().frame()}</code>
+                <span class="two-lines" title="${group.example()}">${Format.withoutClasses(group.example())}</span>
+                <code class="quiet" title="${group.cause().frame()}">${Format.unqualified(group.cause().frame())}</code>
                 <p class="quiet">${group.cause().isKnown() ? group.cause().advice()
                     : "The journal has no failure for these messages."}</p>
               </td>
               <td class="tight">
                 @for(List<String> names : List.of(group.ports(), group.queues()))
-                  <span class="clip where" title="${String.join(", ", names)}">${String.join(", ", names)}</span>
+                  <span class="two-lines where" title="${String.join(", ", names)}">${String.join(", ", names)}</span>
                 @endfor
               </td>
               <td data-label="First">@template.part.time(group.oldest())</td>

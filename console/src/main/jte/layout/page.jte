@@ -48,5 +48,5 @@
       </p>
     </form>
   </dialog>
-  <script type="module" src="${root}assets/console.js?v=2"></script>
+  <script type="module" src="${root}assets/console.js?v=3"></script>
 `)

@@ -38,7 +38,13 @@
       <div><dt>Delivered</dt><dd>${Format.number(port.delivered())}</dd></div>
       <div><dt>Committed</dt><dd>${Format.number(port.committed())}</dd></div>
       <div><dt>Rolled back</dt><dd>${Format.number(port.rolledBack())}</dd></div>
-      <div><dt>Moved</dt><dd>${row.countsMoves() ? Format.number(port.mover().moved()) : "not counted"}</dd></div>
+      <div><dt>Moved</dt>
+        @if(row.countsMoves())
+          <dd>${Format.number(port.mover().moved())}</dd>
+        @else
+          <dd class="quiet" title="The provider does not report the messages that it moves">not counted</dd>
+        @endif
+      </div>
       <div><dt>Sessions</dt><dd>${port.activeSessions()} of ${port.maximumSessions()}</dd></div>
     </dl>
     <dl class="card padded facts">

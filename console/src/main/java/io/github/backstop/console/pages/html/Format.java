@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** Numbers and names as the pages write them. */
 public final class Format {
 
-    private static final Pattern PACKAGE = Pattern.compile("^(?:[a-z]\\w*+\\.)++(?=[A-Z])");
+    private static final Pattern PACKAGE = Pattern.compile("(?:^|(?<=\\) after ))(?:[a-z]\\w*+\\.)++(?=[A-Z])");
 
     private static final Pattern CLASS_NAMES = Pattern.compile("(?:^|(?<=; caused by ))(?:[\\w$]++\\.)++[\\w$]++: ");
 
@@ -38,7 +38,7 @@ public final class Format {
         return age.toMinutes() >= 1 ? age.toMinutes() + " min" : Math.max(0, age.toSeconds()) + " s";
     }
 
-    /** Removes the package from a text that starts with a class name. */
+    /** Removes the package from a class name that starts the text or follows a dead letter's reason code. */
     public static String unqualified(String text) {
         return PACKAGE.matcher(text).replaceFirst("");
     }

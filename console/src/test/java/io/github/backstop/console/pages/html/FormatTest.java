@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.html;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FormatTest {
+
+    @ParameterizedTest
+    @CsvSource({"java.sql.SQLException: no shop.Db, SQLException: no shop.Db",
+        "MQRC_Q_FULL (2053) after java.sql.SQLException, MQRC_Q_FULL (2053) after SQLException",
+        "com.shop.Db.save(Db.java:16), Db.save(Db.java:16)", "Cause not known, Cause not known"})
+    void unqualifiedRemovesOnlyTheFirstPackage(String text, String expected) {
+        assertThat(Format.unqualified(text)).isEqualTo(expected);
+    }
+}
