@@ -1,5 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.deadletter.DeadLetterPage
+@import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
 @import java.util.List
@@ -14,7 +15,8 @@
     <p class="buttons">
       <a class="button" href="${Link.to("../history").with("messageId", visit.get("id")).href()}">History</a>
       @if(visit.operator())
-        <button class="primary" data-action="redrive" data-message="${visit.get("id")}">Resend to DestQName</button>
+        <button class="primary" data-action="redrive" data-message="${visit.get("id")}"
+          >Resend to ${Format.or(page.destination(), "its destination")}</button>
       @endif
     </p>
   </div>

@@ -35,4 +35,10 @@ public record DeadLetterPage(Visit visit, Map<String, List<MessageContent.Header
         }
         return new DeadLetterPage(visit, structures, "", "");
     }
+
+    /** Returns the queue in the dead-letter header, or an empty string. */
+    public String destination() {
+        return structures.getOrDefault("MQDLH", List.of()).stream().filter(field -> field.name().equals("DestQName"))
+                .map(MessageContent.Header::value).findFirst().orElse("");
+    }
 }
