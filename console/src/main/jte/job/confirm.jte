@@ -26,7 +26,11 @@
             <dd>${page.selection().all("id").isEmpty() ? "All failed messages of all ports" : "Your selection"}</dd>
           @endif
           @for(String name : criteria.without("group").parameters().keySet())
-            <dt>${PortStory.capital(name).replace("Id", " id")}</dt><dd>${criteria.get(name)}</dd>
+            @if(name.equals("place"))
+              <dt>Kind</dt><dd>${criteria.get(name).equalsIgnoreCase("BACKOUT") ? "Backed out" : "Dead letters"}</dd>
+            @else
+              <dt>${PortStory.capital(name).replace("Id", " id")}</dt><dd>${criteria.get(name)}</dd>
+            @endif
           @endfor
           @if(page.verb().equals("resend"))@template.job.targets(page.plan().targets())@endif
         </dl>
