@@ -34,7 +34,7 @@ final class TextViews {
                     String.join(",", group.ports()), joined(group.cause().title(), " at ", group.cause().frame())));
         } else if (answer instanceof MessagePage page) {
             return table(page.messages(), message -> new MessageRow(message.id(), message.time(), message.queue(),
-                    message.origin(), joined(message.cause().title(), ": ", message.detail())));
+                    message.origin(), cause(message.cause().title(), message.detail())));
         } else if (answer instanceof JobList list) {
             return table(list.jobs(), job -> new JobRow(job.id(), job.started(),
                     job.action() + (job.dryRun() ? " (dry run)" : ""), job.state(), job.total(), job.done(),
@@ -48,6 +48,11 @@ final class TextViews {
 
     private static <T> Map<String, List<Record>> table(List<T> items, Function<T, Record> row) {
         return Map.of("rows", items.stream().map(row).toList());
+    }
+
+    /** The detail usually starts with the exception's class already. */
+    static String cause(String title, String detail) {
+        return detail.equals(title) || detail.startsWith(title + ": ") ? detail : joined(title, ": ", detail);
     }
 
     private static String joined(String first, String separator, String second) {
