@@ -7,6 +7,7 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueReceiver;
@@ -117,14 +118,24 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
         }
         MessageConsumer consumer = consumers.get(lease, client);
         boolean unsettled = commitsEachReceive(lease);
+        HeldMessage held = lease.physical().held();
+        Message message = held.take(consumer);
         try {
-            Message message = wait == NO_WAIT ? consumer.receiveNoWait() : consumer.receive(wait);
+            if (message == null) {
+                message = wait == NO_WAIT ? consumer.receiveNoWait() : consumer.receive(wait);
+            }
             T result = message == null ? null : reader.read(message);
             if (unsettled) {
                 client.commit();
                 unsettled = false;
             }
             return result;
+        } catch (MessageFormatException e) {
+            if (unsettled && message != null) {
+                held.hold(client, consumer, message);
+                unsettled = false;
+            }
+            throw e;
         } finally {
             if (unsettled) {
                 Quietly.close(client::rollback);
@@ -132,7 +143,7 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
         }
     }
 
-    /** receiveBody must give back a message that it cannot convert, which an auto-acknowledging session cannot do. */
+    /** receiveBody must keep a message that it cannot convert, which an auto-acknowledging session cannot do. */
     private boolean commitsEachReceive(Lease lease) {
         return session.api() == SessionHandle.Api.SIMPLIFIED && lease.physical().mode() == Mode.NONE;
     }

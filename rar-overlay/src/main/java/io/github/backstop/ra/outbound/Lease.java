@@ -46,6 +46,9 @@ final class Lease implements AutoCloseable {
     void discard(AutoCloseable resource) {
         physical().exclusively(() -> {
             if (resources.remove(resource)) {
+                if (physical().held().isFor(resource)) {
+                    physical().held().giveBack();
+                }
                 Quietly.close(resource);
             }
             return null;

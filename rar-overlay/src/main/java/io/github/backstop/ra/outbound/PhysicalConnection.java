@@ -32,6 +32,7 @@ final class PhysicalConnection {
     private final Supplier<ThreadTransaction> transactions;
     private final BranchGuard branches;
     private final Map<Mode, Session> sessions = new ConcurrentHashMap<>();
+    private final HeldMessage held = new HeldMessage();
     // fair, so that a timeout thread gets its turn between two waits of a receive
     private final ReentrantLock lock = new ReentrantLock(true);
     private volatile boolean closed;
@@ -63,6 +64,11 @@ final class PhysicalConnection {
 
     ClientConnection client() {
         return client;
+    }
+
+    /** Use it only inside {@link #exclusively}. */
+    HeldMessage held() {
+        return held;
     }
 
     Mode mode() {
@@ -119,6 +125,7 @@ final class PhysicalConnection {
     void enter(Mode transactional) {
         ThreadTransaction transaction = transactions.get();
         exclusively(() -> {
+            held.giveBack();
             enlistedIn = transaction;
             aborted = false;
             mode = transactional;
@@ -129,6 +136,7 @@ final class PhysicalConnection {
     /** Waits for the application's call in progress, which would otherwise run outside its transaction. */
     void leave(boolean failed) {
         exclusively(() -> {
+            held.giveBack();
             aborted = failed;
             mode = Mode.NONE;
             enlistedIn = ThreadTransaction.UNKNOWN;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.Destination;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -20,6 +21,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Synchronous receives and subscriptions. */
 class ReceivingTest extends OutboundFixture {
@@ -36,6 +39,70 @@ class ReceivingTest extends OutboundFixture {
                     .isInstanceOf(MessageFormatRuntimeException.class);
         }
         assertThat(drain()).containsExactly("two");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailedReceiveBodyIsNotARedelivery(boolean topic) throws Exception {
+        queueManager.mqsc("DEFINE QLOCAL(BACKOUT)\nALTER QLOCAL(OUT) BOTHRESH(1) BOQNAME(BACKOUT)");
+        try (JMSContext context = factory.createContext()) {
+            Destination destination = topic ? context.createTopic("prices") : context.createQueue("OUT");
+            JMSConsumer consumer = context.createConsumer(destination);
+            context.createProducer().send(destination, "one").send(destination, "two");
+            failToConvert(consumer);
+            failToConvert(consumer);
+
+            Message message = consumer.receive(5000);
+            assertThat(message.getBody(String.class)).isEqualTo("one");
+            assertThat(message.getJMSRedelivered()).isFalse();
+            assertThat(message.getIntProperty("JMSXDeliveryCount")).isOne();
+            assertThat(consumer.receiveBody(String.class, 5000)).isEqualTo("two");
+        }
+        assertThat(drain()).isEmpty();
+        assertThat(queueManager.queue("BACKOUT").depth()).isZero();
+    }
+
+    @Test
+    void anUnconvertedMessageReturnsToTheQueueWhenItsConsumerCloses() {
+        send("one");
+        try (JMSContext context = factory.createContext()) {
+            JMSConsumer consumer = context.createConsumer(context.createQueue("OUT"));
+            failToConvert(consumer);
+            consumer.close();
+            assertThat(drain()).containsExactly("one");
+        }
+    }
+
+    @Test
+    void anotherConsumerDoesNotCommitAnUnconvertedMessage() {
+        queueManager.mqsc("DEFINE QLOCAL(OTHER)");
+        send("one");
+        try (JMSContext context = factory.createContext()) {
+            context.createProducer().send(context.createQueue("OTHER"), "other");
+            JMSConsumer consumer = context.createConsumer(context.createQueue("OUT"));
+            failToConvert(consumer);
+            assertThat(context.createConsumer(context.createQueue("OTHER")).receive(5000)).isNotNull();
+            assertThat(drain()).containsExactly("one");
+            assertThat(consumer.receiveNoWait()).isNull();
+        }
+    }
+
+    @Test
+    void anUnconvertedMessageIsReceivedInTheNextTransaction() throws Exception {
+        send("one");
+        try (JMSContext context = factory.createContext()) {
+            JMSConsumer consumer = context.createConsumer(context.createQueue("OUT"));
+            failToConvert(consumer);
+            container.begin();
+            assertThat(consumer.receiveBody(String.class, 5000)).isEqualTo("one");
+            container.rollback();
+        }
+        assertThat(drain()).containsExactly("one");
+    }
+
+    private static void failToConvert(JMSConsumer consumer) {
+        assertThatThrownBy(() -> consumer.receiveBody(Map.class, 5000))
+                .isInstanceOf(MessageFormatRuntimeException.class);
     }
 
     @Test
