@@ -46,6 +46,8 @@ final class AdministeredObjects {
         String lookup = found.getOrDefault(DESTINATION_LOOKUP.name(), spec.getDestinationLookup());
         if (lookup != null) {
             found.putAll(describe(DESTINATION_LOOKUP, lookup, destination(DESTINATION_LOOKUP, lookup), spec));
+        } else if (spec.boundDestination().isPresent()) {
+            found.putAll(describe(DESTINATION, spec.getDestination(), spec.boundDestination().get(), spec));
         } else if (spec.getDestination() != null) {
             boundToDestination(spec).ifPresent(bound ->
                     found.putAll(describe(DESTINATION, spec.getDestination(), bound, spec)));

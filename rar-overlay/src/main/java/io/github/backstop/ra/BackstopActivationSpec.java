@@ -6,10 +6,12 @@ import io.github.backstop.ra.built.BuiltDelegate;
 import io.github.backstop.ra.config.ActivationBean;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.config.DestinationBean;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a message-driven bean asks for: a queue or a topic of a queue manager, and the listener port in front of it.
@@ -20,6 +22,7 @@ public class BackstopActivationSpec extends ActivationBean implements Activation
 
     private transient BackstopResourceAdapter adapter;
     private transient BuiltDelegate built;
+    private transient DestinationBean bound;
 
     /** What the server has made of a generated adapter; null: the port makes what it delivers by. */
     BuiltDelegate built() {
@@ -28,6 +31,20 @@ public class BackstopActivationSpec extends ActivationBean implements Activation
 
     void built(BuiltDelegate delegate) {
         built = delegate;
+    }
+
+    /**
+     * Called by Open Liberty with the object that {@code destination} or the bean's binding names. Only Backstop's own
+     * queues and topics count; with any other object, {@code destination} remains an MQ name.
+     *
+     * @see BackstopActivationSpecBeanInfo
+     */
+    public void bindDestination(Object destination) {
+        bound = destination instanceof DestinationBean own ? own : null;
+    }
+
+    Optional<DestinationBean> boundDestination() {
+        return Optional.ofNullable(bound);
     }
 
     /** Some servers never call it, so that activation checks by itself. */

@@ -13,9 +13,8 @@ enum ConfigurationMessage {
     GROUP("BSTP0302W", "port %s: queueManager=%s is a group, so transaction recovery and message moves may not reach "
             + "the member that delivered a message; define one port for each queue manager to avoid this"),
     LIBERTY_OBJECT_ID("BSTP0303W", "port %s: the bean's destination=%s is used as the queue name or topic string, "
-            + "because Liberty does not pass on the object that the bean is bound to; to use that object, name it in "
-            + "destinationLookup of a ListenerPortSettings object and set listenerPortJndi; otherwise "
-            + "set useJNDI=false");
+            + "because Liberty has not bound the bean to a queue or topic of this adapter; give the jmsQueue or "
+            + "jmsTopic a properties.backstop element, or set useJNDI=false if the name is correct");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

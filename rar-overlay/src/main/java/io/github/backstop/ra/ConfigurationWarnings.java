@@ -5,6 +5,7 @@ import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.port.settings.Spelling;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.config.LibertyServer;
 import io.github.backstop.ra.config.SubscriptionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -16,8 +17,6 @@ import java.util.stream.Stream;
 
 /** Logs what an activation accepts although it may not be what was meant. */
 final class ConfigurationWarnings {
-    private static final String LIBERTY_HOME = "wlp.install.dir";
-
     private ConfigurationWarnings() { }
 
     /** Servers drop unknown properties before the adapter sees them, but the bean's annotation still has them. */
@@ -42,7 +41,7 @@ final class ConfigurationWarnings {
         if (config.delegate().isPresent()) {
             return;
         }
-        if (System.getProperty(LIBERTY_HOME) != null && spec.getDestination() != null && spec.getUseJNDI() == null
+        if (LibertyServer.isHost() && spec.getDestination() != null && spec.getUseJNDI() == null
                 && !found.containsKey(AdapterProperties.DESTINATION_TYPE.name())) {
             ConfigurationMessage.LIBERTY_OBJECT_ID.log(port, spec.getDestination());
         }

@@ -36,12 +36,12 @@ final class DestinationRules {
         return Map.copyOf(values);
     }
 
-    /** Whether the destination and its type are unknown until something is looked up in JNDI. */
+    /** Whether the destination and its type are unknown until an administered object is resolved. */
     static boolean needsLookup(PropertyValues values) {
         String destination = values.get(DESTINATION);
         boolean unnamed = Stream.of(DESTINATION, QUEUE_NAME, TOPIC_NAME).map(values::get).allMatch(String::isBlank);
         return !values.get(AdapterProperties.DESTINATION_LOOKUP).isBlank()
-                || (!destination.isBlank() && values.get(AdapterProperties.USE_JNDI))
+                || (!destination.isBlank() && (values.get(AdapterProperties.USE_JNDI) || LibertyServer.isHost()))
                 || (unnamed && !values.get(AdapterProperties.LISTENER_PORT_JNDI).isBlank())
                 || (destination.matches("java:.*|[^:]*/[^:]*") && values.get(DESTINATION_TYPE).endsWith("Queue"));
     }

@@ -18,6 +18,7 @@ import io.github.backstop.ra.server.TestNaming;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
+import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -199,6 +200,25 @@ class ExistingBindingsTest {
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0300W")).satisfiesExactly(
                 line -> assertThat(line).contains("maxRetries").endsWith("did you mean maximumRetries?"),
                 line -> assertThat(line).doesNotContain("sesame").endsWith("did you mean password?"));
+    }
+
+    /** For recovery, Liberty rebuilds the specification without the bean's binding. */
+    @Test
+    void onLibertyAnObjectsIdNeedNotBeAQueueNameForRecovery() throws Exception {
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        spec.setResourceAdapter(site.adapter());
+        spec.setDestination("order-queue");
+        assertThatThrownBy(spec::validate).hasMessageContaining("destination=order-queue");
+
+        System.setProperty("wlp.install.dir", "wlp");
+        try {
+            spec.validate();
+            assertThat(site.adapter().getXAResources(new ActivationSpec[] {spec})).hasSize(1);
+            assertThatThrownBy(() -> site.adapter().endpointActivation(bean, spec))
+                    .hasMessageContaining("destination=order-queue");
+        } finally {
+            System.clearProperty("wlp.install.dir");
+        }
     }
 
     @Test
