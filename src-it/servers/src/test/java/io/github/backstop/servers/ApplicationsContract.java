@@ -57,12 +57,17 @@ abstract class ApplicationsContract extends OrderExampleContract {
 
     abstract int httpPort();
 
+    /** Whether the server needs a descriptor to complete a standard {@code @JMSDestinationDefinition}. */
+    boolean overridesDefinitions() {
+        return false;
+    }
+
     @Override
     final void install() throws Exception {
         Site site = backend.site();
         for (ProbeBean bean : ProbeBean.values()) {
             backend.queueManager().mqsc("DEFINE QLOCAL(PROBE." + bean + ")");
-            bean.write(backend);
+            bean.write(backend, overridesDefinitions());
         }
         backend.queueManager().mqsc(DEFINITIONS);
         site.write(backend.localize(CHANNEL_TABLE), "ccdt.json");

@@ -26,6 +26,7 @@ class LibertyApplicationsIT extends ApplicationsContract {
               <adminObject jndiName="lp/OBJECT_ID_WITH_PORT">
                 <properties.backstop destinationLookup="jms/OBJECT_ID_WITH_PORT"/>
               </adminObject>
+              <adminObject id="PROBE.OBJECT_PLACEHOLDER" jndiName="lp/placeholder"><properties.backstop/></adminObject>
               %s
             </server>
             """;
@@ -37,7 +38,9 @@ class LibertyApplicationsIT extends ApplicationsContract {
     Set<ProbeBean> beans() {
         return EnumSet.of(ProbeBean.LOOKUP, ProbeBean.USE_JNDI, ProbeBean.DESTINATION_REF, ProbeBean.DEFINED,
                 ProbeBean.DEFINED_BY_NAME, ProbeBean.TOPIC_LOOKUP, ProbeBean.CONVERTED, ProbeBean.KEPT,
-                ProbeBean.TLS_ON_PLAIN, ProbeBean.WRONG_PEER, ProbeBean.OBJECT_ID, ProbeBean.OBJECT_ID_WITH_PORT);
+                ProbeBean.TLS_ON_PLAIN, ProbeBean.WRONG_PEER, ProbeBean.OBJECT_ID, ProbeBean.OBJECT_ID_WITH_PORT,
+                ProbeBean.TOPIC_OBJECT_ID, ProbeBean.OBJECT_BINDING, ProbeBean.OBJECT_PLACEHOLDER,
+                ProbeBean.MAPPED_NAME);
     }
 
     @Override
@@ -60,7 +63,9 @@ class LibertyApplicationsIT extends ApplicationsContract {
         String previous = beans().stream().takeWhile(other -> other != bean).map(ProbeBean::name)
                 .reduce("probe", (first, second) -> second);
         String specification = switch (bean) {
-            case DESTINATION_REF -> "destinationRef=" + bean;
+            case DESTINATION_REF, MAPPED_NAME -> "destinationRef=" + bean;
+            case OBJECT_ID -> "destinationRef=mainframe"; // Liberty prefers the bean's own destination
+            case TOPIC_OBJECT_ID -> "destinationRef=streamer";
             case OBJECT_ID_WITH_PORT -> "listenerPortJndi=lp/" + bean;
             default -> "";
         };
@@ -80,9 +85,9 @@ class LibertyApplicationsIT extends ApplicationsContract {
     }
 
     @Test
-    void aPortWarnsWhenItGetsOnlyTheIdOfLibertysDestination() {
-        awaitState(portOf(ProbeBean.OBJECT_ID), "STARTED");
+    void aPortWarnsOnlyWhenLibertysObjectIsNotADestinationOfBackstop() {
+        awaitState(portOf(ProbeBean.OBJECT_PLACEHOLDER), "STARTED");
         assertThat(server.output().lines().filter(line -> line.contains("BSTP0303W")))
-                .singleElement().asString().contains("destination=news");
+                .singleElement().asString().contains("destination=PROBE.OBJECT_PLACEHOLDER");
     }
 }

@@ -3,11 +3,13 @@ package io.github.backstop.servers;
 
 import static io.github.backstop.servers.ServerContract.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.servers.probe.EchoBean;
+import io.github.backstop.servers.probe.MappedNameBean;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -19,8 +21,7 @@ class PayaraApplicationsIT extends ApplicationsContract {
 
     @Override
     Set<ProbeBean> beans() {
-        return EnumSet.complementOf(
-                EnumSet.of(ProbeBean.DESTINATION_REF, ProbeBean.OBJECT_ID, ProbeBean.OBJECT_ID_WITH_PORT));
+        return ProbeBean.portable();
     }
 
     @Override
@@ -53,6 +54,19 @@ class PayaraApplicationsIT extends ApplicationsContract {
     @Override
     int httpPort() {
         return payara.httpPort();
+    }
+
+    @Test
+    void aBeanWithOnlyAMappedNameIsRefusedWithTheRemedy() throws IOException {
+        Site site = backend.site();
+        new Archive().classes("", MappedNameBean.class, EchoBean.class)
+                .text("META-INF/glassfish-ejb-jar.xml", ProbeBean.PAYARA_BINDING.formatted(ProbeBean.MAPPED_NAME, ""))
+                .write(site.directory().resolve("unbound.jar"));
+
+        assertThatThrownBy(() -> payara.multimode(site, site.write("deploy unbound.jar\n", "unbound.asadmin")))
+                .hasMessageContaining("Command deploy failed");
+        soon().untilAsserted(() -> assertThat(server.output().lines()).anyMatch(line ->
+                line.contains("BSTP0101E unbound/") && line.contains("set destinationLookup on the bean")));
     }
 
     @Test

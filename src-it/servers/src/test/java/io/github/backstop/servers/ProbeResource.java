@@ -40,8 +40,9 @@ record ProbeResource(String name, String type, String properties) {
                     + " CCSID=500 persistence=NON priority=7 expiry=3600000"),
             new ProbeResource("news", "Topic", "baseTopicName=probe/news"),
             new ProbeResource("TOPIC_LOOKUP", "Topic", "baseTopicName=TOPIC_LOOKUP"),
+            new ProbeResource("streamer", "Topic", "baseTopicName=TOPIC_OBJECT_ID"),
             queue("LOOKUP"), queue("USE_JNDI"), queue("USE_JNDI_PREFIX"), queue("DESTINATION_REF"), queue("CONVERTED"),
-            queue("OBJECT_ID_WITH_PORT"));
+            queue("OBJECT_ID"), queue("OBJECT_BINDING"), queue("OBJECT_ID_WITH_PORT"), queue("MAPPED_NAME"));
 
     private static ProbeResource factory(String name, String properties) {
         return new ProbeResource(name, "ConnectionFactory", properties);

@@ -2,7 +2,6 @@
 package io.github.backstop.servers;
 
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,8 +14,14 @@ class WildFlyApplicationsIT extends ApplicationsContract {
 
     @Override
     Set<ProbeBean> beans() {
-        return EnumSet.complementOf(EnumSet.of(ProbeBean.DESTINATION_REF, ProbeBean.OBJECT_ID,
-                ProbeBean.OBJECT_ID_WITH_PORT, ProbeBean.DEFINED_BY_NAME, ProbeBean.UNRESOLVED));
+        Set<ProbeBean> beans = ProbeBean.portable();
+        beans.remove(ProbeBean.UNRESOLVED);
+        return beans;
+    }
+
+    @Override
+    boolean overridesDefinitions() {
+        return true;
     }
 
     @Override
