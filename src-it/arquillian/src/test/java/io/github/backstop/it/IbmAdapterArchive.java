@@ -10,12 +10,17 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
 
 /** The archive of IBM's adapter, or of the stand-in that has its class and property names. */
-final class IbmAdapterArchive {
+public final class IbmAdapterArchive {
     static final String ADAPTER_CLASS = "com.ibm.mq.jakarta.connector.ResourceAdapterImpl";
     private static final String OUTBOUND = "io.github.backstop.ra.outbound.";
     private static final Path TARGET = Path.of(System.getProperty("it.target"));
 
     private IbmAdapterArchive() { }
+
+    /** Writes the stand-in to target/ibm-stand-in.rar, for a run of {@code -Pibm-adapter} without IBM's file. */
+    public static void main(String[] args) {
+        standIn();
+    }
 
     static Path original() {
         String real = System.getProperty("ibm.rar");
