@@ -66,6 +66,9 @@ public final class BranchCompleter {
         }
         if (adapters.isEmpty()) {
             status.register();
+            if (PayaraRecovery.isOff()) {
+                XaMessage.RECOVERY_OFF.log();
+            }
         }
         Optional<Path> directory = directoryOf(adapter);
         adapters.put(adapter, directory);

@@ -31,7 +31,10 @@ enum XaMessage {
     RECOVERY_WAITS("BSTP0441W", "the server crashed, and its transaction recovery is waiting for %s: %s; make the "
             + "queue manager reachable, or delete %s to go on and resolve its in-doubt branches by hand"),
     MARKER_FAILED("BSTP0442W", "cannot update %s: %s; make the directory writable, and until then start the queue "
-            + "manager before the server");
+            + "manager before the server"),
+    RECOVERY_OFF("BSTP0443W", "Payara's automatic transaction recovery is off, so a crash can leave messages locked; "
+            + "run asadmin set configs.config.server-config.transaction-service.automatic-recovery=true, with the "
+            + "name of this instance's configuration");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

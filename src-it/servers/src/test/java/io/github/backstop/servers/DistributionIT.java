@@ -56,6 +56,7 @@ class DistributionIT {
             shell("asadmin", "asadmin() { bash \"$ASADMIN\" --host 127.0.0.1 --port " + payara.adminPort()
                     + " --passwordfile asadmin-password \"$@\"; }\n" + readme("asadmin ")).run();
             stopAndRestartThePort(payara.httpPort());
+            assertThat(server.output()).as("recovery is on").doesNotContain("BSTP0443W");
         }
     }
 

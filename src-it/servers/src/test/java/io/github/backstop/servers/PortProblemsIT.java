@@ -28,6 +28,7 @@ class PortProblemsIT {
     void onPayara() throws IOException {
         ProblemBeans.write(site, "jdbc/bookings");
         try (ServerProcess server = PayaraMicro.launch(site, site.guide("payara/first-port.asadmin", "micro.asadmin",
+                "automatic-recovery=true", "automatic-recovery=false",
                 "deploy orders.jar", """
                 create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource \
                 --restype javax.sql.XADataSource bookings
@@ -35,6 +36,7 @@ class PortProblemsIT {
                 create-jdbc-resource --connectionpoolid bookings jdbc/bookings
                 deploy problems.jar"""))) {
             PayaraMicro.awaitStart(server);
+            assertThat(server.output()).as("recovery is off").containsOnlyOnce("BSTP0443W");
             try (ServerPorts ports = ServerPorts.of(server.java())) {
                 // Payara looks for expired transactions every ten seconds.
                 namesEachCause(server, ports, "java:appserver/TransactionManager", 18);
