@@ -5,9 +5,11 @@ import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.requeue.FailureDetails;
 import io.github.backstop.requeue.FailureHistory;
+import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.Instant;
@@ -37,7 +39,12 @@ final class BackoutGuard {
     }
 
     /** One delivery that has begun. @param number the first is 1 */
-    record Delivery(String messageId, int number, DeliveryLedger ledger, Message message) {
+    record Delivery(String messageId, Fingerprint fingerprint, int number, DeliveryLedger ledger, Message message) {
+        /** Differs between messages that share an id, as they may on IBM MQ. */
+        String key() {
+            return fingerprint.key(messageId);
+        }
+
 
         int failures() {
             return number - 1;
@@ -47,7 +54,9 @@ final class BackoutGuard {
     Delivery begin(Message message) throws JMSException {
         String id = message.getJMSMessageID();
         DeliveryLedger counting = message.getClass().getName().startsWith(OPENMQ) ? ownCountOnly : ledger;
-        return new Delivery(id, counting.begun(id, deliveryCount(message)), counting, message);
+        Fingerprint fingerprint = Fingerprint.of(JmsTraits.ifNeeded(id, message));
+        return new Delivery(id, fingerprint, counting.begun(fingerprint.key(id), deliveryCount(message)), counting,
+                message);
     }
 
     /** Whether the bean must not see the message any more (A5); the delivery then does not count. */
@@ -55,19 +64,19 @@ final class BackoutGuard {
         if (!rule.isPoison(delivery.failures())) {
             return false;
         }
-        delivery.ledger.undone(delivery.messageId, delivery.number);
+        delivery.ledger.undone(delivery.key(), delivery.number);
         return true;
     }
 
     void succeeded(Delivery delivery) {
-        delivery.ledger.forget(delivery.messageId);
-        history.forget(delivery.messageId);
+        delivery.ledger.forget(delivery.key());
+        history.forget(delivery.key());
     }
 
     /** @param failure null if none left the bean */
     void failed(Delivery delivery, Throwable failure) {
         FailedDelivery failed = new FailedDelivery(delivery.messageId, delivery.number, FailureCause.of(failure),
-                Instant.now());
+                Instant.now()).withFingerprint(delivery.fingerprint);
         history.failed(failed);
         JournalRecorder.OF_THIS_SERVER.failed("", origin(delivery.message), bean, failed);
     }
@@ -81,11 +90,11 @@ final class BackoutGuard {
     }
 
     String causeText(Delivery delivery) {
-        return history.causeText(delivery.messageId);
+        return history.causeText(delivery.key());
     }
 
     FailureDetails details(Delivery delivery) {
-        return settings.details() ? history.details(delivery.messageId, delivery.failures(), bean)
+        return settings.details() ? history.details(delivery.key(), delivery.failures(), bean)
                 : FailureDetails.NONE;
     }
 

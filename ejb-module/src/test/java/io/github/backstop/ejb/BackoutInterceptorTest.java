@@ -66,6 +66,21 @@ class BackoutInterceptorTest {
     }
 
     @Test
+    void messagesThatShareAnIbmMqIdAreCountedApart() throws Exception {
+        String shared = "ID:" + "17".repeat(24);
+        Map<String, Object> poison = Map.of("JMSMessageID", shared, "text", "poison");
+        deliver(new Guarded(), message(1, poison), true);
+        deliver(new Guarded(), message(2, poison), true);
+
+        assertThat(deliver(new Guarded(), message(1, Map.of("JMSMessageID", shared, "text", "good")), false)).isTrue();
+        assertThat(context.provider.sent).isEmpty();
+
+        assertThat(deliver(new Guarded(), message(3, poison), true)).isFalse();
+        assertThat(context.provider.sent).singleElement().satisfies(sent -> assertThat(sent)
+                .containsEntry("text", "poison").containsEntry("backstop_message", "no stock"));
+    }
+
+    @Test
     void aProviderThatForgetsItsCountDoesNotGiveTheMessageMoreDeliveries() throws Exception {
         deliver(new Guarded(), message(1, Map.of()), true);
         deliver(new Guarded(), message(1, Map.of()), true);

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;

@@ -8,6 +8,7 @@ import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;

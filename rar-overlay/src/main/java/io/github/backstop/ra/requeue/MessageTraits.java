@@ -14,7 +14,7 @@ import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.ra.mq.MqFailure;
-import io.github.backstop.ra.overlay.JmsTraits;
+import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.ZoneOffset;

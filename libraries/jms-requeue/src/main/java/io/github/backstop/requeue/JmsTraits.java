@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.overlay;
+package io.github.backstop.requeue;
 
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
