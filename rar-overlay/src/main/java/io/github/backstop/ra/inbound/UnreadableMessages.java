@@ -9,8 +9,10 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.MoveOutcome;
 import jakarta.jms.Connection;
+import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,9 +86,6 @@ final class UnreadableMessages {
     }
 
     private boolean search(Optional<String> messageId, Throwable cause) throws JMSException, MQException {
-        if (!loop.access().byId()) {
-            return false;
-        }
         try (DescriptorBrowser browser = DescriptorBrowser.open(loop, 0);
                 Connection connection = connect(loop)) {
             connection.start();
@@ -101,7 +100,16 @@ final class UnreadableMessages {
                 loop.pause(PAUSE);
             }
             return false;
+        } catch (JMSException e) {
+            if (loop.access().byId() || !refusesSelector(e)) {
+                throw e;
+            }
+            return false; // the client still moves the message at BOTHRESH
         }
+    }
+
+    private static boolean refusesSelector(JMSException e) {
+        return e instanceof InvalidSelectorException || MqFailure.of(e).reason() == CMQC.MQRC_MSG_ID_ERROR;
     }
 
     /** Not the loop's connection: closing a consumer there would wait for the connection consumer's thread. */
@@ -117,30 +125,30 @@ final class UnreadableMessages {
 
     private boolean moveIfUnreadable(String id, Throwable firstCause, DescriptorBrowser browser, JmsLookup lookup)
             throws JMSException, MQException {
-        List<MessageReference> before = browser.withId(id);
+        List<MessageReference> before = withId(browser, id);
         // A trial get of a good message would raise its backout count.
         String condition = before.size() == 1 ? loop.source().selector()
                 : JmsLookup.both("JMSXDeliveryCount > 1", loop.source().selector());
-        if (before.isEmpty() || lookup.shows(1, id, condition) || !browser.withId(id).equals(before)) {
+        if (before.isEmpty() || shows(lookup, id, condition) || !withId(browser, id).equals(before)) {
             return false;
         }
         Throwable cause = null;
-        List<MessageReference> taken = new ArrayList<>(before);
+        List<MessageReference> taken = List.of();
         ClientLog.listen(loop.source());
-        try (MessageConsumer consumer = lookup.session().createConsumer(lookup.queue(),
-                JmsLookup.selector(id, condition))) {
+        try (MessageConsumer consumer = lookup.session().createConsumer(lookup.queue(), selector(id, condition))) {
             if (consumer.receiveNoWait() == null) {
                 lookup.session().commit(); // the client may have moved it
-                return !browser.withId(id).containsAll(before);
+                return !withId(browser, id).containsAll(before);
             }
         } catch (JMSException | RuntimeException | Error e) {
             if (MqFailure.of(e).reason() == CMQC.MQRC_OBJECT_IN_USE) {
-                return moveWithoutTrial(before.get(0), firstCause, browser, lookup);
+                // Without an index, an empty browse proves nothing: the queue may have refused the selector.
+                return loop.access().byId() && moveWithoutTrial(before.get(0), firstCause, browser, lookup);
             } else if (!mayHaveCaused(e)) {
                 throw e;
             }
             cause = e;
-            taken.removeAll(browser.withId(id));
+            taken = missing(before, browser);
         } finally {
             ClientLog.stopListening();
             lookup.session().rollback();
@@ -152,10 +160,40 @@ final class UnreadableMessages {
         return true;
     }
 
+    /** Without an index by MsgId, only the head of the queue is scanned. It grows after each search that fails. */
+    private List<MessageReference> withId(DescriptorBrowser browser, String id) throws MQException {
+        return loop.access().byId() ? browser.withId(id) : browser.list(null, CMQC.MQGMO_NONE, scan).stream()
+                .filter(message -> message.messageId().equals(id)).toList();
+    }
+
+    /** Asks by token, because a message that has only left the scanned head of the queue must not count. */
+    private static List<MessageReference> missing(List<MessageReference> messages, DescriptorBrowser browser)
+            throws MQException {
+        List<MessageReference> missing = new ArrayList<>();
+        for (MessageReference message : messages) {
+            if (browser.find(message, CMQC.MQGMO_NONE) == null) {
+                missing.add(message);
+            }
+        }
+        return missing;
+    }
+
+    /** An equality can become a get by MsgId, which needs the index. The negation is tested on each message. */
+    private String selector(String id, String condition) {
+        return loop.access().byId() ? JmsLookup.selector(id, condition)
+                : JmsLookup.both("NOT (JMSMessageID <> '" + id + "')", condition);
+    }
+
+    private boolean shows(JmsLookup lookup, String id, String condition) throws JMSException {
+        try (QueueBrowser browser = lookup.session().createBrowser(lookup.queue(), selector(id, condition))) {
+            return JmsLookup.next(browser.getEnumeration()) != null;
+        }
+    }
+
     /** With DEFSOPT(EXCL), JMS cannot get beside a connection consumer. It can still browse this very message. */
     private boolean moveWithoutTrial(MessageReference first, Throwable cause, DescriptorBrowser browser,
                                      JmsLookup lookup) throws JMSException, MQException {
-        boolean unreadable = first.backoutCount() > 0 && !lookup.shows(1, first.messageId(), null)
+        boolean unreadable = first.backoutCount() > 0 && !shows(lookup, first.messageId(), null)
                 && first.equals(browser.find(first, CMQC.MQGMO_NONE));
         if (unreadable) {
             move(first, cause, browser);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import java.util.ArrayList;
@@ -73,6 +74,7 @@ class UnreadableMessagesTest {
         awaitEmptyQueue(site.start("port", bean, consumer.with(spec -> { })));
 
         assertThat(bean.seen()).containsExactly(new TestBean.Seen("good", 1, false));
+        assertThat(log.lines()).as("the client's thread is watched").noneMatch(line -> line.startsWith("BSTP1672W"));
         assertThat(site.queueManager().queue("BOQ").browse()).extracting(message -> message.data())
                 .containsExactlyInAnyOrder(Arrays.stream(bad).map(Original::data).toArray(byte[][]::new));
         Map.of(1, "NumberFormatException", 2, "4711", 3, "", 4, "NoSuchElementException", 5, "JMSCMQ1047")
@@ -109,6 +111,23 @@ class UnreadableMessagesTest {
                 .containsExactlyInAnyOrderElementsOf(good);
         soon().untilAsserted(() -> assertThat(port.getCommitted() + site.depth("BOQ") + site.depth("DLQ"))
                 .isEqualTo(messages.size()));
+    }
+
+    @Test
+    void isMovedFromAQueueWithoutAnIndexByMsgId() throws Exception {
+        site.queueManager().faults().fail(Verb.MQGET, "Q1", CMQC.MQRC_MSG_ID_ERROR); // the answer to the port's probe
+        TestBean bean = bean(true);
+        ListenerPortMXBean port = site.start("port", bean, spec -> { });
+        site.queueManager().faults().healAll();
+        put(site, numbered(1, Original.text("before")), numbered(1, EMPTY_EXPIRY), numbered(1, Original.text("twin")),
+                numbered(2, UNKNOWN_CCSID), numbered(3, Original.text("behind")));
+
+        awaitEmptyQueue(port);
+
+        assertThat(bean.seen()).containsExactly(new TestBean.Seen("before", 1, false),
+                new TestBean.Seen("twin", 1, false), new TestBean.Seen("behind", 1, false));
+        assertThat(site.queueManager().queue("BOQ").browse()).extracting(message -> message.data())
+                .containsExactlyInAnyOrder(EMPTY_EXPIRY.data(), UNKNOWN_CCSID.data());
     }
 
     @Test
