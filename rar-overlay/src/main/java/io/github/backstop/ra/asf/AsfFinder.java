@@ -15,11 +15,12 @@ import jakarta.jms.Session;
 final class AsfFinder implements Finder, ServerSessionPool {
 
     private final DeliveryLoop loop;
-    private final DispatchThread thread = new DispatchThread();
+    private final DispatchThread thread;
     private ConnectionConsumer consumer;
 
     AsfFinder(DeliveryLoop loop) {
         this.loop = loop;
+        thread = new DispatchThread(loop.source().port());
     }
 
     @Override

@@ -1,24 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.asf;
 
+import io.github.backstop.port.text.SafeText;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.atomic.AtomicBoolean;
+
 /**
  * The thread on which IBM's client runs a connection consumer. If the connection's socket breaks while that thread
  * waits for a session, it can end without telling the exception listener.
  *
  * <p>The client takes the thread from a pool and names it after the connection for as long as it serves that. Watching
- * the name costs no MQ call and no conversation. A thread that is named in another way is not watched.
+ * the name costs no MQ call and no conversation. A thread that is named in another way is not watched, and
+ * causes one warning.
  */
 final class DispatchThread {
 
+    private static final Logger LOG = System.getLogger("io.github.backstop.ra");
+
     private record Seen(Thread thread, String name) { }
 
+    private final String port;
+    private final AtomicBoolean warned = new AtomicBoolean();
     private volatile Seen last;
+
+    DispatchThread(String port) {
+        this.port = port;
+    }
 
     /** Call it from the client's callback. */
     void noteCurrent() {
         Thread thread = Thread.currentThread();
         String name = thread.getName();
-        last = name.startsWith("DispatchThread") ? new Seen(thread, name) : null;
+        boolean known = name.startsWith("DispatchThread");
+        last = known ? new Seen(thread, name) : null;
+        if (!known && !warned.getAndSet(true)) {
+            LOG.log(Level.WARNING, SafeText.line("BSTP1672W port " + port + ": IBM's client calls from thread '" + name
+                    + "', which Backstop cannot watch, so the port may stay STARTED without delivering after a broken "
+                    + "connection; use the client that comes with Backstop, or set engine=BACKSTOP or nonASFTimeout"));
+        }
     }
 
     boolean hasEnded() {
