@@ -105,8 +105,8 @@ final class EndpointActivation implements AutoCloseable {
                     + "it on, or let it fail"));
         }
         Delegate delegate = config.delegate().isPresent()
-                ? new TimeLimitedDelegate(name,
-                        new WrappedAdapter(name, application, delegateSource(), adapters, gated), threads.work())
+                ? new TimeLimitedDelegate(name, new WrappedAdapter(name, application, delegateSource(), adapters,
+                        gated, threads.work()), threads.work())
                 : engine(source(name, application, threads), gated);
         bean = new SharedPort.Bean(application, delegate, gated, sameQueue);
         shared = neighbour.map(other -> other.shared).orElseGet(() -> new SharedPort(

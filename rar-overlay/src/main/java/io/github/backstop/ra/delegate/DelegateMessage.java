@@ -16,10 +16,8 @@ enum DelegateMessage {
             + "backoutThreshold, or IBM's client will move messages before the port does"),
     CLOSE_TIMED_OUT("BSTP1670W", "port %s: the wrapped adapter did not stop within %s s (drainTimeout); it delivers "
             + "nothing more, and the next start waits for it; check the network and that adapter's timeouts"),
-    FAILURES_ARE_LOST("BSTP1671W", "port %s: bean %s has no transaction, so the wrapped adapter drops a message on "
-            + "which it fails; use a container-managed transaction, or set backoutThreshold and backoutRequeueQueue"),
-    NOT_RESCUED("BSTP1672E", "port %s: message %s failed without a transaction, no queue took a copy, and the wrapped "
-            + "adapter drops it; have it sent again, and give the bean a container-managed transaction");
+    MOVE_NOT_ATOMIC("BSTP1671W", "port %s: %s, so a crash during a move can leave a second copy on the backout or "
+            + "dead-letter queue; use a container-managed transaction and an XA requeueConnectionFactory");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 
@@ -32,7 +30,6 @@ enum DelegateMessage {
     }
 
     void log(Object... arguments) {
-        LOG.log(id.endsWith("E") ? Level.ERROR : Level.WARNING,
-                id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
+        LOG.log(Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
     }
 }

@@ -35,6 +35,7 @@ public final class DelegateSource {
     /** Failing messages whose count the port keeps. */
     private static final int REMEMBERED = 10_000;
     private static final String LOOKUP = "destinationLookup";
+    private static final String RA_MANAGED = "useRAManagedTransaction";
     private static final String USE_JNDI = "useJNDI";
     private static final String SOURCE = AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES.name();
 
@@ -67,6 +68,10 @@ public final class DelegateSource {
 
     /** Warns of, or refuses, provider settings that defeat the port's. */
     void check(String port, ActivationSpec spec, PortSettings portSettings) {
+        if (acknowledgesFailures() && Boolean.parseBoolean(new BeanProperties(spec, SOURCE).get(RA_MANAGED))) {
+            throw new InvalidPropertyException(RA_MANAGED, "true",
+                    "false, or ActiveMQ's adapter acknowledges a message on which the bean fails");
+        }
         String sessions = String.valueOf(portSettings.maximumSessions());
         if (provider.sessions().isEmpty()) {
             DelegateMessage.SESSIONS_NOT_PASSED.log(port, sessions, settings.adapter().adapterClass());
@@ -109,7 +114,7 @@ public final class DelegateSource {
         return provider.comesAgainWithoutTransaction();
     }
 
-    /** Whether the provider is known to drop a message after a bean without transaction has thrown. */
+    /** Whether the provider acknowledges a failed delivery, unless its XAResource is in a branch. */
     boolean acknowledgesFailures() {
         return provider == Provider.ACTIVEMQ;
     }
@@ -117,6 +122,11 @@ public final class DelegateSource {
     /** Returns the lock to hold while the adapter activates an endpoint. */
     Object activationLock(DelegateAdapters adapters, ResourceAdapter adapter) {
         return provider.activatesConcurrently() ? this : adapters.lockOf(adapter);
+    }
+
+    /** Whether the provider's sessions show that they are in the server's transaction. OpenMQ's do not. */
+    boolean showsEnlistment() {
+        return provider == Provider.ACTIVEMQ || provider == Provider.ARTEMIS;
     }
 
     /** How the provider's factory must be used. */

@@ -54,9 +54,9 @@ enum Provider {
         return this != OPENMQ;
     }
 
-    /** ActiveMQ's adapter acknowledges before a bean without transaction sees the message. */
+    /** On ActiveMQ only because the port runs a branch of its own around such a delivery. */
     boolean comesAgainWithoutTransaction() {
-        return this == ARTEMIS || this == OPENMQ || this == IBM;
+        return this != OTHER;
     }
 
     /**

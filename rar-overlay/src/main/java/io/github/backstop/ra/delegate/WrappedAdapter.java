@@ -3,9 +3,11 @@ package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
+import io.github.backstop.port.PortWork;
 import io.github.backstop.port.policy.PendingRejections;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.overlay.BackoutRequeue;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
@@ -27,6 +29,7 @@ public final class WrappedAdapter implements Delegate {
     private final DelegateSource source;
     private final DelegateAdapters adapters;
     private final GatedEndpointFactory factory;
+    private final PortWork work;
     private final PendingRejections rejected = new PendingRejections();
 
     // the port calls from one thread at a time, but not always from the same one
@@ -40,10 +43,17 @@ public final class WrappedAdapter implements Delegate {
      */
     public WrappedAdapter(String port, String bean, DelegateSource source, DelegateAdapters adapters,
                           GatedEndpointFactory factory) {
+        this(port, bean, source, adapters, factory, Runnable::run);
+    }
+
+    /** @param work runs checks that a start must not wait for */
+    public WrappedAdapter(String port, String bean, DelegateSource source, DelegateAdapters adapters,
+                          GatedEndpointFactory factory, PortWork work) {
         origin = new JmsRequeue.Origin(port, bean, source.destination(), source.comesAgainWithoutTransaction());
         this.source = source;
         this.adapters = adapters;
         this.factory = factory;
+        this.work = work;
     }
 
     @Override
@@ -51,7 +61,11 @@ public final class WrappedAdapter implements Delegate {
         ResourceAdapter adapter = source.adapter(adapters);
         ActivationSpec spec = source.activationSpec(adapter, activation.settings());
         source.check(origin.port(), spec, activation.settings());
-        factory.requeueWith(rescuing(requeue(activation), activation.settings()));
+        factory.requeueWith(requeue(activation));
+        boolean transacted = factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE);
+        if (!transacted && source.acknowledgesFailures()) {
+            factory.runOwnBranches();
+        }
         synchronized (source.activationLock(adapters, adapter)) {
             ContextLoader.callAs(adapter.getClass(), () -> {
                 adapter.endpointActivation(factory, spec);
@@ -59,17 +73,23 @@ public final class WrappedAdapter implements Delegate {
             });
         }
         active = new Active(adapter, spec);
+        if (JmsRequeue.isWanted(activation.settings()) && JmsRequeue.needsConnection(activation.settings())) {
+            warnUnlessMovesAreAtomic(transacted);
+        }
     }
 
-    private BackoutRequeue rescuing(BackoutRequeue requeue, PortSettings settings) throws NoSuchMethodException {
-        if (!source.acknowledgesFailures()) {
-            return requeue;
+    private void warnUnlessMovesAreAtomic(boolean transacted) {
+        if (!transacted) {
+            DelegateMessage.MOVE_NOT_ATOMIC.log(origin.port(),
+                    "bean " + origin.bean() + " has no container-managed transaction");
+        } else if (source.showsEnlistment()) {
+            try {
+                work.execute(new XaCheck(origin.port(), RequeueFactory.name(source.settings()),
+                        RequeueFactory.find(source.settings())));
+            } catch (RuntimeException noThread) {
+                AdapterMessage.PROVIDER_ERROR.debug(origin.port(), noThread); // the consumer runs all the same
+            }
         }
-        boolean hasQueue = JmsRequeue.isWanted(settings) && JmsRequeue.needsConnection(settings);
-        if (!hasQueue && !factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE)) {
-            DelegateMessage.FAILURES_ARE_LOST.log(origin.port(), origin.bean());
-        }
-        return new RescuingRequeue(origin.port(), requeue, hasQueue);
     }
 
     private BackoutRequeue requeue(Activation activation) {

@@ -47,14 +47,6 @@ public interface BackoutRequeue {
     /** A delivery has failed, and the port goes on after it. */
     void failed(FailedDelivery failure);
 
-    /** Whether the provider acknowledges a message even if a bean without a transaction fails on it. */
-    default boolean acknowledgesFailures() {
-        return false;
-    }
-
-    /** Saves a copy of a failed message that the provider is about to acknowledge, if there is a queue for it. */
-    default void rescue(Message message, String messageId) { }
-
     /** One attempt. */
     interface Move {
         /** Whether the delivery may be committed; if not it must be rolled back, or the message is lost. */

@@ -23,6 +23,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     private final Supplier<ListenerPort> port;
     private volatile BackoutRequeue requeue = BackoutRequeue.NONE;
     private volatile TransactionSynchronizationRegistry registry;
+    private volatile boolean ownBranches;
 
     /** @param port asked at each endpoint, as port and factory need each other */
     public GatedEndpointFactory(MessageEndpointFactory factory, Supplier<ListenerPort> port) {
@@ -35,7 +36,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
         checkGate();
         ObservedXaResource observed = ObservedXaResource.of(xaResource);
         try {
-            return observed(factory.createEndpoint(observed), observed);
+            return observed(factory.createEndpoint(forServer(observed)), observed);
         } catch (RuntimeException e) {
             throw notMade(e);
         }
@@ -46,14 +47,19 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
         checkGate();
         ObservedXaResource observed = ObservedXaResource.of(xaResource);
         try {
-            return observed(factory.createEndpoint(observed, timeout), observed);
+            return observed(factory.createEndpoint(forServer(observed), timeout), observed);
         } catch (RuntimeException e) {
             throw notMade(e);
         }
     }
 
+    private XAResource forServer(XAResource resource) {
+        return ownBranches ? null : resource;
+    }
+
     private GatedEndpoint observed(MessageEndpoint endpoint, ObservedXaResource resource) {
-        return new ObservedEndpoint(endpoint, resource, port.get(), this, requeue);
+        return new ObservedEndpoint(ownBranches && resource != null ? new OnePhaseEndpoint(endpoint, resource)
+                : endpoint, resource, port.get(), this, requeue);
     }
 
     /** Whatever the server throws: an endpoint that it did not make says nothing of message and consumer. */
@@ -65,6 +71,14 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     /** From now on these messages do not reach the bean; for one life of the consumer. */
     public void requeueWith(BackoutRequeue engine) {
         requeue = engine;
+    }
+
+    /**
+     * Makes new endpoints commit or roll back the adapter's XAResource themselves. Only for a bean without a container
+     * transaction, behind an adapter that would acknowledge a message on which the bean fails.
+     */
+    public void runOwnBranches() {
+        ownBranches = true;
     }
 
     /** Throws if the server cannot create a bean without a container transaction, and would not say so. */

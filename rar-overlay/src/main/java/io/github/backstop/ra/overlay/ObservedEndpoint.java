@@ -41,7 +41,6 @@ final class ObservedEndpoint implements GatedEndpoint {
     private boolean undone;    // the unit of work of a session without a transaction
     private boolean commitsEmpty; // IBM's client may have moved a message in a get that returned none
     private Throwable thrown;
-    private Message unreturnable; // null unless the provider acknowledges the message whatever happens
     private RollbackDiagnosis diagnosis; // null unless the bean has returned in a transaction
     private BackoutRequeue.Move move; // null unless the message was kept from the bean
     private Optional<FailedDelivery> failure = Optional.empty();
@@ -238,12 +237,8 @@ final class ObservedEndpoint implements GatedEndpoint {
             delivery.identifiedBy(JmsTraits.ifNeeded(messageId, message));
         }
         int number = delivery.number(messageId, count, redelivered);
-        if (!isInTransaction() && requeue.acknowledgesFailures()) {
-            unreturnable = message;
-            delivery.alreadyAcknowledged();
-        }
         // a first delivery has neither failed nor been rejected, whatever happened to an identical message
-        if (number == 1 || unreturnable != null || !requeue.isPoison(delivery.fingerprint().key(messageId), number)) {
+        if (number == 1 || !requeue.isPoison(delivery.fingerprint().key(messageId), number)) {
             late = !delivery.started(messageId, count, redelivered);
             if (late) {
                 forbidCommit();
@@ -334,10 +329,6 @@ final class ObservedEndpoint implements GatedEndpoint {
             if (failure.isPresent()) {
                 requeue.failed(failure.get());
             }
-            if (unreturnable != null && outcome == DeliveryOutcome.ROLLED_BACK) {
-                requeue.rescue(unreturnable, messageId);
-            }
-            unreturnable = null;
         } else {
             failure = ended.completed(DeliveryOutcome.HELD_BACK, null);
             move.ended(outcome);

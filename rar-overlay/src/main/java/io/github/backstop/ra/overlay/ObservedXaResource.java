@@ -33,6 +33,10 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         vetoed = true;
     }
 
+    boolean isVetoed() {
+        return vetoed;
+    }
+
     /** The delivery hears of a timeout before its message is available again, perhaps twice. Null ends the watch. */
     void watchForTimeout(Delivery delivery) {
         running = delivery;

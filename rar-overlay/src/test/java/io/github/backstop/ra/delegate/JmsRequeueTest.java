@@ -17,7 +17,6 @@ import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.ra.overlay.BackoutRequeue;
-import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.requeue.AnsweredSend;
 import io.github.backstop.requeue.FakeProvider;
 import io.github.backstop.requeue.MessageCopy;
@@ -240,20 +239,5 @@ class JmsRequeueTest {
             requeue.move(message(DeliveryMode.PERSISTENT, Map.of()), 2).ended(DeliveryOutcome.ROLLED_BACK);
         }
         assertThat(stoppedBy()).isEqualTo(StoppedBy.CONSUMER_FAILED);
-    }
-
-    @Test
-    void aMessageThatWillNotComeAgainIsMovedAtOnceOrItsLossIsLogged() {
-        BackoutRequeue requeue = new RescuingRequeue("requeued",
-                requeue(AnsweredSend.WAITS, Map.of("backoutRequeueQueue", "BOQ")), true);
-        requeue.rescue(message(DeliveryMode.PERSISTENT, Map.of()), "ID:1");
-        assertThat(provider.sent).extracting(sent -> sent.get("backstop_failures")).containsExactly(1);
-
-        provider.full.add("BOQ");
-        try (AdapterLog log = new AdapterLog()) {
-            requeue.rescue(message(DeliveryMode.PERSISTENT, Map.of()), "ID:2");
-            assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP1672E") && line.contains("ID:2"));
-        }
-        assertThat(stoppedBy()).isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
     }
 }

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.BackstopResourceAdapter;
+import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.requeue.FakeProvider;
 import jakarta.resource.spi.ActivationSpec;
@@ -116,5 +119,24 @@ class ProviderLimitTest {
         assertThat(log.lines()).hasSize(2).allSatisfy(line -> assertThat(line).startsWith("BSTP0162W")
                 .contains("max-delivery-attempts=10, unless").contains("drops the message"));
         assertThat(log.lines().get(1)).contains("nobody answers");
+    }
+
+    /** ActiveMQ's, when its adapter ends transactions itself. */
+    public static final class SelfManagedSpec extends FakeActivationSpec {
+        public String getUseRAManagedTransaction() {
+            return "true";
+        }
+    }
+
+    @Test
+    void activeMqsOwnTransactionsAreRefusedBecauseTheyNeverRollBack() {
+        BackstopActivationSpec ours = new BackstopActivationSpec();
+        ours.setDestination("Q");
+        ours.setDelegateClass("org.apache.activemq.ra.ActiveMQResourceAdapter");
+        DelegateSource source = new DelegateSource(ActivationConfig.of(ours, new BackstopResourceAdapter()));
+
+        source.check("limited", new FakeActivationSpec(), PortSettings.defaults());
+        assertThatThrownBy(() -> source.check("limited", new SelfManagedSpec(), PortSettings.defaults()))
+                .hasMessageStartingWith("useRAManagedTransaction=true is not allowed");
     }
 }

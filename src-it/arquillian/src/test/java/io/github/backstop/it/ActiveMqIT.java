@@ -22,12 +22,6 @@ class ActiveMqIT extends WrappedContract {
         return "ActiveMQ.DLQ";
     }
 
-    /** Its adapter acknowledges a message before a bean without transaction sees it, and does not bring it again. */
-    @Override
-    boolean redeliversWithoutTransaction() {
-        return false;
-    }
-
     /** Its broker counts one delivery for a consumer that closed, however many there were. */
     @Override
     int deliveriesAfterANewDeployment() {

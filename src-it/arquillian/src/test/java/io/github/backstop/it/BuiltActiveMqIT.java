@@ -24,12 +24,6 @@ class BuiltActiveMqIT extends ProviderContract {
 
     /** As {@link ActiveMqIT}. */
     @Override
-    boolean redeliversWithoutTransaction() {
-        return false;
-    }
-
-    /** As {@link ActiveMqIT}. */
-    @Override
     int deliveriesAfterANewDeployment() {
         return 2;
     }

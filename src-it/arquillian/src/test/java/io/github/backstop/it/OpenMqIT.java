@@ -21,4 +21,9 @@ class OpenMqIT extends WrappedContract {
     String providersDeadLetters() {
         return "mq.sys.dmq";
     }
+
+    @Override
+    boolean showsEnlistment() {
+        return false;
+    }
 }

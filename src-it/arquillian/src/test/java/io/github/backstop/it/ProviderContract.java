@@ -35,11 +35,6 @@ abstract class ProviderContract {
     /** How a message on the dead-letter queue shows the reason code, as name=value. */
     abstract String reason(int code);
 
-    /** Whether the provider delivers a persistent message again after a bean without transaction threw. */
-    boolean redeliversWithoutTransaction() {
-        return true;
-    }
-
     /** Whether the port moves what has failed too often; else its provider does, and the port does not count it. */
     boolean thePortMoves() {
         return true;
@@ -302,9 +297,6 @@ abstract class ProviderContract {
 
         assertThat(Book.deliveriesOf("UNMANAGED.REJECTS", "reject this")).isEqualTo(1);
         soon().untilAsserted(() -> assertThat(texts("UNMANAGED.REJECTS.BOQ")).containsExactly("reject this"));
-        if (!redeliversWithoutTransaction()) {
-            assertThat(port.text("LastFailure")).contains("does not deliver the message again");
-        }
     }
 
     @ParameterizedTest
@@ -315,7 +307,7 @@ abstract class ProviderContract {
         soon().until(() -> Book.deliveriesOf(queue, "good") == 1);
         soon().untilAsserted(() -> assertThat(texts(queue)).isEmpty());
 
-        assertThat(Book.deliveriesOf(queue, "throw")).isEqualTo(redeliversWithoutTransaction() ? 3 : 1);
+        assertThat(Book.deliveriesOf(queue, "throw")).isEqualTo(3);
         assertThat(texts(queue + ".BOQ")).containsExactly("throw");
     }
 }

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +62,38 @@ abstract class WrappedContract extends ProviderContract {
     @Override
     String reason(int code) {
         return "backstop_reason=" + code;
+    }
+
+    /** Whether the provider's sessions show that their factory has no XA. */
+    boolean showsEnlistment() {
+        return true;
+    }
+
+    @Test
+    void aPortWhoseMovesAreNotAtomicWarnsAtItsStart() {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger("io.github.backstop.ra");
+        log.setFilter(line -> !String.valueOf(line.getMessage()).startsWith("BSTP1671W")
+                || warnings.add(line.getMessage()));
+        try {
+            List.of("TELLS", "UNMANAGED", "WITHOUT.XA").forEach(WrappedContract::restart);
+            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(warnings)
+                    .filteredOn(line -> line.contains("WITHOUT.XA") && line.contains("does not use XA"))
+                    .matches(lines -> lines.isEmpty() != showsEnlistment()));
+            assertThat(warnings).anyMatch(line -> line.contains("UNMANAGED") && line.contains("has no container"))
+                    .noneMatch(line -> line.contains("TELLS"));
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    private static void restart(String name) {
+        PortByJmx port = new PortByJmx(name);
+        TestQueues.awaitStarted(port);
+        port.stop();
+        await().atMost(Duration.ofSeconds(30)).until(() -> port.state().equals("STOPPED"));
+        port.start();
+        TestQueues.awaitStarted(port);
     }
 
     @Test
