@@ -11,7 +11,7 @@ enum LadderMessage {
             + "apply; add the stanza to change them"),
     NO_EFFECT("BSTP1450I", Level.INFO, "Broker stanza of qm.ini: %s has no effect here, as %s; it can be left out"),
     BLOCKED("BSTP1451W", Level.WARNING, "queue %s of the broker is blocked by message %s: %s; tried %d times so far. "
-            + "Mend that, or give the queue manager a dead-letter queue that takes the message; else it is tried again"),
+            + "Fix the cause, or set a dead-letter queue that accepts the message; until then it is retried"),
     GOES_ON("BSTP1452I", Level.INFO, "queue %s of the broker goes on, after %d trials in vain"),
     INPUT_BURIED("BSTP1453W", Level.WARNING, "queue %s of the broker: message %s is put on the dead-letter queue with "
             + "reason %d, as %s"),

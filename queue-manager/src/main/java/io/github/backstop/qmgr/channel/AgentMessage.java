@@ -9,7 +9,7 @@ import java.lang.System.Logger.Level;
 enum AgentMessage {
     RUNNING("BSTP1301I", Level.INFO, "channel %s to queue manager %s runs"),
     RETRIES("BSTP1302W", Level.WARNING, "channel %s: %s; it is tried again in %d seconds"),
-    STOPS("BSTP1303E", Level.ERROR, "channel %s stops: %s; mend that, then START CHANNEL"),
+    STOPS("BSTP1303E", Level.ERROR, "channel %s stops: %s; fix the cause, then START CHANNEL"),
     LET_IN("BSTP1304I", Level.INFO, "channel %s from queue manager %s at %s runs"),
     REFUSED("BSTP1305W", Level.WARNING, "channel %s from queue manager %s at %s was not let in: reason %d, %s"),
     DEAD_LETTER("BSTP1306W", Level.WARNING, "channel %s: a message for queue %s at %s went to the dead-letter queue "

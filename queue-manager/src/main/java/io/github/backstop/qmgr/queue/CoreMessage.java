@@ -45,7 +45,7 @@ public enum CoreMessage {
     NOBODY_FROM_ELSEWHERE("BSTP1036W", Level.WARNING, "clients on other machines are refused: %s would let everybody "
             + "in; set CONNAUTH to an AUTHINFO object that asks for passwords, or ask for it by name (insecure, "
             + "--insecure)"),
-    USERS_UNREADABLE("BSTP1033E", Level.ERROR, "the users stay as they were: %s; mend the file and refresh security"),
+    USERS_UNREADABLE("BSTP1033E", Level.ERROR, "the users stay as they were: %s; fix the file and refresh security"),
     EVENT_LOST("BSTP1510W", Level.WARNING, "a queue depth event of %s was discarded: the put to "
             + "SYSTEM.ADMIN.PERFM.EVENT failed with reason %d; define that queue, make room on it and allow puts"),
     NO_USERS("BSTP1512W", Level.WARNING, "users file %s has no users, and without any nobody is checked; add a line "

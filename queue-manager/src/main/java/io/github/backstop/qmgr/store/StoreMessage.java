@@ -9,7 +9,7 @@ import java.lang.System.Logger.Level;
 enum StoreMessage {
     OPENED("BSTP1101I", Level.INFO, "store %s opened: %d entries, %d prepared branches"),
     FAILED("BSTP1102E", Level.ERROR, "store %s: writing failed, %s; persistent messages are refused with reason %d, "
-            + "and it is tried again every second; mend the disk or make room"),
+            + "and it is tried again every second; fix the disk or free some space"),
     BACK("BSTP1103I", Level.INFO, "store %s works again; what had been accepted is all there"),
     NO_ROOM("BSTP1104W", Level.WARNING, "store %s: less than %d MB are free on the disk and in its files; "
             + "persistent messages are refused with reason 2192 until messages were got or there is more; gets go on"),

@@ -26,7 +26,7 @@ public enum PortMessage {
     STATE_NOT_KEPT("BSTP0029W", "its state could not be kept in %s: %s; after a restart it starts as it was kept "
             + "before, or as initialState says; let the server's user write there"),
     STATE_NOT_READ("BSTP0030W", "how it was left could not be read from %s: %s; it starts as initialState says; "
-            + "mend or delete the file"),
+            + "fix or delete the file"),
     HALF_OPEN("BSTP0031I", "half open on %s: %s; nothing to do"),
     PROBED("BSTP0032I", "started again on %s, as a message was processed (halfOpenAfter)"),
     STOPPED_BY_MEMBER("BSTP0033W", "stopped with its cluster (stopScope=CLUSTER), as %s; messages stay on the queue; "

@@ -18,7 +18,7 @@ final class Refusal {
         PropertyDefinition<?> need = EngineChoice.needsOwnConsumer(settings).orElse(null);
         if (need != null && (situation.isWrapped() || situation.isNonAsf()
                 || settings.engine() == RequeueEngine.IBM)) {
-            return need.name() + " needs the port's own connection consumer, which there is none with "
+            return need.name() + " needs the port's own connection consumer, which is not available with "
                     + (situation.isWrapped() ? "a wrapped adapter" : situation.isNonAsf() ? "nonASFTimeout"
                     : "engine=IBM") + ".";
         }
