@@ -43,6 +43,26 @@ class DoctorTest {
     }
 
     @Test
+    void theQuickStartHasADeadLetterQueue() throws IOException {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1")
+                .mqscFile(Path.of("../distribution/src/dist/setup/queues.mqsc")).start()) {
+            // what remains is on purpose: no TLS, and a poison message stops the port
+            assertThat(CommandRun.on(mq, "doctor ORDERS --maximum-retries 3").out())
+                    .contains("OK      dead-letter queue DEAD.LETTERS", "WARNING TLS", "stops the port",
+                            "Errors: 0, warnings: 2");
+        }
+    }
+
+    @Test
+    void saysWhenItAssumesMaximumRetries() {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).start()) {
+            assertThat(CommandRun.on(mq, "doctor IN").out()).contains("assuming maximumRetries=0", "--maximum-retries");
+            assertThat(CommandRun.on(mq, "doctor IN --maximum-retries 0").out()).contains("maximumRetries=0")
+                    .doesNotContain("assuming");
+        }
+    }
+
+    @Test
     void playsTheScenariosAndLeavesNothingBehind() {
         try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).start()) {
             CommandRun run = CommandRun.on(mq, "doctor --scratch IN,BOQ");

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -92,7 +92,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private void check(MQQueueManager manager, Map<String, String> properties, Mqsc mqsc)
             throws MQException, IOException, InterruptedException {
         report(ConnectionChecks.tls(properties, mqsc));
-        new QueueChecks(manager, mqsc, this::report).run(queues, Objects.requireNonNullElse(maximumRetries, 0));
+        new QueueChecks(manager, mqsc, this::report).run(queues, Optional.ofNullable(maximumRetries));
         if (scratch != null) {
             // the port logs each staged failure, which would bury the findings
             Logger log = Logger.getLogger("io.github.backstop");

@@ -30,7 +30,7 @@ final class QueueChecks {
         this.report = report;
     }
 
-    void run(List<String> inputQueues, int maximumRetries) throws MQException {
+    void run(List<String> inputQueues, Optional<Integer> maximumRetries) throws MQException {
         String deadLetterQueue = manager.getAttributeString(CMQC.MQCA_DEAD_LETTER_Q_NAME, CMQC.MQ_Q_NAME_LENGTH)
                 .strip();
         for (String name : inputQueues) {
@@ -60,7 +60,8 @@ final class QueueChecks {
         }
     }
 
-    private static Finding threshold(String subject, QueueAttributes queue, int maximumRetries) {
+    private static Finding threshold(String subject, QueueAttributes queue, Optional<Integer> givenRetries) {
+        int maximumRetries = givenRetries.orElse(0);
         int threshold = queue.threshold();
         if (threshold > 0 && (maximumRetries < 0 || threshold < maximumRetries)) {
             return Finding.ok(subject, "BOTHRESH(" + threshold + ") moves a poison message and the port keeps running");
@@ -69,14 +70,15 @@ final class QueueChecks {
             return Finding.error(subject, "with BOTHRESH(0) and maximumRetries=-1 a poison message is redelivered "
                     + "forever", queue.alter("BOTHRESH(3)"));
         }
-        String text = "with BOTHRESH(" + threshold + ") and maximumRetries=" + maximumRetries
+        String text = (givenRetries.isPresent() ? ""
+                : "assuming maximumRetries=0 (pass the port's value with --maximum-retries N): ")
+                + "with BOTHRESH(" + threshold + ") and maximumRetries=" + maximumRetries
                 + " a poison message stops the port; to move it instead, ";
         if (maximumRetries > 1) {
             return Finding.warning(subject, text + "set BOTHRESH below that",
                     queue.alter("BOTHRESH(" + (maximumRetries - 1) + ")"));
         }
-        text += "give the port maximumRetries=" + ((threshold == 0 ? 3 : threshold) + 1)
-                + " (pass its actual value as --maximum-retries)";
+        text += "give the port maximumRetries=" + ((threshold == 0 ? 3 : threshold) + 1);
         return threshold == 0 ? Finding.warning(subject, text, queue.alter("BOTHRESH(3)"))
                 : Finding.warning(subject, text);
     }
