@@ -34,6 +34,8 @@ public final class CommandTree {
                 .exitCodeList(CommandLine.Model.UsageMessageSpec.keyValuesMap("0:Done", "1:Refused or failed",
                         "2:Invalid command line", "3:Not authenticated", "4:Console or queue manager not reachable"))
                 .footer("%nRun '" + name + " COMMAND --help' for the options of a command.");
+        spec.usageMessage().commandListHeading("").sectionMap()
+                .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::commandList);
         root = new CommandLine(spec);
         for (Verb verb : Verb.values()) {
             root.addSubcommand(new OperatorCommand(verb, in, () -> rawOut, environment, prompt).spec());

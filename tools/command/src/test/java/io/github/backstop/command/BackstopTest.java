@@ -20,6 +20,13 @@ class BackstopTest {
     }
 
     @Test
+    void helpListsEveryCommandUnderATask() {
+        assertThat(CommandRun.of("--help").out()).containsSubsequence("Watch, start and stop ports:", "  ports ",
+                "Find failed messages:", "  failure-groups ", "Set up and test:", "  doctor ", "Exit codes:")
+                .doesNotContain("Other commands", "Commands:");
+    }
+
+    @Test
     void completionKnowsCommandsAndOptions() {
         assertThat(CommandRun.of("completion").out()).contains("redrive-all", "--dry-run", "--scratch");
     }
