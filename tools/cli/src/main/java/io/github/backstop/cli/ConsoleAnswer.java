@@ -7,6 +7,8 @@ import java.net.URLDecoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An answer of the console. Its headers report progress, so the command can pass the body on without parsing it. */
@@ -35,6 +37,11 @@ final class ConsoleAnswer {
             }
         }
         return text;
+    }
+
+    /** Returns the first group of the pattern's first match in the body. */
+    Optional<String> find(Pattern pattern) throws IOException {
+        return pattern.matcher(text()).results().findFirst().map(match -> match.group(1));
     }
 
     boolean isRunning() {

@@ -3,7 +3,11 @@ package io.github.backstop.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import picocli.CommandLine.ParseResult;
 
 /** The requests of one command: its own, and those that find a message or wait for background work. */
@@ -11,6 +15,8 @@ final class Conversation {
 
     private static final long FIRST_PAUSE_MILLIS = 25;
     private static final long LONGEST_PAUSE_MILLIS = 1000;
+    /** Only the page's own total is followed by an offset; a search has a total too. */
+    private static final Pattern PAGE_TOTAL = Pattern.compile("\"total\":(\\d+),\"offset\":");
 
     private final Verb verb;
     private final ParseResult parsed;
@@ -32,7 +38,16 @@ final class Conversation {
     }
 
     /** Returns the answer to show. */
-    ConsoleAnswer run(ApiRequest request, byte[] body) throws IOException, InterruptedException {
+    ConsoleAnswer run(ApiRequest request, byte[] body) throws IOException, InterruptedException, UnknownGroupException {
+        Optional<String> group = VerbOption.GROUP.value(parsed);
+        if (group.isPresent()) {
+            ConsoleAnswer members = firstFailedMessage("group", group.get());
+            if (members.status() == 200 && members.find(PAGE_TOTAL).equals(Optional.of("0"))) {
+                // a queue that cannot be read may be the reason
+                members.notices().forEach(err::println);
+                throw new UnknownGroupException(group.get());
+            }
+        }
         if ((verb.startsJob() || verb == Verb.EXPORT_FAILED) && !parsed.hasMatchedPositional(0)) {
             // the console does not act on a search that is still running
             String matching = ApiRequest.matching(parsed);
@@ -58,6 +73,48 @@ final class Conversation {
         return poll(answer, verb.startsJob() ? "api/jobs/" + PercentCode.segment(answer.job()) : request.path());
     }
 
+    /** After a resend, counts the failures since it started. They may be any port's, so the exit code ignores them. */
+    void reportNewFailures(ConsoleAnswer job) throws IOException, InterruptedException {
+        boolean resend = (verb == Verb.JOB || (verb == Verb.RESEND_FAILED && waits()))
+                && jobField(job, "action").equals("RESEND") && jobField(job, "dryRun").equals("false");
+        if (!resend) {
+            return;
+        }
+        // failures are recorded to the millisecond
+        String since = Instant.parse(jobField(job, "started")).truncatedTo(ChronoUnit.MILLIS).toString();
+        String count = countFailuresSince(since);
+        if (count.isEmpty()) {
+            err.println("Could not check whether the resent messages failed again. Run failure-groups.");
+        } else if (count.equals("0")) {
+            err.println("No new failures are known yet. To check again, run: job " + job.job());
+        } else {
+            err.println(count + (count.equals("1") ? " message" : " messages") + " failed since this job started. "
+                    + "Check whether the resent messages failed again:");
+            err.println("  failed-messages --from " + since);
+        }
+    }
+
+    /** Returns an empty string if the console does not say. */
+    private String countFailuresSince(String since) throws InterruptedException {
+        try {
+            return firstFailedMessage("from", since).find(PAGE_TOTAL).orElse("");
+        } catch (IOException unreachable) {
+            return "";
+        }
+    }
+
+    private String jobField(ConsoleAnswer job, String name) throws IOException {
+        // only a string or a boolean, because a count in "targets" has a queue's name as its key
+        String inJson = "\"" + name + "\":(?:\"|(?=true|false))([^\",}]+)";
+        return job.find(Pattern.compile(json ? inJson : "(?m)^" + name + ": (.+)")).orElse("");
+    }
+
+    /** Asks for JSON, because the text form has no total. */
+    private ConsoleAnswer firstFailedMessage(String condition, String value) throws IOException, InterruptedException {
+        String path = Verb.FAILED_MESSAGES.path() + "?" + condition + "=" + PercentCode.segment(value) + "&most=1";
+        return poll(client.get(path, true), path, true);
+    }
+
     private ConsoleAnswer findElsewhere(String path, ConsoleAnswer notFound) throws IOException, InterruptedException {
         for (String place : List.of("BACKOUT", "DEAD_LETTER")) {
             ConsoleAnswer answer = client.get(path + (path.contains("?") ? "&" : "?") + "place=" + place, json);
@@ -75,6 +132,11 @@ final class Conversation {
         if (isSet("--wait") && !isSet(VerbOption.DRY_RUN.flag()) && first.status() == 200 && !first.hasOutcome()) {
             throw new UsageException("this console is too old for --wait; follow the redrive with redrive-state");
         }
+        return poll(first, path, json);
+    }
+
+    private ConsoleAnswer poll(ConsoleAnswer first, String path, boolean asJson)
+            throws IOException, InterruptedException {
         ConsoleAnswer answer = first;
         List<String> shown = List.of();
         for (long pause = FIRST_PAUSE_MILLIS; answer.isRunning(); pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
@@ -85,7 +147,7 @@ final class Conversation {
             }
             answer.text();
             Thread.sleep(pause);
-            answer = client.get(path, json);
+            answer = client.get(path, asJson);
         }
         return answer;
     }

@@ -94,8 +94,14 @@ final class OperatorCommand implements Callable<Integer> {
             if (request.streamed() && answer.status() == 200) {
                 return Download.copy(answer.body(), rawOut.get(), err, verb != Verb.DOWNLOAD);
             }
-            ExitCode code = report(console.url(), answer);
+            ExitCode code = report(console.url(), answer, json);
+            if (code == ExitCode.DONE) {
+                conversation.reportNewFailures(answer);
+            }
             return code == ExitCode.DONE && conversation.waits() && answer.isIncomplete() ? ExitCode.REFUSED : code;
+        } catch (UnknownGroupException unknown) {
+            err.println(unknown.getMessage());
+            return ExitCode.REFUSED;
         } catch (IOException unreachable) {
             err.println("no console answers at " + console.url() + ": " + unreachable);
             return ExitCode.UNREACHABLE;
@@ -110,17 +116,17 @@ final class OperatorCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode report(URI url, ConsoleAnswer answer) throws IOException {
+    private ExitCode report(URI url, ConsoleAnswer answer, boolean json) throws IOException {
         PrintWriter err = spec.commandLine().getErr();
         String text = answer.text().stripTrailing();
         return switch (answer.status()) {
             case 200 -> {
-                spec.commandLine().getOut().println(text);
+                spec.commandLine().getOut().println(json ? text : PortText.format(verb, text));
                 yield ExitCode.DONE;
             }
             case 401 -> {
-                err.println("the console at " + url + " does not let this user in: unknown, another password, or in "
-                        + "neither of the groups backstop-viewer and backstop-operator");
+                err.println("Login failed at " + url + ". Check the user name and the password, and that the user is "
+                        + "in the group backstop-viewer or backstop-operator.");
                 yield ExitCode.NOT_LOGGED_IN;
             }
             case 400, 403, 404, 409 -> {

@@ -195,6 +195,7 @@ class BackstopCommandTest {
     void aWrongPasswordIsNoLogin() throws Exception {
         Files.writeString(password, "wrong");
         assertThat(run("ports")).isEqualTo(ExitCode.NOT_LOGGED_IN);
+        assertThat(err.toString()).contains("Login failed", "Check the user name and the password");
         assertThat(run("stop", "LP")).isEqualTo(ExitCode.NOT_LOGGED_IN);
         assertThat(asked).containsExactly("GET /backstop/api/session");
     }

@@ -104,6 +104,102 @@ class IncidentCommandsTest {
         assertThat(out.size()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"resend-failed", "resend-failed --dry-run --json", "move-failed --target Q",
+        "delete-failed --confirm 0", "export-failed", "failed-messages"})
+    void anUnknownGroupIsRefusedBeforeAnythingIsDone(String command) {
+        replies.addAll(List.of(new Reply(200, "running", page(0).body()), page(0)));
+
+        assertThat(run(command + " --group nope")).isEqualTo(ExitCode.REFUSED);
+        assertThat(asked).hasSize(2).containsOnly("GET /api/failed-messages?group=nope&most=1");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("no failure group nope", "failure-groups");
+        assertThat(out.size()).isZero();
+    }
+
+    @Test
+    void aKnownGroupIsResent() {
+        replies.add(page(3));
+
+        assertThat(run("resend-failed --group g")).isEqualTo(ExitCode.DONE);
+        assertThat(asked).endsWith("POST /api/jobs/resend?group=g");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"resend-failed a, 9, 9 messages failed since", "resend-failed a --json, 1, 1 message failed since",
+        "job j1, 2, failed-messages --from 2026-01-02T03:04:05.678Z", "resend-failed a, 0, run: job j1"})
+    void aResendReportsTheFailuresSinceItStarted(String command, int failed, String note) {
+        Reply job = command.contains("--json") ? new Reply(200, "done",
+                "{\"action\":\"RESEND\",\"dryRun\":false,\"started\":\"2026-01-02T03:04:05.678999Z\"}")
+                : job("RESEND", false);
+        replies.addAll(List.of(job, page(failed)));
+
+        assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(asked).endsWith("GET /api/failed-messages?from=2026-01-02T03%3A04%3A05.678Z&most=1");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(note);
+        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(job.body());
+    }
+
+    @Test
+    void aResendSucceedsEvenIfNewFailuresCannotBeCounted() {
+        replies.addAll(List.of(job("RESEND", false), new Reply(500, "", "broken")));
+
+        assertThat(run("resend-failed a")).isEqualTo(ExitCode.DONE);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Could not check");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RESEND, true", "MOVE, false"})
+    void dryRunsAndMovesDoNotCountFailures(String action, boolean dryRun) {
+        replies.add(job(action, dryRun));
+
+        assertThat(run("job j1")).isEqualTo(ExitCode.DONE);
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void portsFitsEightyColumnsAndKeepsTheWholeMessageId() {
+        String id = "ID:" + "ab".repeat(24);
+        replies.add(new Reply(200, "", "name       state  stoppedBy  stateSince  destination  delivered  rolledBack  "
+                + "lastFailedMessageId  inputDepth  backoutDepth\n"
+                + "LP.ORDERS  STOPPED  POISON  2026-01-02T03:04:05.123456789Z  ORDERS  3  3  " + id + "  2  0\n"
+                + "lp/a b     STARTED  -       2026-01-02T03:04:06Z            A       70  0  -  -  -\n"));
+
+        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
+        assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly(
+                "PORT       STATE    SINCE                 QUEUE   WAITING  BACKOUT  DELIVERED",
+                "LP.ORDERS  STOPPED  2026-01-02T03:04:05Z  ORDERS  2        0        3",
+                "  stopped by: POISON", "  failed deliveries: 3", "  last failed message: " + id,
+                "lp/a b     STARTED  2026-01-02T03:04:06Z  A       -        -        70");
+    }
+
+    @Test
+    void showPrintsEachSettingOnce() {
+        replies.add(new Reply(200, "", """
+                state: STOPPED
+                stateSince: 2026-01-02T03:04:05.123456789Z
+                settings.maximumRetries: 3
+                stalled: false
+                settingsInForce:
+                name            value  source        meaning
+                maximumRetries  3      admin object  Failed deliveries that stop the port.
+                """));
+
+        assertThat(run("show LP")).isEqualTo(ExitCode.DONE);
+        assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly("state: STOPPED",
+                "stateSince: 2026-01-02T03:04:05Z", "stalled: false", "", "SETTING         VALUE  SOURCE",
+                "maximumRetries  3      admin object");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ports --json", "show LP --json"})
+    void jsonKeepsItsFractions(String command) {
+        String json = "{\"stateSince\":\"2026-01-02T03:04:05.123456789Z\"}";
+        replies.add(new Reply(200, "", json));
+
+        assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(json);
+    }
+
     @Test
     void messageLooksOnTheOtherQueuesUnlessAPlaceIsNamed() {
         replies.addAll(List.of(new Reply(404, "", "no"), new Reply(404, "", "no"), new Reply(409, "", "no BOQNAME")));
@@ -138,6 +234,15 @@ class IncidentCommandsTest {
     private ExitCode run(String command) {
         return new BackstopCommand(new ByteArrayInputStream("new body".getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out), new PrintStream(err), environment, null).run(command.split(" "));
+    }
+
+    private static Reply page(int total) {
+        return new Reply(200, "done", "{\"messages\":[],\"total\":" + total + ",\"offset\":0}");
+    }
+
+    private static Reply job(String action, boolean dryRun) {
+        return new Reply(200, "done", "id: j1\naction: " + action + "\ndryRun: " + dryRun
+                + "\nstarted: 2026-01-02T03:04:05.678999Z");
     }
 
     private static void reply(HttpExchange exchange, Reply reply) throws IOException {

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.cli;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Fits the console's text for {@code ports} and {@code show} to a terminal. Other text passes unchanged. */
+final class PortText {
+
+    private static final String EMPTY = "-";
+    /** A longer cell shifts the rest of its own row, instead of widening every row. */
+    private static final int WIDEST_COLUMN = 36;
+    private static final Pattern FRACTION = Pattern.compile("(?<=T\\d\\d:\\d\\d:\\d\\d)\\.\\d+(?=Z)");
+    private static final Pattern SETTING_LINE = Pattern.compile("(?m)^settings\\..*\\n(?:  .*\\n)*");
+    private static final String SETTINGS_TABLE = "\nsettingsInForce:\n";
+
+    private PortText() {
+    }
+
+    static String format(Verb verb, String text) {
+        if (verb == Verb.PORTS && text.startsWith("name  ")) {
+            return ports(parseTable(text));
+        }
+        return verb == Verb.SHOW && text.contains(SETTINGS_TABLE) ? port(text) : text;
+    }
+
+    private static String ports(List<Map<String, String>> ports) {
+        List<String> rows = table(List.of("PORT", "STATE", "SINCE", "QUEUE", "WAITING", "BACKOUT", "DELIVERED"),
+                ports.stream().map(port -> cells(port, "name", "state", "stateSince", "destination", "inputDepth",
+                        "backoutDepth", "delivered").stream().map(PortText::toSeconds).toList()).toList());
+        List<String> lines = new ArrayList<>(rows.subList(0, 1));
+        for (int i = 0; i < ports.size(); i++) {
+            lines.add(rows.get(i + 1));
+            addDetail(lines, "stopped by", ports.get(i).get("stoppedBy"));
+            addDetail(lines, "failed deliveries", ports.get(i).get("rolledBack"));
+            addDetail(lines, "last failed message", ports.get(i).get("lastFailedMessageId"));
+        }
+        return String.join("\n", lines);
+    }
+
+    private static void addDetail(List<String> lines, String label, String value) {
+        if (value != null && !value.equals(EMPTY) && !value.equals("0")) {
+            lines.add("  " + label + ": " + value);
+        }
+    }
+
+    private static String port(String text) {
+        int table = text.indexOf(SETTINGS_TABLE);
+        String state = toSeconds(SETTING_LINE.matcher(text.substring(0, table + 1)).replaceAll(""));
+        return state + "\n" + String.join("\n", table(List.of("SETTING", "VALUE", "SOURCE"),
+                parseTable(text.substring(table + SETTINGS_TABLE.length())).stream()
+                        .map(setting -> cells(setting, "name", "value", "source")).toList()));
+    }
+
+    private static String toSeconds(String text) {
+        return FRACTION.matcher(text).replaceAll("");
+    }
+
+    private static List<String> cells(Map<String, String> row, String... columns) {
+        return Stream.of(columns).map(column -> row.getOrDefault(column, EMPTY)).toList();
+    }
+
+    /** The console leaves no cell empty and collapses the spaces in each, so two spaces always end a cell. */
+    private static List<Map<String, String>> parseTable(String text) {
+        List<String[]> lines = text.lines().map(line -> line.split(" {2,}", -1)).toList();
+        String[] names = lines.get(0);
+        return lines.stream().skip(1).map(cells -> {
+            Map<String, String> row = new HashMap<>();
+            for (int i = 0; i < Math.min(names.length, cells.length); i++) {
+                row.put(names[i], cells[i]);
+            }
+            return row;
+        }).toList();
+    }
+
+    private static List<String> table(List<String> headings, List<List<String>> rows) {
+        List<List<String>> all = Stream.concat(Stream.of(headings), rows.stream()).toList();
+        int[] widths = IntStream.range(0, headings.size()).map(column -> all.stream()
+                .mapToInt(row -> row.get(column).length()).filter(width -> width <= WIDEST_COLUMN).max().orElse(0))
+                .toArray();
+        return all.stream().map(row -> {
+            StringBuilder line = new StringBuilder();
+            for (int column = 0; column < widths.length; column++) {
+                String cell = row.get(column);
+                line.append(cell).append(" ".repeat(Math.max(0, widths[column] - cell.length()) + 2));
+            }
+            return line.toString().stripTrailing();
+        }).toList();
+    }
+}
