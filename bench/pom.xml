@@ -25,6 +25,8 @@
     <bench.only>0,1,2,3,4,5,6,7,9,10,11</bench.only>
     <!-- of benchmark 0 -->
     <bench.parts>workloads,sessions,latency,idle</bench.parts>
+    <!-- Options of the application server's JVM, such as a profiler's agent. -->
+    <bench.server.jvm>-XX:+UseG1GC</bench.server.jvm>
     <bench.results>${project.build.directory}/results</bench.results>
   </properties>
 
@@ -204,6 +206,7 @@
                   <arguments>
                     <argument>-Dbench.archives=${project.build.directory}/archives</argument>
                     <argument>-Dbench.parts=${bench.parts}</argument>
+                    <argument>-Dbench.server.jvm=${bench.server.jvm}</argument>
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>io.github.backstop.bench.Bench</argument>

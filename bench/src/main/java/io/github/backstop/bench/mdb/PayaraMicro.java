@@ -42,7 +42,7 @@ final class PayaraMicro implements AutoCloseable {
         Files.writeString(directory.resolve("post.asadmin"), commands);
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms1g", "-Xmx1g"));
-        command.addAll(List.of(System.getProperty("bench.jvm", "-XX:+UseG1GC").split(" ")));
+        command.addAll(List.of(System.getProperty("bench.server.jvm", "-XX:+UseG1GC").split(" ")));
         command.addAll(List.of("-jar", ARCHIVES.resolve("payara-micro.jar").toString(), "--nocluster",
                 "--disablephonehome", "--rootDir", directory.resolve("root").toString(),
                 "--port", Integer.toString(port),
