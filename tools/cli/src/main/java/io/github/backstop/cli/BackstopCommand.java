@@ -10,6 +10,8 @@ import java.util.Map;
 /** {@code java -jar backstop-cli.jar --user alice stop LP.ORDERS}: the console's API from a command line. */
 public final class BackstopCommand {
 
+    static final String NAME = "backstop-cli";
+
     private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
@@ -36,7 +38,7 @@ public final class BackstopCommand {
     }
 
     ExitCode run(String... arguments) {
-        int code = new CommandTree("backstop-cli", in, environment, prompt).execute(out, err, arguments);
+        int code = new CommandTree(NAME, in, environment, prompt).execute(out, err, arguments);
         return Arrays.stream(ExitCode.values()).filter(known -> known.number() == code).findFirst().orElseThrow();
     }
 }

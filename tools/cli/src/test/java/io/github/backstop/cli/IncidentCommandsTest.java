@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -164,7 +165,7 @@ class IncidentCommandsTest {
                 + "LP.ORDERS  STOPPED  POISON  2026-01-02T03:04:05.123456789Z  ORDERS  3  3  " + id + "  2  0\n"
                 + "lp/a b     STARTED  -       2026-01-02T03:04:06Z            A       70  0  -  -  -\n"));
 
-        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
+        assertThat(runAsBackstop("ports")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly(
                 "PORT       STATE    SINCE                 QUEUE   WAITING  BACKOUT  DELIVERED",
                 "LP.ORDERS  STOPPED  2026-01-02T03:04:05Z  ORDERS  2        0        3",
@@ -184,7 +185,7 @@ class IncidentCommandsTest {
                 maximumRetries  3      admin object  Failed deliveries that stop the port.
                 """));
 
-        assertThat(run("show LP")).isEqualTo(ExitCode.DONE);
+        assertThat(runAsBackstop("show LP")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly("state: STOPPED",
                 "stateSince: 2026-01-02T03:04:05Z", "stalled: false", "", "SETTING         VALUE  SOURCE",
                 "maximumRetries  3      admin object");
@@ -196,8 +197,22 @@ class IncidentCommandsTest {
         String json = "{\"stateSince\":\"2026-01-02T03:04:05.123456789Z\"}";
         replies.add(new Reply(200, "", json));
 
-        assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(runAsBackstop(command)).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(json);
+    }
+
+    @Test
+    void theReleasedJarKeepsTheConsolesColumns() {
+        String table = "name       state    stoppedBy\nLP.ORDERS  STOPPED  POISON";
+        replies.add(new Reply(200, "", table));
+
+        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
+        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(table);
+    }
+
+    private int runAsBackstop(String command) {
+        return new CommandTree("backstop", InputStream.nullInputStream(), environment, null)
+                .execute(new PrintStream(out), new PrintStream(err), command.split(" "));
     }
 
     @Test
