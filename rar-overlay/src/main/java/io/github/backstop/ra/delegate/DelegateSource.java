@@ -129,6 +129,11 @@ public final class DelegateSource {
         return provider == Provider.ACTIVEMQ || provider == Provider.ARTEMIS;
     }
 
+    /** IBM's JMS browser moves a message that it meets at BOTHRESH, also the one that has stopped the port. */
+    boolean movesWhileBrowsing() {
+        return provider == Provider.IBM;
+    }
+
     /** How the provider's factory must be used. */
     AnsweredSend sending() {
         return provider.sending();

@@ -45,7 +45,7 @@ public final class JmsQueueProbe implements QueueProbe {
     private Optional<JmsPlace> input() {
         try {
             return RequeueFactory.findIfThereIsOne(source.settings()).isEmpty() || source.isOnTopic()
-                    ? Optional.empty() : Optional.of(places.of(MessagePlace.INPUT));
+                    || source.movesWhileBrowsing() ? Optional.empty() : Optional.of(places.of(MessagePlace.INPUT));
         } catch (JMSException e) {
             throw new MessageRefusedException("the provider refused: " + e.getMessage());
         }

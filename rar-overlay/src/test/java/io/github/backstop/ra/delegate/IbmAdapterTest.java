@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.jakarta.connector.ResourceAdapterImpl;
 import com.ibm.mq.jakarta.connector.inbound.ActivationSpecImpl;
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.mq.jakarta.jms.MQQueue;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenQueueSample;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
@@ -109,6 +112,24 @@ class IbmAdapterTest {
         queueManager.mqsc("ALTER QLOCAL(IN) BOTHRESH(4)");
         port.start();
         Ports.awaitState("ibm", "STARTED");
+    }
+
+    @Test
+    void theDepthWatchDoesNotBrowseTheInputQueue() throws Exception {
+        queueManager.mqsc("DEFINE QLOCAL(BOQ)");
+        MQConnectionFactory factory = new MQConnectionFactory();
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
+        spec.setBackoutThreshold("2");
+        spec.setBackoutRequeueQueue("BOQ");
+        spec.setRequeueConnectionFactory("jms/mq");
+        try (TestNaming naming = TestNaming.open()) {
+            naming.bind("jms/mq", factory);
+            ListenerPortMXBean port = activate();
+
+            await().atMost(Duration.ofSeconds(60)).until(() -> !port.getWatchedQueues().isEmpty());
+            assertThat(port.getWatchedQueues()).extracting(OpenQueueSample::getQueue).containsExactly("BOQ");
+        }
     }
 
     @Test
