@@ -93,7 +93,7 @@ def command_line(tree: Path, name: str, jar: str, program: str) -> set[str]:
     start = [*JAVA, "-cp", str(module(tree, name) / "target" / jar), f"io.github.backstop.{program}"]
     usage = output(*start, "--help")
     commands = set(re.findall(r"^  ([a-z][a-z-]+)(?: [A-Z]|  )", usage, re.MULTILINE))
-    if "Commands:" in usage:
+    if re.match(r"Usage: .*\bCOMMAND\b", usage):  # picocli lists the flags of a command only in its own help
         usage += "".join(output(*start, command, "--help") for command in commands)
     return flags(program, usage) | {f"command {program} {command}" for command in commands}
 
