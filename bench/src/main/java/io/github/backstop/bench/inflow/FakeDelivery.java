@@ -37,8 +37,10 @@ public class FakeDelivery {
     @Param({"false", "true"})
     public boolean fresh;
 
-    private final Message[] messages = IntStream.range(0, MESSAGES).mapToObj(NumberedMessage::new)
-            .toArray(Message[]::new);
+    /** IBM MQ's ids need not be unique, so the port also takes a fingerprint of such a message. */
+    boolean ibmIds;
+
+    private Message[] messages;
     private final Logger quiet = Logger.getLogger("io.github.backstop");
     private final NoResource resource = new NoResource();
     private int next;
@@ -58,6 +60,8 @@ public class FakeDelivery {
     @Setup
     public void activate() throws ResourceException, InterruptedException {
         quiet.setLevel(Level.OFF); // the port's life is no news here
+        messages = IntStream.range(0, MESSAGES).mapToObj(number -> new NumberedMessage(number, ibmIds))
+                .toArray(Message[]::new);
         MessageListener bean = message -> seen++;
         if (port) {
             BackstopActivationSpec spec = new BackstopActivationSpec();

@@ -8,8 +8,9 @@ final class NumberedMessage extends ActiveMQMessage {
 
     private final String id;
 
-    NumberedMessage(int number) {
-        id = String.format("ID:414d5120514d3120202020202020202000000000%08x", number);
+    NumberedMessage(int number, boolean ibmId) {
+        id = String.format(ibmId ? "ID:414d5120514d3120202020202020202000000000%08x"
+                : "ID:broker-40001-1760000000000-1:1:1:1:%d", number);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,19 +18,27 @@ class OverlayAllocationTest {
     /** Until the compiler, which has threads of its own, has done its work. */
     private static final int MOST_ROUNDS = 2_000;
     private static final long BYTES = 200;
+    private static final long FINGERPRINT_BYTES = 500;
 
     @ParameterizedTest(name = "an endpoint for each delivery: {0}")
     @ValueSource(booleans = {false, true})
     void aDeliveryBehindAPortAllocatesAtMost200BytesMore(boolean fresh) throws Exception {
-        long bare = least(false, fresh, 0);
-        assertThat(least(true, fresh, bare + BYTES) - bare).isLessThanOrEqualTo(BYTES);
+        long bare = least(false, fresh, false, 0);
+        assertThat(least(true, fresh, false, bare + BYTES) - bare).isLessThanOrEqualTo(BYTES);
+    }
+
+    @Test
+    void theFingerprintOfAnEmptyIbmMqMessageAddsAtMost500Bytes() throws Exception {
+        long limit = least(false, false, true, 0) + BYTES + FINGERPRINT_BYTES;
+        assertThat(least(true, false, true, limit)).isLessThanOrEqualTo(limit);
     }
 
     /** @param enough ends the search */
-    private static long least(boolean port, boolean fresh, long enough) throws Exception {
+    private static long least(boolean port, boolean fresh, boolean ibmIds, long enough) throws Exception {
         FakeDelivery delivery = new FakeDelivery();
         delivery.port = port;
         delivery.fresh = fresh;
+        delivery.ibmIds = ibmIds;
         delivery.activate();
         try {
             long least = Long.MAX_VALUE;
