@@ -65,8 +65,8 @@ public record JobPage(Visit visit, JobStatus status, long newFailures) {
 
     /** Resent messages may fail again after the job has ended, so its page keeps refreshing for a while. */
     public boolean isLive() {
-        return isRunning() || isResend(status)
-                && status.ended().filter(end -> end.plus(WATCH_AFTER_RESEND).isAfter(Instant.now())).isPresent();
+        return isRunning() || (isResend(status)
+                && status.ended().filter(end -> end.plus(WATCH_AFTER_RESEND).isAfter(Instant.now())).isPresent());
     }
 
     public String href() {
