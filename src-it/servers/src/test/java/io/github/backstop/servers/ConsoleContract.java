@@ -52,7 +52,11 @@ abstract class ConsoleContract extends DeadLettersContract {
         Files.createFile(ledger);
         assertThat(operator.run("resend-failed --dry-run --group " + outage)).contains("done: 3");
         assertThat(queues.depth("INVOICES.BOQ")).isEqualTo(5);
-        assertThat(operator.run("resend-failed --group " + outage)).contains("state: DONE", "done: 3");
+        assertThat(operator.attempt("resend-failed --group 0123456789abcdef").exitCode()).isEqualTo(1);
+        ConsoleAccess.Result resent = operator.attempt("resend-failed --group " + outage);
+        assertThat(resent.exitCode()).as(resent.err()).isZero();
+        assertThat(resent.out()).contains("state: DONE", "done: 3");
+        assertThat(resent.err()).contains("No new failures are known yet");
         await().atMost(LONGEST).until(() -> operator.json("api/ports/LP.INVOICES").getInt("committed") == 3
                 && queues.depth("INVOICES") == 0);
         assertThat(queues.texts("INVOICES.BOQ")).containsExactlyInAnyOrder("throw 1", "throw 2");
