@@ -48,6 +48,8 @@ public class FakeDelivery {
     private Inflow inflow;
     private MessageEndpointFactory factory;
     private MessageEndpoint kept;
+    /** Otherwise the compiler removes the stub's endpoint in the bare case alone, and the port is charged for it. */
+    private MessageEndpoint released;
 
     private static Method onMessage() {
         try {
@@ -95,6 +97,7 @@ public class FakeDelivery {
         endpoint.afterDelivery();
         if (fresh) {
             endpoint.release();
+            released = endpoint;
         }
     }
 }
