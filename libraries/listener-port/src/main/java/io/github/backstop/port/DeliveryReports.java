@@ -82,7 +82,9 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         if (undeployed) {
             notices.write(PortMessage.ROLLED_BACK_BY_UNDEPLOYMENT, delivery.messageId, delivery.messageId);
         }
-        failure.ifPresent(failed -> logRetry(failed, delivery.activation));
+        if (failure.isPresent()) { // a lambda would be allocated for every delivery
+            logRetry(failure.get(), delivery.activation);
+        }
         return failure;
     }
 

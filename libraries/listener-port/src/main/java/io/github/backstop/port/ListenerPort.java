@@ -446,7 +446,12 @@ public final class ListenerPort implements AutoCloseable {
     }
 
     void refuseRejection(Delivery delivery, String why) {
-        guarded.read(() -> delivery.rejectionRefused = why);
+        guarded.lock();
+        try {
+            delivery.rejectionRefused = why;
+        } finally {
+            guarded.unlock();
+        }
     }
 
     int deliveryNumber(String messageId, int providerCount) {
