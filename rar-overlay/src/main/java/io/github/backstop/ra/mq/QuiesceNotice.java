@@ -31,11 +31,13 @@ public final class QuiesceNotice {
 
     /**
      * As {@link #note}, for a new session of a connection that has just worked. The reason may be missing, because a
-     * quiescing connection is closed as soon as its branch ends. A channel at MAXINST is no outage.
+     * quiescing connection is closed as soon as its branch ends. A full channel or a refused user is no outage.
      */
     public static void noteRefusedSession(Throwable failure) {
         MqFailure refusal = MqFailure.of(failure);
-        if (refusal.reason() != CMQC.MQRC_CHANNEL_NOT_AVAILABLE) {
+        boolean lost = refusal.kind() == MqFailure.Kind.CONNECTION_LOST
+                && refusal.reason() != CMQC.MQRC_CHANNEL_NOT_AVAILABLE;
+        if (lost || refusal.reason() == 0) {
             SEEN.set(refusal.text());
         }
     }

@@ -57,13 +57,7 @@ class OpenBranchTest extends OutboundFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRefusedPrepareIsNotedForThePortOnlyDuringAQuiesce(boolean quiescing) throws Exception {
-        container.begin();
-        try (Connection connection = factory.createConnection()) {
-            Session session = connection.createSession();
-            MessageProducer producer = session.createProducer(session.createQueue("queue:///OUT?putAsyncAllowed=1"));
-            queueManager.faults().fail(Verb.MQPUT, "OUT", CMQC.MQRC_Q_FULL);
-            producer.send(session.createTextMessage("reply"));
-        }
+        beginWithFailedPut();
         if (quiescing) {
             inBackground(() -> {
                 queueManager.end(EndMode.QUIESCE, Duration.ofMinutes(2));
@@ -71,12 +65,39 @@ class OpenBranchTest extends OutboundFixture {
             });
             awaitRetirement();
         }
-        QuiesceNotice.clear();
 
-        assertThatThrownBy(container::prepare).isInstanceOfSatisfying(XAException.class,
-                refused -> assertThat(refused.errorCode).isEqualTo(XAException.XA_RBROLLBACK));
+        assertPrepareIsRefused();
 
         assertThat(QuiesceNotice.seen().isPresent()).isEqualTo(quiescing);
+    }
+
+    @Test
+    void aRunningQueueManagerThatRefusesTheUserIsNoOutage() throws Exception {
+        beginWithFailedPut();
+        queueManager.mqsc("""
+                ALTER QMGR CHLAUTH(ENABLED)
+                SET CHLAUTH('*') TYPE(ADDRESSMAP) ADDRESS('*') USERSRC(NOACCESS)
+                """);
+
+        assertPrepareIsRefused();
+
+        assertThat(QuiesceNotice.seen()).isEmpty();
+    }
+
+    private void beginWithFailedPut() throws Exception {
+        container.begin();
+        try (Connection connection = factory.createConnection()) {
+            Session session = connection.createSession();
+            MessageProducer producer = session.createProducer(session.createQueue("queue:///OUT?putAsyncAllowed=1"));
+            queueManager.faults().fail(Verb.MQPUT, "OUT", CMQC.MQRC_Q_FULL);
+            producer.send(session.createTextMessage("reply"));
+        }
+    }
+
+    private void assertPrepareIsRefused() {
+        QuiesceNotice.clear();
+        assertThatThrownBy(container::prepare).isInstanceOfSatisfying(XAException.class,
+                refused -> assertThat(refused.errorCode).isEqualTo(XAException.XA_RBROLLBACK));
     }
 
     @Test
