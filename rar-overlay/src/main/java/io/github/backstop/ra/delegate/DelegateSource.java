@@ -125,7 +125,12 @@ public final class DelegateSource {
 
     /** Returns the lock to hold while the adapter activates an endpoint. */
     Object activationLock(DelegateAdapters adapters, ResourceAdapter adapter) {
-        return provider.activatesConcurrently() ? this : adapters.lockOf(adapter);
+        if (provider.activatesConcurrently()) {
+            return this;
+        }
+        Optional<Object> providersLock = provider == Provider.ACTIVEMQ
+                ? ActiveMqLock.of(built == null ? adapter : built.adapter()) : Optional.empty();
+        return providersLock.orElseGet(() -> adapters.lockOf(adapter));
     }
 
     /** Whether the provider's sessions show that they are in the server's transaction. OpenMQ's do not. */

@@ -61,10 +61,10 @@ enum Provider {
 
     /**
      * Whether several ports may start on the adapter at once. OpenMQ numbers its consumers without a lock, so two can
-     * get one number, and stopping one port then closes the other's consumer.
+     * get one number, and stopping one port then closes the other's consumer. For ActiveMQ see {@link ActiveMqLock}.
      */
     boolean activatesConcurrently() {
-        return this == ACTIVEMQ || this == ARTEMIS || this == IBM;
+        return this == ARTEMIS || this == IBM;
     }
 
     AnsweredSend sending() {

@@ -23,6 +23,12 @@ import org.assertj.core.api.Assertions;
 public final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger rejections = new AtomicInteger();
+    private volatile Runnable beforeWorkManager = () -> { };
+
+    /** Runs on each thread that asks for the work manager. */
+    public void beforeWorkManager(Runnable action) {
+        beforeWorkManager = action;
+    }
 
     /** The next works with a start timeout, deliveries that is, find no thread. */
     public void rejectNextDeliveries(int count) {
@@ -72,6 +78,7 @@ public final class TestServer implements BootstrapContext, WorkManager, AutoClos
 
     @Override
     public WorkManager getWorkManager() {
+        beforeWorkManager.run();
         return this;
     }
 

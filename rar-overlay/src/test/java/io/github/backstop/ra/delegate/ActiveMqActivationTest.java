@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.delegate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.BackstopResourceAdapter;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestServer;
+import jakarta.jms.Connection;
+import jakarta.jms.Session;
+import jakarta.resource.ResourceException;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.broker.BrokerService;
+import org.apache.activemq.command.ActiveMQQueue;
+import org.apache.activemq.ra.ActiveMQEndpointWorker;
+import org.apache.activemq.ra.ActiveMQResourceAdapter;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Ports that start and stop at the same time on one adapter of ActiveMQ Classic. */
+class ActiveMqActivationTest {
+    private final BrokerService broker = new BrokerService();
+    private final TestServer server = new TestServer();
+    private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
+    private final CompletableFuture<Void> release = new CompletableFuture<>();
+    private final TestBean bean = TestBean.transacted("waiting", (message, transaction) -> release.join());
+    private String url;
+
+    @BeforeEach
+    void start() throws Exception {
+        broker.setPersistent(false);
+        broker.setUseJmx(false);
+        broker.setUseShutdownHook(false);
+        var connector = broker.addConnector("tcp://127.0.0.1:0");
+        broker.start();
+        url = "tcp://127.0.0.1:" + connector.getConnectUri().getPort();
+        adapter.start(server);
+        activate("one");
+        awaitConsumers("one", 1);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        release.complete(null);
+        adapter.stop();
+        broker.stop();
+        server.close();
+    }
+
+    @Test
+    void aStartWaitsForAnotherStart() throws Exception {
+        holdActivations();
+        activate("two");
+        activate("three");
+
+        await().until(() -> release.getNumberOfDependents() + blockedIn(WrappedAdapter.class) == 2);
+        assertThat(release.getNumberOfDependents()).isEqualTo(1);
+
+        release.complete(null);
+        for (String port : new String[] {"two", "three"}) {
+            awaitConsumers(port, 1);
+            Ports.awaitState(port, "STARTED").stop();
+            awaitConsumers(port, 0);
+        }
+    }
+
+    @Test
+    void aStopWaitsForAStart() throws Exception {
+        holdActivations();
+        activate("two");
+        await().until(() -> release.getNumberOfDependents() == 1);
+
+        CompletableFuture<Void> stop = CompletableFuture.runAsync(Ports.port("one")::stop);
+
+        await().until(() -> stop.isDone() || blockedIn(ActiveMQResourceAdapter.class) == 1);
+        assertThat(consumers("one")).isEqualTo(1);
+        release.complete(null);
+        awaitConsumers("one", 0);
+        awaitConsumers("two", 1);
+    }
+
+    @Test
+    void aStopThatWaitsForItsBeanDelaysNoStart() throws Exception {
+        activate("hangs", "1");
+        try (Connection connection = new ActiveMQConnectionFactory(url).createConnection()) {
+            Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+            session.createProducer(new ActiveMQQueue("hangs")).send(session.createTextMessage("slow"));
+        }
+        await().until(() -> release.getNumberOfDependents() == 1);
+        CompletableFuture<Void> stop = CompletableFuture.runAsync(Ports.port("hangs")::stop);
+        await().until(() -> isRunning(ActiveMQResourceAdapter.class, "endpointDeactivation"));
+
+        activate("two");
+
+        awaitConsumers("two", 1);
+        assertThat(isRunning(ActiveMQResourceAdapter.class, "endpointDeactivation")).isTrue();
+        release.complete(null);
+        stop.join();
+    }
+
+    @Test
+    void theLockIsFoundInABuiltAdapterToo() {
+        assertThat(ActiveMqLock.of(new ActiveMQResourceAdapter() {
+            private static final long serialVersionUID = 1L;
+        })).isPresent();
+    }
+
+    /** The worker asks for the work manager just before the adapter adds it to its map. */
+    private void holdActivations() {
+        server.beforeWorkManager(() -> {
+            if (StackWalker.getInstance().walk(frames -> frames.anyMatch(
+                    frame -> frame.getClassName().equals(ActiveMQEndpointWorker.class.getName())))) {
+                release.join();
+            }
+        });
+    }
+
+    private void activate(String port) throws ResourceException {
+        activate(port, "60");
+    }
+
+    private void activate(String port, String drainTimeout) throws ResourceException {
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        spec.setResourceAdapter(adapter);
+        spec.setListenerPort(port);
+        spec.setDelegateClass(ActiveMQResourceAdapter.class.getName());
+        spec.setDelegateProperties("serverUrl=" + url);
+        spec.setDestination(port);
+        spec.setDestinationType("jakarta.jms.Queue");
+        spec.setDrainTimeout(drainTimeout);
+        adapter.endpointActivation(bean, spec);
+    }
+
+    private int consumers(String queue) throws Exception {
+        return broker.getDestination(new ActiveMQQueue(queue)).getConsumers().size();
+    }
+
+    private void awaitConsumers(String queue, int count) {
+        await().untilAsserted(() -> assertThat(consumers(queue)).as("consumers of " + queue).isEqualTo(count));
+    }
+
+    private static long blockedIn(Class<?> type) {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getState() == Thread.State.BLOCKED && thread.getValue().length > 0
+                        && thread.getValue()[0].getClassName().equals(type.getName())).count();
+    }
+
+    private static boolean isRunning(Class<?> type, String method) {
+        return Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().equals(type.getName()) && frame.getMethodName().equals(method));
+    }
+}
