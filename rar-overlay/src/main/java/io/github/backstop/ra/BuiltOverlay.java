@@ -5,6 +5,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.built.BuiltAdapter;
 import io.github.backstop.ra.built.BuiltDelegate;
 import io.github.backstop.ra.built.BuiltSpec;
+import io.github.backstop.ra.delegate.ActiveMqContext;
 import io.github.backstop.ra.delegate.DelegateSource;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
@@ -36,7 +37,7 @@ public final class BuiltOverlay {
 
     /** The provider's adapter starts first: without it there is no port. */
     public static void start(BuiltAdapter adapter, Class<?> provider, BootstrapContext context) {
-        sneaky(() -> adapter.providerStart(context));
+        sneaky(() -> adapter.providerStart(ActiveMqContext.forAdapter(provider, context)));
         BackstopResourceAdapter ports = new BackstopResourceAdapter();
         ports.startPorts(context);
         Running running = new Running(ports, provider, Collections.synchronizedMap(new IdentityHashMap<>()));

@@ -41,7 +41,7 @@ public final class DelegateAdapters implements AutoCloseable {
         BeanProperties properties = new BeanProperties(fresh, AdapterProperties.DELEGATE_PROPERTIES.name());
         key.properties().forEach(properties::set);
         ContextLoader.callAs(fresh.getClass(), () -> {
-            fresh.start(context);
+            fresh.start(ActiveMqContext.forAdapter(fresh.getClass(), context));
             return null;
         });
         running.put(key, fresh);

@@ -17,7 +17,9 @@ enum DelegateMessage {
     CLOSE_TIMED_OUT("BSTP1670W", "port %s: the wrapped adapter did not stop within %s s (drainTimeout); it delivers "
             + "nothing more, and the next start waits for it; check the network and that adapter's timeouts"),
     MOVE_NOT_ATOMIC("BSTP1671W", "port %s: %s, so moves are not atomic; a crash during one leaves a second copy if "
-            + "the port cannot find the first; use a container-managed transaction and an XA requeueConnectionFactory");
+            + "the port cannot find the first; use a container-managed transaction and an XA requeueConnectionFactory"),
+    LATE_CONNECTION_UNCHECKED("BSTP1673W", "cannot check whether ActiveMQ's adapter connected after its port had "
+            + "stopped: %s; if the broker shows a consumer for a stopped port, close that connection there");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

@@ -37,7 +37,7 @@ public final class WrappedAdapter implements Delegate {
     // the port calls from one thread at a time, but not always from the same one
     private volatile Active active;
 
-    private record Active(ResourceAdapter adapter, ActivationSpec spec) { }
+    private record Active(ResourceAdapter adapter, ActivationEndpoints endpoints, ActivationSpec spec) { }
 
     /**
      * @param port for logs
@@ -69,13 +69,14 @@ public final class WrappedAdapter implements Delegate {
         if (!transacted && source.acknowledgesFailures()) {
             factory.runOwnBranches();
         }
+        ActivationEndpoints endpoints = new ActivationEndpoints(factory);
         synchronized (source.activationLock(adapters, adapter)) {
             ContextLoader.callAs(adapter.getClass(), () -> {
-                adapter.endpointActivation(factory, spec);
+                adapter.endpointActivation(endpoints, spec);
                 return null;
             });
         }
-        active = new Active(adapter, spec);
+        active = new Active(adapter, endpoints, spec);
         if (JmsRequeue.isWanted(activation.settings()) && JmsRequeue.needsConnection(activation.settings())) {
             warnUnlessMovesAreAtomic(transacted);
         }
@@ -123,8 +124,9 @@ public final class WrappedAdapter implements Delegate {
         Active old = active;
         active = null;
         if (old != null) {
+            old.endpoints.close();
             ContextLoader.callAs(old.adapter.getClass(), () -> {
-                old.adapter.endpointDeactivation(factory, old.spec);
+                old.adapter.endpointDeactivation(old.endpoints, old.spec);
                 return null;
             });
         }

@@ -12,6 +12,7 @@ import io.github.backstop.ra.server.TestServer;
 import jakarta.jms.Connection;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.apache.activemq.ActiveMQConnectionFactory;
@@ -19,6 +20,9 @@ import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.ra.ActiveMQEndpointWorker;
 import org.apache.activemq.ra.ActiveMQResourceAdapter;
+import org.apache.activemq.transport.Transport;
+import org.apache.activemq.transport.TransportFactory;
+import org.apache.activemq.transport.tcp.TcpTransportFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +106,30 @@ class ActiveMqActivationTest {
         assertThat(isRunning(ActiveMQResourceAdapter.class, "endpointDeactivation")).isTrue();
         release.complete(null);
         stop.join();
+    }
+
+    @Test
+    void aConnectionThatOpensAfterTheStopIsClosed() throws Exception {
+        CompletableFuture<Void> connecting = new CompletableFuture<>();
+        CompletableFuture<Transport> opened = new CompletableFuture<>();
+        TransportFactory.registerTransportFactory("slow", new TcpTransportFactory() {
+            @Override
+            public Transport doConnect(URI location) throws Exception {
+                connecting.complete(null);
+                release.join();
+                opened.complete(super.doConnect(location));
+                return opened.join();
+            }
+        });
+        url = url.replace("tcp:", "slow:");
+        activate("late");
+        await().until(connecting::isDone);
+        Ports.awaitState("late", "STARTED").stop();
+
+        release.complete(null);
+
+        await().until(() -> opened.isDone() && opened.join().isDisposed());
+        awaitConsumers("late", 0);
     }
 
     @Test

@@ -8,12 +8,15 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
-import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
+import jakarta.resource.spi.UnavailableException;
+import jakarta.resource.spi.endpoint.MessageEndpoint;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +70,7 @@ class WrappedAdapterTest {
         assertThat(port.getDestination()).isEqualTo("orders::all");
         FakeAdapter fake = FakeAdapter.STARTED.get(0);
         assertThat(fake.address()).isEqualTo("mq.example!:7676");
-        assertThat(fake.factory).isInstanceOf(GatedEndpointFactory.class);
+        assertThat(fake.factory).isNotNull().isNotSameAs(bean);
         assertThat(fake.active).singleElement().satisfies(spec -> {
             assertThat(spec.getResourceAdapter()).isSameAs(fake);
             assertThat(spec.getDestination()).isEqualTo("orders::all");
@@ -177,6 +180,21 @@ class WrappedAdapterTest {
         port.start();
         assertThat(fake.active).hasSize(1).doesNotContain(first);
         assertThat(fake.stopped).isFalse();
+    }
+
+    @Test
+    void anEarlierActivationGetsNoEndpointAfterARestart() throws Exception {
+        ListenerPortMXBean port = activate("wrapped", spec -> { });
+        FakeAdapter fake = FakeAdapter.STARTED.get(0);
+        MessageEndpointFactory earlier = fake.factory;
+        port.stop();
+        port.start();
+
+        assertThatThrownBy(() -> earlier.createEndpoint(null)).isInstanceOf(UnavailableException.class);
+        assertThatThrownBy(() -> earlier.createEndpoint(null, 1)).isInstanceOf(UnavailableException.class);
+        MessageEndpoint endpoint = fake.factory.createEndpoint(null);
+        assertThat(endpoint).isInstanceOf(GatedEndpoint.class);
+        endpoint.release();
     }
 
     @Test
