@@ -15,8 +15,10 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Names unreadable messages that IBM's client moved at BOTHRESH before the port could identify them. It only serves the
@@ -25,38 +27,72 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class BackoutQueueSearch {
     private static final int MAX_DEPTH = 1000;
     private static final int NEWEST = 32;
-    private static final long FIRST_PAUSE_MILLIS = 250;
-    private static final long LAST_PAUSE_MILLIS = 128_000;
+    private static final Duration TICK = Duration.ofMillis(250);
+    private static final int LAST_PAUSE_TICKS = 512;
+    private static final int MAX_CAUSES = 8;
 
     private final DeliveryLoop loop;
-    private final AtomicBoolean running = new AtomicBoolean();
+    private final AtomicReference<PortQueue> requested = new AtomicReference<>();
+    // guarded by this
+    private final Set<String> causes = new LinkedHashSet<>();
+    private boolean running;
     private List<MessageName> examined = List.of(); // used by the one running search
 
     BackoutQueueSearch(DeliveryLoop loop) {
         this.loop = loop;
     }
 
-    /** Looks repeatedly in the background: a move inside a blocking receive commits only when that receive ends. */
-    void start(PortQueue source, String cause) {
-        if (running.compareAndSet(false, true)) {
-            BackgroundThreads.start("identify", loop.source().port(), () -> search(source, cause));
+    /** A browser does not say why it cannot read a message, so the log gives the last causes that the port saw. */
+    synchronized void noteCause(String cause) {
+        causes.remove(cause);
+        causes.add(cause);
+        if (causes.size() > MAX_CAUSES) {
+            causes.remove(causes.iterator().next());
         }
     }
 
-    private void search(PortQueue source, String cause) {
-        try {
-            for (long millis = FIRST_PAUSE_MILLIS; millis <= LAST_PAUSE_MILLIS && loop.isOpen(); millis *= 2) {
-                List<String> ids = newlyUnreadable(source);
-                if (!ids.isEmpty()) {
-                    InboundMessage.UNREADABLE.log(loop.source().port(), String.join(" or ", ids), cause);
+    private synchronized String causes() {
+        return String.join(" | ", causes);
+    }
+
+    /** Looks repeatedly in the background: a move inside a blocking receive commits only when that receive ends. */
+    synchronized void start(PortQueue source) {
+        requested.set(source);
+        if (!running) {
+            BackgroundThreads.start("identify", loop.source().port(), this::run);
+            running = true;
+        }
+    }
+
+    private synchronized PortQueue nextRequest() {
+        PortQueue source = requested.getAndSet(null);
+        running = source != null;
+        return source;
+    }
+
+    private void run() {
+        for (PortQueue source = nextRequest(); source != null; source = nextRequest()) {
+            try {
+                search(source);
+            } catch (JMSException | MQException | RuntimeException e) {
+                AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
+            }
+        }
+    }
+
+    /** Goes on after a find, because more messages of a burst may follow. A new request starts it again. */
+    private void search(PortQueue source) throws JMSException, MQException {
+        for (int ticks = 1; ticks <= LAST_PAUSE_TICKS && loop.isOpen(); ticks *= 2) {
+            List<String> ids = newlyUnreadable(source);
+            if (!ids.isEmpty()) {
+                InboundMessage.UNREADABLE_FOUND.log(loop.source().port(), String.join(", ", ids), causes());
+            }
+            for (int tick = 0; tick < ticks && loop.isOpen(); tick++) {
+                loop.pause(TICK);
+                if (requested.get() != null) {
                     return;
                 }
-                loop.pause(Duration.ofMillis(millis));
             }
-        } catch (JMSException | MQException e) {
-            AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
-        } finally {
-            running.set(false);
         }
     }
 

@@ -31,7 +31,7 @@ final class ClientLog implements Filter {
     private static final Pattern ID = Pattern.compile(" msgId:(\\p{XDigit}{48})");
     private static final Pattern CAUSE = Pattern.compile(" Message : (.{1,300})");
     private static final Pattern PUT_TIME = Pattern.compile(" putDate:'(\\d{8})' putTime:'(\\d{8})'");
-    private static final ThreadLocal<MessageSource> PORT = new ThreadLocal<>();
+    private static final ThreadLocal<DeliveryLoop> PORT = new ThreadLocal<>();
     private static final ThreadLocal<Backlog> BACKLOG = new ThreadLocal<>();
 
     private volatile Filter previous;
@@ -59,12 +59,12 @@ final class ClientLog implements Filter {
     }
 
     /** This thread is about to get a message for the port. */
-    static void listen(MessageSource port) {
+    static void listen(DeliveryLoop port) {
         PORT.set(port);
     }
 
     /** Also drops the warning that a marked message has gone, if the port's own sessions may have taken it. */
-    static void listen(MessageSource port, Backlog backlog) {
+    static void listen(DeliveryLoop port, Backlog backlog) {
         listen(port);
         BACKLOG.set(backlog);
     }
@@ -88,7 +88,9 @@ final class ClientLog implements Filter {
         return previous == null || previous.isLoggable(entry);
     }
 
-    private static void report(MessageSource source, String messageId, String cause, Fingerprint fingerprint) {
+    private static void report(DeliveryLoop loop, String messageId, String cause, Fingerprint fingerprint) {
+        MessageSource source = loop.source();
+        loop.unreadable().noteCause(cause);
         InboundMessage.UNREADABLE.log(source.port(), messageId, cause);
         String origin = source.destination() instanceof PortTopic topic ? topic.subscription().topic()
                 : source.queue().name();

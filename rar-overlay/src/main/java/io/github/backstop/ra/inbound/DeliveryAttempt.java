@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.ra.mq.QuiesceNotice;
 import io.github.backstop.ra.overlay.GateClosedException;
 import io.github.backstop.ra.overlay.GatedEndpoint;
@@ -146,11 +147,14 @@ final class DeliveryAttempt {
     private void get() {
         loop.activation.beanAvailable(loop.source().bean());
         fetched = true;
-        ClientLog.listen(loop.source(), loop.backlog());
+        ClientLog.listen(loop, loop.backlog());
         try {
             fetch.run(session, this::callBean);
         } catch (JMSException | RuntimeException | Error e) {
             getFailure = e; // an Error too: a damaged length makes the client allocate gigabytes
+            if (UnreadableMessages.mayHaveCaused(e)) {
+                loop.unreadable().noteCause(FailureCause.of(e).line());
+            }
         } finally {
             ClientLog.stopListening();
         }
@@ -174,7 +178,7 @@ final class DeliveryAttempt {
             // The endpoint has seen it. In a global transaction the server decides by the exception's class.
             refused = true;
         }
-        ClientLog.listen(loop.source());
+        ClientLog.listen(loop);
         session.lastDeliverySucceeded = !refused;
         return !refused;
     }

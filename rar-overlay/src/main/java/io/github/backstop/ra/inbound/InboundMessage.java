@@ -15,6 +15,8 @@ public enum InboundMessage {
     MANAGED_QUEUE_REFUSED("BSTP0372W", "cannot look for an unreadable message on the subscription's managed queue: %s; "
             + "only IBM's client can move it, at BOTHRESH of that queue; grant the port's user GET, BROWSE and INQ on "
             + "SYSTEM.MANAGED.**"),
+    UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
+            + "causes on this port were: %s; inspect the messages, and fix the sender"),
     NO_DIRECT_RECEIVE("BSTP1650W", "sessions cannot receive directly: %s; until its next start the port delivers at "
             + "most one message per network round trip; fix the cause, or set nonASFTimeout or directReceive=false"),
     UNKNOWN_THREAD("BSTP1672W", "IBM's client calls from thread '%s', which Backstop cannot watch, so the port may "

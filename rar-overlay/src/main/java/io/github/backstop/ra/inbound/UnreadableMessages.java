@@ -26,6 +26,7 @@ final class UnreadableMessages {
     // guarded by this
     private int scan = FIRST_SCAN;
     private boolean refusalLogged;
+    private PortQueue lastSearched;
 
     UnreadableMessages(DeliveryLoop loop) {
         this.loop = loop;
@@ -43,12 +44,23 @@ final class UnreadableMessages {
         unexplained.set(0);
     }
 
+    /** Call before the get's transaction ends, or the message may reach the backout queue first. */
+    void noteCause(String cause) {
+        backoutQueue.noteCause(cause);
+    }
+
     /** Sessions that fail on the same message meanwhile wait here, so they cannot keep taking it from the mover. */
     void afterFailedGet(PooledSession session, Throwable cause, Optional<String> messageId)
             throws JMSException, MQException {
         int before = searches.get();
         synchronized (this) {
-            if (searches.get() != before || !loop.isAdmitting()) {
+            if (!loop.isAdmitting()) {
+                return;
+            }
+            if (searches.get() != before) {
+                if (lastSearched != null) {
+                    backoutQueue.start(lastSearched); // that search may have been for another message
+                }
                 return;
             }
             boolean found = loop.source().destination() instanceof PortTopic topic
@@ -72,9 +84,10 @@ final class UnreadableMessages {
 
     private boolean search(SearchedQueue queue, Optional<String> messageId, Throwable cause)
             throws JMSException, MQException {
+        lastSearched = queue.queue();
         boolean found = UnreadableSearch.findAndMove(loop, queue, scan, messageId, cause);
         if (!found && messageId.isEmpty()) {
-            backoutQueue.start(queue.queue(), FailureCause.of(cause).line());
+            backoutQueue.start(lastSearched);
         }
         return found;
     }

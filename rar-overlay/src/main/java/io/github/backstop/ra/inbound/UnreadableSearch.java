@@ -84,7 +84,7 @@ record UnreadableSearch(DeliveryLoop loop, SearchedQueue queue, int scan, Descri
         }
         Throwable cause = null;
         List<MessageReference> taken = List.of();
-        ClientLog.listen(loop.source());
+        ClientLog.listen(loop);
         try (MessageConsumer consumer = lookup.session().createConsumer(lookup.queue(), selector(id, condition))) {
             if (consumer.receiveNoWait() == null) {
                 lookup.session().commit(); // the client may have moved it

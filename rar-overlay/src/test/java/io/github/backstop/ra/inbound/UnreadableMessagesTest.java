@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -197,5 +198,21 @@ class UnreadableMessagesTest {
         soon().untilAsserted(() -> assertThat(log.lines())
                 .anyMatch(line -> line.contains("ID:" + id(1)) && line.contains("NumberFormatException")));
         soon().until(() -> site.depth("BOQ") == 1 && site.depth("Q1") == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ASF, 1", "NON_ASF, 1", "MARKING, 1", "ASF, 2", "NON_ASF, 2", "MARKING, 2"})
+    void inABurstEachIsLoggedAndNeverWithoutItsCause(Consumers consumer, int threshold) throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(" + threshold + ")");
+        site.start("port", bean(true), consumer.with(spec -> spec.setMaximumSessions("4")));
+        int count = 12;
+
+        put(site, IntStream.rangeClosed(1, count).mapToObj(n -> numbered(n, n % 2 == 0 ? EMPTY_EXPIRY : UNKNOWN_CCSID))
+                .toArray(Original[]::new));
+
+        soon().until(() -> site.depth("BOQ") == count && site.depth("Q1") == 0);
+        soon().untilAsserted(() -> IntStream.rangeClosed(1, count).forEach(n -> assertThat(log.lines())
+                .filteredOn(line -> line.contains("ID:" + id(n))).as("lines about message " + n).isNotEmpty()
+                .allMatch(line -> line.contains(n % 2 == 0 ? "NumberFormatException" : "4711"))));
     }
 }
