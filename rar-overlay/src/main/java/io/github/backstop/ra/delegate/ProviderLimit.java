@@ -33,6 +33,7 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
     }
 
     private static final String REDELIVERIES = "maximumRedeliveries";
+    private static final String ACTIVEMQ_DEFAULT = "6";
     private static final String ATTEMPTS = "endpointExceptionRedeliveryAttempts";
     private static final String TO_DEAD_MESSAGES = "sendUndeliverableMsgsToDMQ";
 
@@ -40,15 +41,24 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
     static Optional<ProviderLimit> of(Provider provider, ActivationSpec spec) {
         BeanProperties properties = new BeanProperties(spec, "");
         return switch (provider) {
-            case ACTIVEMQ -> redeliveries(properties, REDELIVERIES, REDELIVERIES + "=-1");
+            case ACTIVEMQ -> redeliveries(hasNoRedeliveryPolicy(spec) ? ACTIVEMQ_DEFAULT : properties.get(REDELIVERIES),
+                    REDELIVERIES, REDELIVERIES + "=-1");
             case OPENMQ -> Boolean.parseBoolean(properties.get(TO_DEAD_MESSAGES))
-                    ? redeliveries(properties, ATTEMPTS, TO_DEAD_MESSAGES + "=false") : Optional.empty();
+                    ? redeliveries(properties.get(ATTEMPTS), ATTEMPTS, TO_DEAD_MESSAGES + "=false") : Optional.empty();
             case ARTEMIS, IBM, OTHER -> Optional.empty();
         };
     }
 
-    private static Optional<ProviderLimit> redeliveries(BeanProperties properties, String name, String remedy) {
-        String text = properties.get(name);
+    /** Until a redelivery property is set, ActiveMQ's getter answers 0, while its client's default applies. */
+    private static boolean hasNoRedeliveryPolicy(ActivationSpec spec) {
+        try {
+            return spec.getClass().getMethod("redeliveryPolicy").invoke(spec) == null;
+        } catch (ReflectiveOperationException otherVersion) {
+            return false;
+        }
+    }
+
+    private static Optional<ProviderLimit> redeliveries(String text, String name, String remedy) {
         int value = text.matches("\\d+") ? Integer.parseInt(text) : -1; // negative: without end
         return value < 0 ? Optional.empty()
                 : Optional.of(new ProviderLimit(value + 1L, name + "=" + value, remedy, Source.ACTIVATION));

@@ -16,6 +16,8 @@ import io.github.backstop.requeue.FakeProvider;
 import jakarta.resource.spi.ActivationSpec;
 import java.util.List;
 import java.util.Optional;
+import org.apache.activemq.RedeliveryPolicy;
+import org.apache.activemq.ra.ActiveMQActivationSpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +84,15 @@ class ProviderLimitTest {
             check(Provider.OTHER, new Spec(0, true), "backoutThreshold", "1000");
         }).doesNotThrowAnyException();
         assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void activeMqsDefaultAppliesUntilALimitIsSet() {
+        ActiveMQActivationSpec spec = new ActiveMQActivationSpec();
+        assertThat(ProviderLimit.of(Provider.ACTIVEMQ, spec)).map(ProviderLimit::deliveries)
+                .contains(RedeliveryPolicy.DEFAULT_MAXIMUM_REDELIVERIES + 1L);
+        spec.setMaximumRedeliveries(0);
+        assertThat(ProviderLimit.of(Provider.ACTIVEMQ, spec)).map(ProviderLimit::deliveries).contains(1L);
     }
 
     @Test
