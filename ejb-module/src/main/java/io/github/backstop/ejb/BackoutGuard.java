@@ -53,7 +53,9 @@ final class BackoutGuard {
 
     Delivery begin(Message message) throws JMSException {
         String id = message.getJMSMessageID();
-        DeliveryLedger counting = message.getClass().getName().startsWith(OPENMQ) ? ownCountOnly : ledger;
+        // ActiveMQ counts a delivery for every prefetched message when a consumer closes.
+        boolean overcounts = message.getClass().getName().startsWith(OPENMQ) || ActiveMqSession.isActiveMq(message);
+        DeliveryLedger counting = overcounts ? ownCountOnly : ledger;
         Fingerprint fingerprint = Fingerprint.of(JmsTraits.ifNeeded(id, message));
         return new Delivery(id, fingerprint, counting.begun(fingerprint.key(id), deliveryCount(message)), counting,
                 message);

@@ -26,7 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * bean again itself, and does not return until the bean succeeds, the message is moved, or the connection ends.
  *
  * <p>Failures are counted by the provider (JMSXDeliveryCount), or here where that says more: in memory, as long as the
- * application is deployed, for the 10,000 messages that failed last.
+ * application is deployed, for the 10,000 messages that failed last. OpenMQ and ActiveMQ Classic count deliveries that
+ * no bean saw, so their counts are ignored.
  */
 @BackoutPolicy(backoutThreshold = 1)
 @Interceptor

@@ -49,9 +49,10 @@ enum Provider {
     /**
      * Whether a delivery count of the provider means that a bean has seen the message as often, or nearly. OpenMQ
      * hands a message that was rolled back to the endpoint several times before it lets it be delivered again.
+     * ActiveMQ counts a delivery for every prefetched message when the consumer closes.
      */
     boolean countsExactly() {
-        return this != OPENMQ;
+        return this != OPENMQ && this != ACTIVEMQ;
     }
 
     /** On ActiveMQ only because the port runs a branch of its own around such a delivery. */

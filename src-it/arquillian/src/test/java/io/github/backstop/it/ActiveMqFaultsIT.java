@@ -70,6 +70,23 @@ class ActiveMqFaultsIT extends BrokerFaultsContract {
         assertThat(Book.deliveriesOf("HELD", "throw")).isEqualTo(3);
     }
 
+    @Test
+    void withoutAPortOnlyTheBeansOwnFailuresCount() {
+        broker.send("PREFETCHED", List.of("good"));
+        for (int i = 0; i < 4; i++) {
+            broker.queues().receiveAndRollBack("PREFETCHED");
+        }
+        Site.deploy("late", PlainApplication.on(provider, "late",
+                List.of(PlainBean.guarded("PREFETCHED", "Container"))));
+        try {
+            patiently().until(() -> texts("PREFETCHED").isEmpty());
+        } finally {
+            Asadmin.run("undeploy", "late");
+        }
+        assertThat(Book.counts("PREFETCHED", "good")).singleElement().matches(count -> count > 4);
+        assertThat(texts("PREFETCHED.BOQ")).isEmpty();
+    }
+
     /** Last, because the adapter never ends a delivery that outlasts an undeployment. */
     @Test
     @Order(Integer.MAX_VALUE)

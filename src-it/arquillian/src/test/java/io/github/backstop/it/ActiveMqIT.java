@@ -21,10 +21,4 @@ class ActiveMqIT extends WrappedContract {
     String providersDeadLetters() {
         return "ActiveMQ.DLQ";
     }
-
-    /** Its broker counts one delivery for a consumer that closed, however many there were. */
-    @Override
-    int deliveriesAfterANewDeployment() {
-        return 2;
-    }
 }

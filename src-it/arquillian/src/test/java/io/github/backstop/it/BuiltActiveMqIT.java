@@ -21,10 +21,4 @@ class BuiltActiveMqIT extends ProviderContract {
     String reason(int code) {
         return "backstop_reason=" + code;
     }
-
-    /** As {@link ActiveMqIT}. */
-    @Override
-    int deliveriesAfterANewDeployment() {
-        return 2;
-    }
 }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Sends and browses with any provider's client. */
@@ -43,6 +44,18 @@ public final class JmsQueues {
             session.commit();
         } catch (JMSException failed) {
             throw new IllegalStateException("messages could not be sent to " + queue, failed);
+        }
+    }
+
+    /** Receives the first message and rolls back, so that the broker counts a delivery that no bean has seen. */
+    public void receiveAndRollBack(String queue) {
+        try (Connection connection = factory.createConnection();
+                Session session = connection.createSession(Session.SESSION_TRANSACTED)) {
+            connection.start();
+            Objects.requireNonNull(session.createConsumer(session.createQueue(queue)).receive(30_000), "no message");
+            session.rollback();
+        } catch (JMSException failed) {
+            throw new IllegalStateException("no message could be received from " + queue, failed);
         }
     }
 
