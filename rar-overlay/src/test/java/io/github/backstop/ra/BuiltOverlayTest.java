@@ -10,7 +10,7 @@ import io.github.backstop.ra.built.BuiltAdapter;
 import io.github.backstop.ra.built.BuiltSpec;
 import io.github.backstop.ra.delegate.FakeActivationSpec;
 import io.github.backstop.ra.delegate.FakeAdapter;
-import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
@@ -18,6 +18,7 @@ import jakarta.resource.NotSupportedException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.InvalidPropertyException;
+import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,14 +132,16 @@ class BuiltOverlayTest {
     }
 
     @Test
-    void aBeanGetsAPortInFrontOfTheProvidersOwnActivation() {
+    void aBeanGetsAPortInFrontOfTheProvidersOwnActivation() throws Exception {
         Spec spec = spec("listenerPort", "built", "maximumRetries", "4");
         adapter.endpointActivation(bean, spec);
         ListenerPortMXBean port = Ports.awaitState("built", "STARTED");
 
         assertThat(port.getDestination()).isEqualTo("ORDERS");
         assertThat(port.getMaximumRetries()).isEqualTo(4);
-        assertThat(adapter.gated).isInstanceOf(GatedEndpointFactory.class);
+        MessageEndpoint endpoint = adapter.gated.createEndpoint(null);
+        assertThat(endpoint).isInstanceOf(GatedEndpoint.class);
+        endpoint.release();
         port.stop();
         Ports.awaitState("built", "STOPPED");
         port.start();

@@ -69,7 +69,8 @@ public final class WrappedAdapter implements Delegate {
         if (!transacted && source.acknowledgesFailures()) {
             factory.runOwnBranches();
         }
-        ActivationEndpoints endpoints = new ActivationEndpoints(factory);
+        ActivationEndpoints endpoints = new ActivationEndpoints(factory, activation, beanName,
+                transacted || source.acknowledgesFailures());
         synchronized (source.activationLock(adapters, adapter)) {
             ContextLoader.callAs(adapter.getClass(), () -> {
                 adapter.endpointActivation(endpoints, spec);

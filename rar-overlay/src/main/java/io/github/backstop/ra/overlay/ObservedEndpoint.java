@@ -72,6 +72,9 @@ final class ObservedEndpoint implements GatedEndpoint {
         thrown = null;
         diagnosis = null;
         move = null;
+        if (resource != null) {
+            resource.reset();
+        }
     }
 
     @Override

@@ -17,13 +17,19 @@ abstract class TransactionTrace {
     private int timeoutSeconds; // 0 = the manager has not said
 
     synchronized void started() {
+        reset();
         started = true;
+        startedAt = System.nanoTime();
+    }
+
+    /** Adapters keep a resource for many deliveries, and the server may begin one without a branch. */
+    synchronized void reset() {
+        started = false;
         committed = false;
         rolledBack = false;
         broken = false;
         prepared = false;
         failed = false;
-        startedAt = System.nanoTime();
     }
 
     synchronized void timeout(int seconds) {

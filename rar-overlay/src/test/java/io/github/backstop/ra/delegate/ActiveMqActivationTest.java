@@ -4,57 +4,29 @@ package io.github.backstop.ra.delegate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.ra.BackstopActivationSpec;
-import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
-import io.github.backstop.ra.server.TestServer;
-import jakarta.jms.Connection;
-import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
 import java.net.URI;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.apache.activemq.ActiveMQConnectionFactory;
-import org.apache.activemq.broker.BrokerService;
-import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.ra.ActiveMQEndpointWorker;
 import org.apache.activemq.ra.ActiveMQResourceAdapter;
 import org.apache.activemq.transport.Transport;
 import org.apache.activemq.transport.TransportFactory;
 import org.apache.activemq.transport.tcp.TcpTransportFactory;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Ports that start and stop at the same time on one adapter of ActiveMQ Classic. */
-class ActiveMqActivationTest {
-    private final BrokerService broker = new BrokerService();
-    private final TestServer server = new TestServer();
-    private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
-    private final CompletableFuture<Void> release = new CompletableFuture<>();
+class ActiveMqActivationTest extends ActiveMqFixture {
     private final TestBean bean = TestBean.transacted("waiting", (message, transaction) -> release.join());
-    private String url;
 
     @BeforeEach
-    void start() throws Exception {
-        broker.setPersistent(false);
-        broker.setUseJmx(false);
-        broker.setUseShutdownHook(false);
-        var connector = broker.addConnector("tcp://127.0.0.1:0");
-        broker.start();
-        url = "tcp://127.0.0.1:" + connector.getConnectUri().getPort();
-        adapter.start(server);
+    void startOnePort() throws Exception {
         activate("one");
         awaitConsumers("one", 1);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        release.complete(null);
-        adapter.stop();
-        broker.stop();
-        server.close();
     }
 
     @Test
@@ -91,11 +63,8 @@ class ActiveMqActivationTest {
 
     @Test
     void aStopThatWaitsForItsBeanDelaysNoStart() throws Exception {
-        activate("hangs", "1");
-        try (Connection connection = new ActiveMQConnectionFactory(url).createConnection()) {
-            Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-            session.createProducer(new ActiveMQQueue("hangs")).send(session.createTextMessage("slow"));
-        }
+        activate("hangs", bean, spec -> spec.setDrainTimeout("1"));
+        send("hangs", List.of("slow"));
         await().until(() -> release.getNumberOfDependents() == 1);
         CompletableFuture<Void> stop = CompletableFuture.runAsync(Ports.port("hangs")::stop);
         await().until(() -> isRunning(ActiveMQResourceAdapter.class, "endpointDeactivation"));
@@ -150,27 +119,7 @@ class ActiveMqActivationTest {
     }
 
     private void activate(String port) throws ResourceException {
-        activate(port, "60");
-    }
-
-    private void activate(String port, String drainTimeout) throws ResourceException {
-        BackstopActivationSpec spec = new BackstopActivationSpec();
-        spec.setResourceAdapter(adapter);
-        spec.setListenerPort(port);
-        spec.setDelegateClass(ActiveMQResourceAdapter.class.getName());
-        spec.setDelegateProperties("serverUrl=" + url);
-        spec.setDestination(port);
-        spec.setDestinationType("jakarta.jms.Queue");
-        spec.setDrainTimeout(drainTimeout);
-        adapter.endpointActivation(bean, spec);
-    }
-
-    private int consumers(String queue) throws Exception {
-        return broker.getDestination(new ActiveMQQueue(queue)).getConsumers().size();
-    }
-
-    private void awaitConsumers(String queue, int count) {
-        await().untilAsserted(() -> assertThat(consumers(queue)).as("consumers of " + queue).isEqualTo(count));
+        activate(port, bean, spec -> { });
     }
 
     private static long blockedIn(Class<?> type) {

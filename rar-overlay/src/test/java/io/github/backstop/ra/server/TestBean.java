@@ -35,6 +35,7 @@ public final class TestBean implements MessageEndpointFactory {
     private final List<TestTransaction> transactions = new CopyOnWriteArrayList<>();
     private final boolean remembers;
     private volatile boolean refusesToBegin;
+    private volatile boolean failsSilently;
     private volatile Runnable beginning = () -> { };
     private volatile Runnable toBegin = () -> { };
     private volatile Making toMake = () -> { };
@@ -62,6 +63,15 @@ public final class TestBean implements MessageEndpointFactory {
     /** From now on, or no more, the container fails in beforeDelivery. */
     public void refuseToBegin(boolean value) {
         refusesToBegin = value;
+    }
+
+    /** As Payara without a bean: beforeDelivery returns without a transaction, and onMessage throws. */
+    public void failSilently(boolean value) {
+        failsSilently = value;
+    }
+
+    boolean failsSilently() {
+        return failsSilently;
     }
 
     /** What the container does in beforeDelivery, before the transaction begins; it may throw. */

@@ -16,6 +16,7 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
     private final XAResource resource;
     private TestTransaction transaction;
     private boolean released;
+    private boolean withoutBean;
 
     TestEndpoint(TestBean bean, XAResource resource) {
         this.bean = bean;
@@ -30,6 +31,10 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
         if (bean.refusesToBegin()) {
             throw new ResourceException("the container begins no transaction");
         }
+        withoutBean = bean.failsSilently();
+        if (withoutBean) {
+            return;
+        }
         bean.beginning();
         TestTransaction fresh = new TestTransaction();
         fresh.enlist(resource);
@@ -39,6 +44,9 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
 
     @Override
     public void onMessage(Message message) {
+        if (withoutBean) {
+            throw new IllegalStateException("the container has no bean");
+        }
         try {
             bean.receive(message, transaction);
         } catch (JMSException | RuntimeException e) {
@@ -51,6 +59,9 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
 
     @Override
     public void afterDelivery() throws ResourceException {
+        if (withoutBean) {
+            return;
+        }
         if (transaction == null) {
             throw new IllegalStateException("afterDelivery out of order");
         }

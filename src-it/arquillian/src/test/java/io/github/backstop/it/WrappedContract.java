@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,8 @@ abstract class WrappedContract extends ProviderContract {
         more.add(moving("WATCHED", 3).with("initialState", "STOPPED").with("deadLetterQueue", "WATCHED.DLQ"));
         more.add(moving("MOVED", 3).with("initialState", "STOPPED").with("deadLetterQueue", "MOVED.DLQ"));
         more.add(PortSpec.scripted("PATIENT").with("maximumRetries", 10));
+        more.add(moving("UNMAKEABLE", 2).beanClass("UnmakeableBean"));
+        more.add(moving("RESTARTED", 1).with("initialState", "STOPPED"));
         more.add(moving("TOPIC", 3).onTopic("NEWS").durable());
         more.add(moving("TOPIC.TOO", 2).onTopic("NEWS"));
         more.add(moving("TELLS", 2).with("failureDetails", true));
@@ -90,6 +93,42 @@ abstract class WrappedContract extends ProviderContract {
         } finally {
             log.setFilter(null);
         }
+    }
+
+    @Test
+    void aBeanThatCannotBeCreatedStallsThePortAndCostsNoMessage() {
+        PortByJmx port = new PortByJmx("UNMAKEABLE");
+        TestQueues.awaitStarted(port);
+        jms.send("UNMAKEABLE", List.of("one", "two"));
+
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(port.text("Stalled")).isEqualTo("true"));
+        assertThat(port.text("Problem")).contains("no delivery");
+        port.stop();
+
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() ->
+                assertThat(texts("UNMAKEABLE")).containsExactlyInAnyOrder("one", "two"));
+        assertThat(texts("UNMAKEABLE.BOQ")).isEmpty();
+    }
+
+    @Test
+    void restartsUnderLoadMoveNoGoodMessage() {
+        stopped("RESTARTED");
+        List<String> sent = IntStream.range(0, 300).mapToObj(number -> "good " + number).toList();
+        jms.send("RESTARTED", sent);
+        PortByJmx port = new PortByJmx("RESTARTED");
+
+        for (int i = 0; i < 4; i++) {
+            int before = Book.texts("RESTARTED").size();
+            port.start();
+            await().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofSeconds(30)).until(() ->
+                    Book.texts("RESTARTED").size() > before || texts("RESTARTED").isEmpty());
+            port.stop();
+        }
+        port.start();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> texts("RESTARTED").isEmpty());
+        await().untilAsserted(() -> assertThat(Book.texts("RESTARTED")).containsExactlyInAnyOrderElementsOf(sent));
+        assertThat(texts("RESTARTED.BOQ")).isEmpty();
     }
 
     private static void restart(String name) {
