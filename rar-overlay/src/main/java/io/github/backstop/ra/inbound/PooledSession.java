@@ -63,7 +63,7 @@ public final class PooledSession {
         return consumer;
     }
 
-    void closeConsumer() throws JMSException {
+    public void closeConsumer() throws JMSException {
         if (consumer != null) {
             consumer.close();
             consumer = null;

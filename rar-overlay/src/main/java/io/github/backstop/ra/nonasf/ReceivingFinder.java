@@ -6,6 +6,7 @@ import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -25,12 +26,31 @@ record ReceivingFinder(DeliveryLoop loop, Duration timeout, boolean rollbackEnab
     /** A local transaction takes a batch; a failing message takes the others back with it. */
     private void receive(PooledSession session, Fetch.Bean bean) throws JMSException {
         int left = session.isLocallyTransacted() && rollbackEnabled ? loop.settings().maximumMessages() : 1;
-        Message message = ContextLoader.callAsAdapter(() -> await(session.consumer()));
+        Message message = ContextLoader.callAsAdapter(() -> awaitOrCancel(session));
         if (message != null && session.isLocallyTransacted() && !rollbackEnabled) {
             session.jms().commit(); // as an acknowledging session would, before the bean runs
         }
         while (message != null && bean.deliver(message) && --left > 0) {
             message = session.consumer().receiveNoWait();
+        }
+    }
+
+    /**
+     * When another socket of the connection breaks, IBM's client ends the wait but leaves its get outstanding. That
+     * get could take a message after the transaction has ended, and nothing would back it out. Closing cancels it.
+     */
+    private Message awaitOrCancel(PooledSession session) throws JMSException {
+        try {
+            return await(session.consumer());
+        } catch (JMSException e) {
+            if (MqFailure.of(e).kind() == MqFailure.Kind.CONNECTION_LOST) {
+                try {
+                    session.closeConsumer();
+                } catch (JMSException | RuntimeException reportedAlthoughItArrives) {
+                    e.addSuppressed(reportedAlthoughItArrives);
+                }
+            }
+            throw e;
         }
     }
 

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.record.RecordedCall;
+import io.github.backstop.qmgr.record.Recorder;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +87,36 @@ class OneSocketCutTest {
 
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(site.depth("Q1")).isZero());
         }
+    }
+
+    /** A get that outlives its branch takes a message only if one comes at that moment, so this checks the order. */
+    @Test
+    void aWaitingGetIsCancelledBeforeItsBranchEnds() throws Exception {
+        try (Site site = new Site("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1)\nDEFINE QLOCAL(Q1)");
+                Wire wire = new Wire(site.queueManager().port())) {
+            site.adapter().setPort(String.valueOf(wire.port()));
+            site.adapter().setQueueWatchInterval("0");
+            TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
+            site.start("port", bean, spec -> spec.setNonASFTimeout("600000"));
+            Recorder recorder = site.queueManager().recorder();
+            await().atMost(PATIENCE).until(() -> !recorder.calls(Verb.XA_START).isEmpty() && isWaitingInReceive());
+            int session = recorder.calls(Verb.XA_START).get(0).connection();
+
+            wire.cut(0);
+
+            await().atMost(PATIENCE).until(() -> !recorder.calls(Verb.XA_END).isEmpty());
+            assertThat(recorder.calls(call -> call.connection() == session
+                    && (call.verb() == Verb.XA_END || (call.verb() == Verb.MQCLOSE && call.object().equals("Q1")))))
+                    .extracting(RecordedCall::verb).startsWith(Verb.MQCLOSE, Verb.XA_END);
+            site.send("after");
+            await().atMost(PATIENCE).until(() -> bean.bodies().contains("after"));
+        }
+    }
+
+    private static boolean isWaitingInReceive() {
+        return Thread.getAllStackTraces().values().stream().anyMatch(frames -> frames.length > 0
+                && frames[0].getMethodName().startsWith("wait") && Arrays.stream(frames)
+                .anyMatch(frame -> frame.getClassName().endsWith(".ReceivingFinder")));
     }
 
     /** After a cut, a quiescing close sometimes never returns. That race is rare, so this checks the option. */
