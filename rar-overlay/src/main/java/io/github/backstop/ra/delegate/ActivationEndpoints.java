@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.Activation;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import io.github.backstop.ra.overlay.TransactedBegin;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAResource;
 
 /**
@@ -19,61 +16,44 @@ import javax.transaction.xa.XAResource;
  */
 final class ActivationEndpoints implements MessageEndpointFactory {
     private final GatedEndpointFactory factory;
-    private final Activation activation;
-    private final String bean;
+    private final TransactedBegin begin;
     private final boolean needsBranch;
-    private final CountDownLatch closed = new CountDownLatch(1);
 
     /** @param needsBranch whether each delivery must run in a branch of the adapter's XAResource, if it has one */
-    ActivationEndpoints(GatedEndpointFactory factory, Activation activation, String bean, boolean needsBranch) {
+    ActivationEndpoints(GatedEndpointFactory factory, TransactedBegin begin, boolean needsBranch) {
         this.factory = factory;
-        this.activation = activation;
-        this.bean = bean;
+        this.begin = begin;
         this.needsBranch = needsBranch;
     }
 
-    /** Must precede the adapter's deactivation: see {@link TransactedEndpoint}. */
+    /** Must precede the adapter's deactivation. */
     void close() {
-        closed.countDown();
-        activation.beanLeft(bean);
-    }
-
-    boolean isClosed() {
-        return closed.getCount() == 0;
-    }
-
-    /** Returns true as soon as it is closed, or false after the time. */
-    boolean awaitClose(Duration time) throws InterruptedException {
-        return closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    void beanAvailable() {
-        activation.beanAvailable(bean);
-    }
-
-    void beanUnavailable(Throwable cause) {
-        activation.beanUnavailable(bean, cause);
-        if (isClosed()) {
-            activation.beanLeft(bean);
-        }
+        begin.close();
     }
 
     @Override
     public MessageEndpoint createEndpoint(XAResource resource) throws UnavailableException {
-        return create(resource, () -> factory.createEndpoint(resource));
+        requireOpen();
+        return guarded(factory.createEndpoint(resource), resource);
     }
 
     @Override
     public MessageEndpoint createEndpoint(XAResource resource, long timeout) throws UnavailableException {
-        return create(resource, () -> factory.createEndpoint(resource, timeout));
+        requireOpen();
+        return guarded(factory.createEndpoint(resource, timeout), resource);
     }
 
-    private MessageEndpoint create(XAResource resource, TransactedEndpoint.Source source) throws UnavailableException {
-        if (isClosed()) {
+    private void requireOpen() throws UnavailableException {
+        if (begin.isClosed()) {
             throw new UnavailableException("the endpoint has been deactivated");
         }
-        GatedEndpoint endpoint = source.create();
-        return needsBranch && resource != null ? new TransactedEndpoint(endpoint, source, this) : endpoint;
+    }
+
+    private MessageEndpoint guarded(GatedEndpoint endpoint, XAResource resource) {
+        if (needsBranch && resource != null) {
+            endpoint.beginWith(begin);
+        }
+        return endpoint;
     }
 
     @Override

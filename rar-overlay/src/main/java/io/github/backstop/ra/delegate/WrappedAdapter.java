@@ -11,6 +11,7 @@ import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.overlay.BackoutRequeue;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import io.github.backstop.ra.overlay.TransactedBegin;
 import io.github.backstop.requeue.MessageCopy;
 import io.github.backstop.requeue.RequeueConnection;
 import jakarta.jms.JMSException;
@@ -69,7 +70,7 @@ public final class WrappedAdapter implements Delegate {
         if (!transacted && source.acknowledgesFailures()) {
             factory.runOwnBranches();
         }
-        ActivationEndpoints endpoints = new ActivationEndpoints(factory, activation, beanName,
+        ActivationEndpoints endpoints = new ActivationEndpoints(factory, new TransactedBegin(activation, beanName),
                 transacted || source.acknowledgesFailures());
         synchronized (source.activationLock(adapters, adapter)) {
             ContextLoader.callAs(adapter.getClass(), () -> {

@@ -50,6 +50,9 @@ public interface GatedEndpoint extends MessageEndpoint, MessageListener {
         }
     }
 
+    /** From now on {@code beforeDelivery} returns only in a transaction. */
+    void beginWith(TransactedBegin begin);
+
     /** Whether the server has put the delivery's session into a transaction. */
     boolean isInTransaction();
 

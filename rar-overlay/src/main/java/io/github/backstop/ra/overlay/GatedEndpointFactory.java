@@ -58,8 +58,16 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     }
 
     private GatedEndpoint observed(MessageEndpoint endpoint, ObservedXaResource resource) {
-        return new ObservedEndpoint(ownBranches && resource != null ? new OnePhaseEndpoint(endpoint, resource)
-                : endpoint, resource, port.get(), this, requeue);
+        return new ObservedEndpoint(withOwnBranches(endpoint, resource), resource, port.get(), this, requeue);
+    }
+
+    /** Replaces the server's endpoint behind an {@link ObservedEndpoint}. */
+    MessageEndpoint serversEndpoint(ObservedXaResource resource) throws UnavailableException {
+        return withOwnBranches(factory.createEndpoint(forServer(resource)), resource);
+    }
+
+    private MessageEndpoint withOwnBranches(MessageEndpoint endpoint, ObservedXaResource resource) {
+        return ownBranches && resource != null ? new OnePhaseEndpoint(endpoint, resource) : endpoint;
     }
 
     /** Whatever the server throws: an endpoint that it did not make says nothing of message and consumer. */

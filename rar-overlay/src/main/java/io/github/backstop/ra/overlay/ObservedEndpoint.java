@@ -27,12 +27,13 @@ import java.util.function.Predicate;
  * {@code afterDelivery}; only there the transaction ends, and only then the outcome is known.
  */
 final class ObservedEndpoint implements GatedEndpoint {
-    private final MessageEndpoint endpoint;
     private final ObservedXaResource resource;
     private final ListenerPort port;
     private final GatedEndpointFactory bean; // what the port tells its beans apart by
     private final BackoutRequeue requeue;
 
+    private MessageEndpoint endpoint; // null after an attempt to begin has failed
+    private TransactedBegin begin; // null if the adapter checks the transaction itself, or needs none
     private Delivery delivery; // null outside a delivery
     private boolean begun;     // beforeDelivery was called
     private boolean reached;   // the bean saw a message
@@ -89,9 +90,34 @@ final class ObservedEndpoint implements GatedEndpoint {
     }
 
     @Override
+    public void beginWith(TransactedBegin transacted) {
+        begin = transacted;
+    }
+
+    @Override
     public void beforeDelivery(Method method) throws NoSuchMethodException, ResourceException {
+        if (begin == null) {
+            beginOnce(method);
+        } else {
+            begin.begin(this, method);
+        }
+    }
+
+    /** The next {@link #beginOnce} asks the server for another. */
+    void releaseServersEndpoint() {
+        MessageEndpoint released = endpoint;
+        endpoint = null;
+        if (released != null) {
+            released.release();
+        }
+    }
+
+    void beginOnce(Method method) throws NoSuchMethodException, ResourceException {
         enter();
         try {
+            if (endpoint == null) {
+                endpoint = bean.serversEndpoint(resource);
+            }
             endpoint.beforeDelivery(method);
             begun = true;
         } catch (NoSuchMethodException | ResourceException | RuntimeException | Error e) {
@@ -352,6 +378,8 @@ final class ObservedEndpoint implements GatedEndpoint {
     public void release() {
         // an adapter that forgets afterDelivery must not leave the port waiting for ever
         complete(reached ? failed() : DeliveryOutcome.MESSAGE_GONE);
-        endpoint.release();
+        if (endpoint != null) {
+            endpoint.release();
+        }
     }
 }
