@@ -13,6 +13,7 @@ import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,13 +105,18 @@ class OneSocketCutTest {
 
             wire.cut(0);
 
-            await().atMost(PATIENCE).until(() -> !recorder.calls(Verb.XA_END).isEmpty());
-            assertThat(recorder.calls(call -> call.connection() == session
-                    && (call.verb() == Verb.XA_END || (call.verb() == Verb.MQCLOSE && call.object().equals("Q1")))))
-                    .extracting(RecordedCall::verb).startsWith(Verb.MQCLOSE, Verb.XA_END);
+            List<RecordedCall> endings = await().atMost(PATIENCE).until(() -> recorder.calls(
+                    call -> call.connection() == session && (call.verb() == Verb.XA_END || cancelsGet(call))),
+                    calls -> !calls.isEmpty());
+            assertThat(endings.get(0)).matches(OneSocketCutTest::cancelsGet);
             site.send("after");
             await().atMost(PATIENCE).until(() -> bean.bodies().contains("after"));
         }
+    }
+
+    /** Client 10 drops the session's socket by itself. */
+    private static boolean cancelsGet(RecordedCall call) {
+        return call.verb() == Verb.MQDISC || (call.verb() == Verb.MQCLOSE && call.object().equals("Q1"));
     }
 
     private static boolean isWaitingInReceive() {
