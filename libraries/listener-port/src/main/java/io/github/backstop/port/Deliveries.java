@@ -50,6 +50,10 @@ final class Deliveries {
         barred.add(bean);
     }
 
+    void unbar(Object bean) {
+        barred.remove(bean);
+    }
+
     boolean isBarred(Object bean) {
         return !barred.isEmpty() && barred.contains(bean);
     }

@@ -43,7 +43,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         Optional<FailedDelivery> failure;
         guarded.lock();
         try {
-            if (delivery.judged || !delivery.hasReachedBean()) {
+            if (delivery.judged || !delivery.hasReachedBean() || isEnding(delivery)) {
                 return;
             }
             delivery.diagnosis = cause;
@@ -58,7 +58,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
 
     Optional<FailedDelivery> completed(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
         Optional<FailedDelivery> failure;
-        boolean undeployed;
+        boolean excused;
         guarded.lock();
         try {
             if (!guarded.deliveries.leave(delivery)) {
@@ -66,26 +66,28 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             }
             delivery.left();
             guarded.signalDeliveryLeft();
-            undeployed = outcome.countsAsFailure() && !delivery.judged && delivery.rejection == null
-                    && (port.isClosed() || guarded.deliveries.isBarred(delivery.bean));
-            if (undeployed) {
-                delivery.diagnosis = new FailureCause("undeployment", "the application ended during the delivery"
-                        + (thrown == null ? "" : "; " + FailureCause.of(thrown).line()), "");
-            }
-            failure = judgement.of(delivery, outcome, thrown);
+            // an acknowledged message does not come again, so its failure must stay on record
+            excused = outcome.countsAsFailure() && !delivery.judged && !delivery.acknowledged && isEnding(delivery);
+            failure = judgement.of(delivery, excused ? DeliveryOutcome.REFUSED_BY_GATE : outcome, thrown);
         } finally {
             release(delivery);
         }
         if (delivery.hung) {
             port.health().reportEnded(delivery);
         }
-        if (undeployed) {
-            notices.write(PortMessage.ROLLED_BACK_BY_UNDEPLOYMENT, delivery.messageId, delivery.messageId);
+        if (excused) {
+            notices.write(PortMessage.ROLLED_BACK_BY_UNDEPLOYMENT, delivery.messageId, delivery.messageId,
+                    (delivery.reported.isKnown() ? delivery.reported : FailureCause.of(thrown)).line());
         }
         if (failure.isPresent()) { // a lambda would be allocated for every delivery
             logRetry(failure.get(), delivery.activation);
         }
         return failure;
+    }
+
+    /** A server that ends a bean takes its resources and transactions away, so a failure says nothing of the message. */
+    private boolean isEnding(Delivery delivery) {
+        return port.isClosed() || guarded.deliveries.isBarred(delivery.bean);
     }
 
     /** Releases the lock, and journals a failure ahead of the stop that it may have caused. */

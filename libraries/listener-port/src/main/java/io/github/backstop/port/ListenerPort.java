@@ -217,6 +217,19 @@ public final class ListenerPort implements AutoCloseable {
         }
     }
 
+    /**
+     * Lets no message in for the bean, and excuses its deliveries that fail from now on. Does not wait, so the gates
+     * of many ports can close together; {@link #leave} or {@link #close} must follow.
+     */
+    public void closeGate(Object entering) {
+        guarded.change(() -> guarded.deliveries.bar(entering));
+    }
+
+    /** Undoes {@link #closeGate} and {@link #leave} for a bean that is about to {@link #join} again. */
+    public void openGate(Object entering) {
+        guarded.change(() -> guarded.deliveries.unbar(entering));
+    }
+
     /** The beans that the port delivers to, as operators read them. */
     public String beans() {
         return String.join(", ", beans);
@@ -283,13 +296,18 @@ public final class ListenerPort implements AutoCloseable {
      */
     @Override
     public void close() {
+        close("its application ended");
+    }
+
+    /** As {@link #close()}. @param reason for the log */
+    public void close(String reason) {
         boolean mayWait = !isDeliveringOnThisThread();
         CompletableFuture<PortState> stopped = guarded.read(() -> {
             if (closed) {
                 return null;
             }
             closed = true;
-            return stop(StoppedBy.CLOSED, "its application ended");
+            return stop(StoppedBy.CLOSED, reason);
         });
         if (stopped == null) {
             return;

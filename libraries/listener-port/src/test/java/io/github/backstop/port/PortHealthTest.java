@@ -104,16 +104,4 @@ class PortHealthTest {
 
         assertThat(delivery.started("ID:1", 5, true)).isTrue();
     }
-
-    @Test
-    void aRollbackDuringUndeploymentSaysSo() {
-        PortFixture fixture = new PortFixture("maximumRetries", "2").open();
-        Delivery delivery = begin(fixture, "ID:1", 1);
-        fixture.port.close();
-
-        delivery.completed(DeliveryOutcome.ROLLED_BACK, null);
-
-        assertThat(fixture.port.snapshot().lastFailure().orElseThrow().cause().text()).startsWith("undeployment");
-        assertThat(fixture.port.history().get(0).text()).contains("ID:1", "stop the port before you redeploy");
-    }
 }

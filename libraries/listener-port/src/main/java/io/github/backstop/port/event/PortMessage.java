@@ -63,8 +63,9 @@ public enum PortMessage {
     HUNG_DELIVERY_ENDED("BSTP0363I", "the hung delivery of message %s ended after %s s"),
     AT_RETRY_LIMIT("BSTP0364W", "message %s goes to the bean as delivery %s (limit %s); if the server crashes now, "
             + "move this message, or set stopBeforeDelivery=true"),
-    ROLLED_BACK_BY_UNDEPLOYMENT("BSTP0365W", "the delivery of message %s was rolled back while its application was "
-            + "being undeployed; this counts towards the backout threshold; stop the port before you redeploy"),
+    ROLLED_BACK_BY_UNDEPLOYMENT("BSTP0365W", "the delivery of message %s was rolled back while its application, "
+            + "the adapter or the server was stopping (%s); the port does not count this and moves nothing, but the "
+            + "provider's backout count has risen by one"),
     BROKER_UNREACHABLE("BSTP0366W", "%s; the wrapped adapter reconnects by itself; check the broker, the network and "
             + "that factory's pool"),
     BROKER_REACHABLE("BSTP0367I", "the broker can be reached again");
