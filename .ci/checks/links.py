@@ -7,6 +7,8 @@ from urllib.parse import unquote
 
 from tools import ROOT, output, report
 
+PAGE = r"([a-z-]+/)*(docs|conformance)/[A-Za-z0-9/-]+\.md"
+
 
 def prose(page: Path) -> str:
     return re.sub(r"^ *```.*?^ *```", "", page.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
@@ -27,11 +29,16 @@ def broken_links(page: Path) -> list[str]:
     return broken
 
 
+def missing_pages(mentions: list[str]) -> list[str]:
+    """Each mention is `source:page`, with the page's path from the root of the repository."""
+    return [line for line in mentions if not (ROOT / line.rpartition(":")[2]).exists()]
+
+
 def main() -> None:
     pages = [ROOT / name for name in output("git", "ls-files", "*.md").splitlines()]
-    named = output("git", "grep", "-oE", r"docs/[a-z0-9/-]+\.md", "--", "*.java", "*.xml").splitlines()
+    named = output("git", "grep", "-oE", PAGE, "--", "*.java", "*.xml", "*.yml", "*.jte").splitlines()
     report(f"links of {len(pages)} pages", [link for page in pages for link in broken_links(page)]
-           + [line for line in named if not (ROOT / line.rpartition(":")[2]).exists()])
+           + missing_pages(named))
 
 
 if __name__ == "__main__":

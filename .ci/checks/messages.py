@@ -1,25 +1,33 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Fails unless docs/messages.md lists exactly the BSTP ids in the main sources, with a remedy for each W and E."""
+"""Fails unless the message pages list exactly the BSTP ids in the main sources, with a remedy for each W and E."""
 import re
 
 from tools import ROOT, output, report
 
 ID = "BSTP[0-9]{4}[IWE]"
+MANUAL = "docs/messages.md"
+QUEUE_MANAGER = "queue-manager/docs/messages.md"
 
 
-def problems(used: set[str], page: str) -> list[str]:
+def problems(used: set[str], page: str, path: str = MANUAL) -> list[str]:
     rows = re.findall(rf"^\| ({ID}) \| [^|]+ \|([^|]*)\|$", page, re.MULTILINE)
     listed = [name for name, _ in rows]
-    return ([f"{name}: add it to docs/messages.md" for name in sorted(used - set(listed))]
-            + [f"{name}: not in the sources" for name in listed if name not in used]
+    return ([f"{name}: add it to {path}" for name in sorted(used - set(listed))]
+            + [f"{name}: in {path}, but not in its sources" for name in listed if name not in used]
             + [f"{name}: listed twice" for name in sorted(set(listed)) if listed.count(name) > 1]
             + [f"{name}: no remedy" for name, remedy in rows if not name.endswith("I") and not remedy.strip()])
 
 
+def ids(sources: str) -> set[str]:
+    return set(output("git", "grep", "-ohE", ID, "--", sources).split())
+
+
 def main() -> None:
-    used = set(output("git", "grep", "-ohE", ID, "--", "*/src/main/*.java").split())
-    report(f"{len(used)} messages", problems(used, (ROOT / "docs/messages.md").read_text(encoding="utf-8")))
+    used = ids("*/src/main/*.java")
+    embedded = ids("queue-manager/src/main/*.java")
+    report(f"{len(used)} messages", [problem for path, own in ((MANUAL, used - embedded), (QUEUE_MANAGER, embedded))
+                                     for problem in problems(own, (ROOT / path).read_text(encoding="utf-8"), path)])
 
 
 if __name__ == "__main__":

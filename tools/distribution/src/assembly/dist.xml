@@ -50,6 +50,12 @@
         <include>LICENSE</include>
         <include>*.md</include>
         <include>docs/**</include>
+        <include>queue-manager/docs/**</include>
+        <!-- the manual links these -->
+        <include>bench/README.md</include>
+        <include>queue-manager/src/test/conformance/*</include>
+        <include>rar-overlay/src/test/conformance/*</include>
+        <include>libraries/dead-letter-handler/src/test/conformance/*</include>
         <include>examples/orders/**</include>
         <include>examples/sample-bean/src/**</include>
       </includes>

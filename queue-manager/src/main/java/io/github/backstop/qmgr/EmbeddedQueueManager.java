@@ -285,8 +285,8 @@ public final class EmbeddedQueueManager implements AutoCloseable {
 
         /**
          * A user of the queue manager's own. With the first one, clients are checked as on a new queue manager of
-         * IBM's (docs/security.md); without any, whoever connects may do everything. Only a hash of the password is
-         * kept.
+         * IBM's (queue-manager/docs/security.md); without any, whoever connects may do everything. Only a hash of the
+         * password is kept.
          *
          * @param user     1 to 12 characters without blanks
          * @param password not empty
@@ -387,9 +387,9 @@ public final class EmbeddedQueueManager implements AutoCloseable {
         }
 
         /**
-         * The Broker stanza of a qm.ini, for the queued publish/subscribe broker (docs/queued-publish-subscribe.md).
-         * Its old keys set PSRTYCNT, PSNPMSG, PSNPRES and PSSYNCPT as on a queue manager that was migrated, at this
-         * place among the MQSC commands. Default: none.
+         * The Broker stanza of a qm.ini, for the queued publish/subscribe broker
+         * (queue-manager/docs/queued-publish-subscribe.md). Its old keys set PSRTYCNT, PSNPMSG, PSNPRES and PSSYNCPT as
+         * on a queue manager that was migrated, at this place among the MQSC commands. Default: none.
          *
          * @param qmIni its text; other stanzas are skipped
          * @throws IllegalArgumentException with line, key and what is allowed

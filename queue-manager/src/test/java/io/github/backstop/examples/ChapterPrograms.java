@@ -23,7 +23,7 @@ final class ChapterPrograms {
     private final String text;
     private final List<MatchResult> programs;
 
-    /** @param chapter such as docs/connecting.md */
+    /** @param chapter such as queue-manager/docs/connecting.md */
     ChapterPrograms(String chapter) throws IOException, URISyntaxException {
         text = Files.readString(root().resolve(chapter));
         programs = PROGRAM.matcher(text).results().toList();

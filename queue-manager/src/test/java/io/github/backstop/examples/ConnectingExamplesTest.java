@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** docs/connecting-examples.md prints the programs that run here, line by line, and what they print. */
+/** queue-manager/docs/connecting-examples.md prints the programs that run here, line by line, and what they print. */
 @ClientTest
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ConnectingExamplesTest {
@@ -23,7 +23,7 @@ class ConnectingExamplesTest {
     private final ChapterPrograms chapter;
 
     ConnectingExamplesTest() throws IOException, URISyntaxException {
-        chapter = new ChapterPrograms("docs/connecting-examples.md");
+        chapter = new ChapterPrograms("queue-manager/docs/connecting-examples.md");
     }
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class ConnectingExamplesTest {
     void theTableOfTheChapterIsWhatIsWritten() throws Exception {
         ClientChannel shop = new ClientChannel("SHOP.SVRCONN", "QM1", List.of("mq1.example(1414)", "mq2.example(1414)"),
                 0, ClientChannel.Affinity.PREFERRED, ClientChannel.Reconnect.YES, "ANY_TLS12_OR_HIGHER", "CN=QM1");
-        assertThat(new ChapterPrograms("docs/connecting.md").text())
+        assertThat(new ChapterPrograms("queue-manager/docs/connecting.md").text())
                 .contains("```json\n" + ClientChannelTable.of(shop).json() + "```\n");
     }
 }

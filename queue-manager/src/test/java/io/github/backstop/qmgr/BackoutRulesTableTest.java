@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** docs/conformance/poison-messages.md has the backout rules, and the tests that it names cite them. */
+/** rar-overlay/src/test/conformance/poison-messages.md has the backout rules, and the tests that it names cite them. */
 class BackoutRulesTableTest {
 
     private final RuleTable rules;
 
     BackoutRulesTableTest() throws Exception {
-        rules = new RuleTable("docs/conformance/poison-messages.md", 'C');
+        rules = new RuleTable("rar-overlay/src/test/conformance/poison-messages.md", 'C');
     }
 
     @Test

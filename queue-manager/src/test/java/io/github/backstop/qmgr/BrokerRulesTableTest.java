@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/conformance/queued-publish-subscribe.md has the rules about its commands, and the tests that it names cite
- * them.
+ * queue-manager/src/test/conformance/queued-publish-subscribe.md has the rules about its commands, and the tests that
+ * it names cite them.
  */
 class BrokerRulesTableTest {
 
@@ -15,8 +15,8 @@ class BrokerRulesTableTest {
     private final RuleTable reports;
 
     BrokerRulesTableTest() throws Exception {
-        broker = new RuleTable("docs/conformance/queued-publish-subscribe.md", 'D');
-        reports = new RuleTable("docs/conformance/queued-publish-subscribe.md", 'A');
+        broker = new RuleTable("queue-manager/src/test/conformance/queued-publish-subscribe.md", 'D');
+        reports = new RuleTable("queue-manager/src/test/conformance/queued-publish-subscribe.md", 'A');
     }
 
     @Test

@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/conformance/channels.md has the rules about channels between queue managers, and the tests that it names cite
- * them.
+ * queue-manager/src/test/conformance/channels.md has the rules about channels between queue managers, and the tests
+ * that it names cite them.
  */
 class ChannelRulesTableTest {
 
@@ -16,8 +16,8 @@ class ChannelRulesTableTest {
     private final RuleTable reports;
 
     ChannelRulesTableTest() throws Exception {
-        channels = new RuleTable("docs/conformance/channels.md", 'C');
-        reports = new RuleTable("docs/conformance/channels.md", 'A');
+        channels = new RuleTable("queue-manager/src/test/conformance/channels.md", 'C');
+        reports = new RuleTable("queue-manager/src/test/conformance/channels.md", 'A');
     }
 
     @Test

@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/conformance/connecting.md has the rules about tables, certificates' names and bindings, and the tests cite
- * them.
+ * queue-manager/src/test/conformance/connecting.md has the rules about tables, certificates' names and bindings, and
+ * the tests cite them.
  */
 class ConnectingRulesTableTest {
 
@@ -16,8 +16,8 @@ class ConnectingRulesTableTest {
     private final RuleTable queues;
 
     ConnectingRulesTableTest() throws Exception {
-        connecting = new RuleTable("docs/conformance/connecting.md", 'C');
-        queues = new RuleTable("docs/conformance/connecting.md", 'E');
+        connecting = new RuleTable("queue-manager/src/test/conformance/connecting.md", 'C');
+        queues = new RuleTable("queue-manager/src/test/conformance/connecting.md", 'E');
     }
 
     @Test

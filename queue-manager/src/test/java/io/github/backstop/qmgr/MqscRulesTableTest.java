@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** docs/conformance/mqsc.md has each rule about commands and each difference of sources, and the tests that it names cite them. */
+/**
+ * queue-manager/src/test/conformance/mqsc.md has each rule about commands and each difference of sources, and the tests
+ * that it names cite them.
+ */
 class MqscRulesTableTest {
 
     private final RuleTable commands;
     private final RuleTable differences;
 
     MqscRulesTableTest() throws Exception {
-        commands = new RuleTable("docs/conformance/mqsc.md", 'E');
-        differences = new RuleTable("docs/conformance/mqsc.md", 'X');
+        commands = new RuleTable("queue-manager/src/test/conformance/mqsc.md", 'E');
+        differences = new RuleTable("queue-manager/src/test/conformance/mqsc.md", 'X');
     }
 
     @Test

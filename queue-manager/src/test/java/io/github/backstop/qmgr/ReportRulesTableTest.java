@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** docs/conformance/reports.md has every rule, and the tests that it names cite them. */
+/** queue-manager/src/test/conformance/reports.md has every rule, and the tests that it names cite them. */
 class ReportRulesTableTest {
 
     private final RuleTable table;
 
     ReportRulesTableTest() throws Exception {
-        table = new RuleTable("docs/conformance/reports.md", 'A');
+        table = new RuleTable("queue-manager/src/test/conformance/reports.md", 'A');
     }
 
     @Test

@@ -35,10 +35,12 @@ class RulesOfDeadLettersTest {
     private final List<Row> rows = new ArrayList<>();
 
     RulesOfDeadLettersTest() throws IOException, URISyntaxException {
-        try (Stream<Path> chapters = Files.walk(TestSources.root().resolve("docs"))) {
-            for (Path chapter : chapters.filter(file -> file.toString().endsWith(".md")).toList()) {
-                Files.readAllLines(chapter).stream().map(ROW::matcher).filter(Matcher::matches)
-                        .map(row -> Row.of(row.group(1), row.group())).forEach(rows::add);
+        for (String module : List.of("queue-manager", "rar-overlay", "libraries/dead-letter-handler")) {
+            try (Stream<Path> chapters = Files.list(TestSources.root().resolve(module + "/src/test/conformance"))) {
+                for (Path chapter : chapters.toList()) {
+                    Files.readAllLines(chapter).stream().map(ROW::matcher).filter(Matcher::matches)
+                            .map(row -> Row.of(row.group(1), row.group())).forEach(rows::add);
+                }
             }
         }
     }

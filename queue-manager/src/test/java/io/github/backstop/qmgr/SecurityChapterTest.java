@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The MQSC of docs/security.md runs, and each refusal in docs/conformance/security.md is tested. */
+/**
+ * The MQSC of queue-manager/docs/security.md runs, and each refusal in queue-manager/src/test/conformance/security.md
+ * is tested.
+ */
 class SecurityChapterTest {
 
     private static final Pattern BLOCK = Pattern.compile("```mqsc\n(.*?)```", Pattern.DOTALL);
@@ -34,7 +37,7 @@ class SecurityChapterTest {
     }
 
     private static String chapter() throws IOException, URISyntaxException {
-        return Files.readString(root().resolve("docs/security.md"));
+        return Files.readString(root().resolve("queue-manager/docs/security.md"));
     }
 
     @Test
@@ -52,7 +55,7 @@ class SecurityChapterTest {
 
     /** The cells of the table of what is refused, the first being empty. */
     private static List<String[]> refusals() throws IOException, URISyntaxException {
-        String section = Files.readString(root().resolve("docs/conformance/security.md"))
+        String section = Files.readString(root().resolve("queue-manager/src/test/conformance/security.md"))
                 .split("## What is refused\n")[1].split("\n## ")[0];
         return section.lines().filter(line -> line.startsWith("| ") && !line.startsWith("| refused"))
                 .map(line -> line.split("\\|")).toList();

@@ -7,15 +7,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/conformance/segments.md has the rules B-4 to B-39 but for those about reports, and the tests that it names
- * cite them.
+ * queue-manager/src/test/conformance/segments.md has the rules B-4 to B-39 but for those about reports, and the tests
+ * that it names cite them.
  */
 class SegmentRulesTableTest {
 
     private final RuleTable table;
 
     SegmentRulesTableTest() throws Exception {
-        table = new RuleTable("docs/conformance/segments.md", 'B');
+        table = new RuleTable("queue-manager/src/test/conformance/segments.md", 'B');
     }
 
     @Test

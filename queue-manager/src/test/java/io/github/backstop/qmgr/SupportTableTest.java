@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/conformance/queue-manager.md names a test for what it says is supported, and the tests exist and use the real
- * client.
+ * queue-manager/src/test/conformance/queue-manager.md names a test for what it says is supported, and the tests exist
+ * and use the real client.
  */
 class SupportTableTest {
 
     private static final Pattern TEST = Pattern.compile("[A-Z][A-Za-z]+Test\\b");
-    private static final String TABLES = "docs/conformance/queue-manager.md";
+    private static final String TABLES = "queue-manager/src/test/conformance/queue-manager.md";
 
     /** Rows of tables without a column for it say what is supported, too. */
     @Test

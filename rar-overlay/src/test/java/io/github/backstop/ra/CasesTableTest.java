@@ -23,8 +23,8 @@ class CasesTableTest {
     private static final Pattern NAMED = Pattern.compile("`(\\w+(?:Test|IT|Contract))?(?:\\.([a-z]\\w+))?`");
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/conformance/cases.md", "docs/conformance/movers.md",
-        "docs/conformance/listener-ports.md"})
+    @ValueSource(strings = {"rar-overlay/src/test/conformance/cases.md", "rar-overlay/src/test/conformance/movers.md",
+        "rar-overlay/src/test/conformance/listener-ports.md"})
     void eachNamedTestExists(String document) throws IOException {
         Set<String> missing = new TreeSet<>();
         int found = 0;

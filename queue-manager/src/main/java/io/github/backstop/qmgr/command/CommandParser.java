@@ -190,7 +190,8 @@ final class CommandParser {
             }
             if (word.equals("SSLCIPH") && !ChannelTypes.cipherSpecKnown(values)) {
                 throw AttributeParser.failure(parameter, "SSLCIPH(" + values.get(Attribute.SSLCIPH)
-                        + ") is not supported; ANY_TLS12_OR_HIGHER is, and those that docs/security.md names");
+                        + ") is not supported; ANY_TLS12_OR_HIGHER is, and those that "
+                        + "queue-manager/docs/security.md names");
             }
         }
         return values;

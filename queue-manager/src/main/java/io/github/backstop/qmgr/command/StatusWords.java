@@ -15,7 +15,7 @@ final class StatusWords {
             "OPPROCS", "CONNS", "MSGAGE", "BATCHES", "CURMSGS", "CURSEQNO", "LSTSEQNO",
             "BUFSSENT", "BYTSSENT", "BYTSRCVD");
 
-    /** Those that IBM MQ has and this queue manager does not keep (docs/queue-manager.md). */
+    /** Those that IBM MQ has and this queue manager does not keep (queue-manager/docs/README.md). */
     static final Set<String> NOT_KEPT = Set.of("QMURID", "URID", "EXTURID", "UOWSTATE", "UOWSTDA", "UOWSTTI",
             "UOWLOGDA", "UOWLOGTI", "UOWLOG", "CONNOPTS", "CONNTAG", "ASTATE", "LOCLADDR", "RPRODUCT", "RVERSION");
 

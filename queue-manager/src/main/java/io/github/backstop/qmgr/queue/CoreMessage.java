@@ -30,7 +30,7 @@ public enum CoreMessage {
             + "please report it"),
     EXISTS("BSTP1010W", Level.WARNING, "MQSC line %d: %s It stays as it is; write REPLACE to change it"),
     NO_SUCH_ATTRIBUTE("BSTP1015W", Level.WARNING, "attribute %d in list %d of PCF command %d is not one that this queue "
-            + "manager answers; the command was refused, ask without it (docs/queue-manager.md)"),
+            + "manager answers; the command was refused, ask without it (queue-manager/docs/README.md)"),
     LISTENER_ENDED("BSTP1016W", Level.WARNING, "an asynchronous consumer of %s gets nothing more, as the queue was changed "
             + "with FORCE (2041), which its exception listener is told; let it open the queue again"),
     WOULD_BE_BLOCKED("BSTP1035W", Level.WARNING, "%s at %s over channel %s would be refused by %s, but for WARN(YES)"),

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the client says for each thing that is wrong in a client channel definition table; see docs/connecting.md. */
+/**
+ * What the client says for each thing that is wrong in a client channel definition table; see
+ * queue-manager/docs/connecting.md.
+ */
 @ClientTest
 @Timeout(300)
 class ClientChannelMistakesTest {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Connections that put and get at once: nothing is lost, nothing comes twice, and memory does not grow. The queue
  * manager and the clients have a process each. Short by default; {@code -Dbackstop.connections=1000
- * -Dbackstop.minutes=5} is the form whose results are in docs/results.
+ * -Dbackstop.minutes=5} is the form for a long run.
  */
 @ClientTest
 @Timeout(value = 20, unit = TimeUnit.MINUTES)

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What IBM had to mend in its client and its adapter, once for each APAR: here it must be right.
- * docs/conformance/cases.md.
+ * rar-overlay/src/test/conformance/cases.md.
  */
 @Tag("client")
 class AparTest {

@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** maxSequentialDeliveryFailures (B23 to B28) with IBM's client, and the APARs about it. docs/conformance/cases.md. */
+/**
+ * maxSequentialDeliveryFailures (B23 to B28) with IBM's client, and the APARs about it.
+ * rar-overlay/src/test/conformance/cases.md.
+ */
 @Tag("client")
 class SequentialFailuresTest {
     private static final String PORT = "sequential";

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What users have reported, replayed, where no other test does. docs/conformance/cases.md has all of them. */
+/**
+ * What users have reported, replayed, where no other test does. rar-overlay/src/test/conformance/cases.md has all of
+ * them.
+ */
 @Tag("client")
 class UserProblemsTest {
     private Site site;

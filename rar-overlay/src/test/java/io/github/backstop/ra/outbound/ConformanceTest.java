@@ -76,7 +76,8 @@ class ConformanceTest extends OutboundFixture {
     @Test
     void theConformancePageNamesTestsThatExist() throws Exception {
         List<MatchResult> tests = Pattern.compile("`(\\w+Test)\\.(\\w+)`")
-                .matcher(Files.readString(Path.of("../docs/conformance/outbound.md"))).results().toList();
+                .matcher(Files.readString(Path.of("../rar-overlay/src/test/conformance/outbound.md")))
+                .results().toList();
         assertThat(tests).isNotEmpty();
         for (MatchResult test : tests) {
             assertThat(Class.forName(getClass().getPackageName() + "." + test.group(1)).getDeclaredMethods())

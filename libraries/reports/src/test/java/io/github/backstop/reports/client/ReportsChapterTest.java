@@ -20,7 +20,7 @@ class ReportsChapterTest {
         String source = Files.readString(root().resolve(
                 "libraries/reports/src/test/java/io/github/backstop/reports/client/TrackOrderTest.java"));
 
-        List<String> printed = JAVA.matcher(Files.readString(root().resolve("docs/reports.md"))).results()
+        List<String> printed = JAVA.matcher(Files.readString(root().resolve("queue-manager/docs/reports.md"))).results()
                 .map(block -> block.group(1)).filter(block -> block.contains("class TrackOrderTest")).toList();
 
         assertThat(printed).containsExactly(source.substring(source.indexOf(MARK) + MARK.length()));

@@ -15,7 +15,7 @@ import io.github.backstop.reports.Verdict;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-// docs/reports.md shows what follows: ReportsChapterTest.
+// queue-manager/docs/reports.md shows what follows: ReportsChapterTest.
 import static com.ibm.mq.constants.CMQC.*;
 @ClientTest
 @QueueManagerTest(mqsc = {"DEFINE QLOCAL(ORDERS) MAXMSGL(400)", "DEFINE QLOCAL(REPLIES)"})

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Every method of what is closed, but close, is refused (API of each interface: "when the object is closed"); what is
- * not is listed in docs/queue-manager.md, "Where IBM's client itself differs".
+ * not is listed in queue-manager/docs/README.md, "Where IBM's client itself differs".
  */
 @ClientTest
 class ClosedObjectsTest {

@@ -126,7 +126,7 @@ public final class Planner {
         } else {
             findings.add(Kind.OTHER_PROVIDER, factory.source(), "listener port " + port.name() + " uses "
                     + factory.kind() + " " + factory.jndiName() + " (" + factory.get("externalJNDIName")
-                    + ") of another provider; wrap its resource adapter (delegateClass), see docs/movers.md");
+                    + ") of another provider; wrap its resource adapter (delegateClass), see docs/other-providers.md");
         }
     }
 
