@@ -65,9 +65,10 @@
 
     <!-- What Backstop runs on -->
     <jakartaee-api.version>10.0.0</jakartaee-api.version>
-    <ibm-mq-client.version>9.4.5.0</ibm-mq-client.version>
-    <ibm-mq-javax-client.version>9.4.5.0</ibm-mq-javax-client.version>
-    <ibm-mq-client.next.version>10.0.0.0</ibm-mq-client.next.version>
+    <ibm-mq-client.version>10.0.1.0</ibm-mq-client.version>
+    <ibm-mq-javax-client.version>10.0.1.0</ibm-mq-javax-client.version>
+    <!-- Never shipped: the client of the second test pass, for users who put a 9.4 client into the archives. -->
+    <ibm-mq-client.next.version>9.4.5.0</ibm-mq-client.next.version>
     <netty.version>4.2.18.Final</netty.version>
     <artemis-journal.version>2.50.0</artemis-journal.version>
     <picocli.version>4.7.7</picocli.version>
@@ -79,7 +80,7 @@
     <assertj.version>3.27.6</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.4.1</archunit.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <bouncycastle.version>1.85</bouncycastle.version>
     <jazzer.version>0.30.0</jazzer.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.0</arquillian-payara.version>
@@ -505,7 +506,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- repeats the tests tagged "client" with the second version of IBM's client -->
+      <!-- repeats the tests tagged "client" with IBM's 9.4 client -->
       <id>next-client</id>
       <properties>
         <next-client.phase>test</next-client.phase>

@@ -82,7 +82,7 @@
 
   <profiles>
     <profile>
-      <!-- Repeats the tests with the oldest and the newest supported clients. -->
+      <!-- Repeats the tests with older clients. -->
       <id>client-matrix</id>
       <build>
         <plugins>
@@ -142,18 +142,18 @@
                 </configuration>
               </execution>
               <execution>
-                <id>client-10.0.1.0</id>
+                <id>client-9.4.5.0</id>
                 <goals>
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <reportNameSuffix>10.0.1.0</reportNameSuffix>
+                  <reportNameSuffix>9.4.5.0</reportNameSuffix>
                   <classpathDependencyExcludes>com.ibm.mq:com.ibm.mq.allclient</classpathDependencyExcludes>
                   <additionalClasspathDependencies>
                     <additionalClasspathDependency>
                       <groupId>com.ibm.mq</groupId>
                       <artifactId>com.ibm.mq.allclient</artifactId>
-                      <version>10.0.1.0</version>
+                      <version>9.4.5.0</version>
                       <exclusions>
                         <exclusion>
                           <groupId>*</groupId>
@@ -163,7 +163,7 @@
                     </additionalClasspathDependency>
                   </additionalClasspathDependencies>
                   <systemPropertyVariables>
-                    <backstop.client.version>10.0.1.0</backstop.client.version>
+                    <backstop.client.version>9.4.5.0</backstop.client.version>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

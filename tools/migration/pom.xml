@@ -34,7 +34,7 @@
     <dependency>
       <groupId>org.json</groupId>
       <artifactId>json</artifactId>
-      <version>20251224</version>
+      <version>20260814</version>
     </dependency>
     <!-- the tests compare the names that are written with those that the adapter has -->
     <dependency>
