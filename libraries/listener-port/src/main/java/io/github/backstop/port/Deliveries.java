@@ -13,12 +13,12 @@ import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
@@ -28,8 +28,8 @@ final class Deliveries {
     private final Clock clock;
     /** As many as there are sessions: a list, as it makes nothing for each delivery. */
     private final List<Delivery> inFlight = new ArrayList<>();
-    /** Beans that have left the port; whoever still delivers to them keeps them here. */
-    private final Set<Object> barred = Collections.newSetFromMap(new WeakHashMap<>());
+    /** Beans whose gate is closed, and since which nanoTime; whoever still delivers to them keeps them here. */
+    private final Map<Object, Long> barred = new WeakHashMap<>();
     private long delivered;
     private long committed;
     private long rolledBack;
@@ -47,7 +47,7 @@ final class Deliveries {
 
     /** Lets no message in for the bean any more. */
     void bar(Object bean) {
-        barred.add(bean);
+        barred.putIfAbsent(bean, System.nanoTime());
     }
 
     void unbar(Object bean) {
@@ -55,7 +55,14 @@ final class Deliveries {
     }
 
     boolean isBarred(Object bean) {
-        return !barred.isEmpty() && barred.contains(bean);
+        return !barred.isEmpty() && barred.containsKey(bean);
+    }
+
+    /** For how long no delivery in flight has had an open gate; zero if one has. */
+    Duration barredFor() {
+        long now = System.nanoTime();
+        return Duration.ofNanos(inFlight.stream().mapToLong(delivery -> now - barred.getOrDefault(delivery.bean, now))
+                .min().orElse(0));
     }
 
     Delivery enter(ListenerPort port, Object bean, boolean probe) {

@@ -140,7 +140,8 @@ final class GuardedState {
     /** Waits for deliveries in flight; the result is how many still run after that. @param active asked in the lock */
     int awaitDeliveries(Duration wait, IntSupplier active) {
         return read(() -> {
-            long left = wait.toNanos();
+            // a bean's drainTimeout runs from the closing of its gate, however many steps its end takes
+            long left = Math.min(wait.toNanos(), settings.drainTimeout().minus(deliveries.barredFor()).toNanos());
             try {
                 while (active.getAsInt() > 0 && left > 0) {
                     left = deliveryLeft.awaitNanos(left);

@@ -204,11 +204,14 @@ public final class ListenerPort implements AutoCloseable {
      * @param entering what its deliveries {@link #enter(Object)} with
      */
     public void leave(String bean, Delegate delegate, Object entering) {
+        beans.remove(bean);
+        suspend(delegate, entering);
+    }
+
+    /** As {@link #leave}, for a bean that may not end after all: it stays the port's, and can {@link #resume}. */
+    public void suspend(Delegate delegate, Object entering) {
         boolean mayWait = !isDeliveringOnThisThread();
-        CompletableFuture<Void> left = guarded.read(() -> {
-            beans.remove(bean);
-            return consumer.leave(delegate, entering);
-        });
+        CompletableFuture<Void> left = guarded.read(() -> consumer.leave(delegate, entering));
         if (mayWait) {
             guarded.work.runHere();
             await(left, guarded.read(guarded::settings).drainTimeout().plus(CLOSE_GRACE));
@@ -219,15 +222,18 @@ public final class ListenerPort implements AutoCloseable {
 
     /**
      * Lets no message in for the bean, and excuses its deliveries that fail from now on. Does not wait, so the gates
-     * of many ports can close together; {@link #leave} or {@link #close} must follow.
+     * of many ports can close together; {@link #leave}, {@link #suspend} or {@link #close} must follow.
      */
     public void closeGate(Object entering) {
         guarded.change(() -> guarded.deliveries.bar(entering));
     }
 
-    /** Undoes {@link #closeGate} and {@link #leave} for a bean that is about to {@link #join} again. */
-    public void openGate(Object entering) {
-        guarded.change(() -> guarded.deliveries.unbar(entering));
+    /** Undoes {@link #suspend}. */
+    public void resume(Delegate delegate, Object entering) {
+        guarded.change(() -> {
+            guarded.deliveries.unbar(entering);
+            consumer.join(delegate);
+        });
     }
 
     /** The beans that the port delivers to, as operators read them. */

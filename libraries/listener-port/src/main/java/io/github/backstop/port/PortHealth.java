@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +22,9 @@ public final class PortHealth {
     private final PortScheduler scheduler;
     private final PortNotices notices;
 
+    /** Null unless work of the port has waited too long for a thread of the server. */
+    private final AtomicReference<String> queuedWork = new AtomicReference<>();
+
     // guarded by the port's lock; one timer serves all deliveries, and an idle port has none
     private PortScheduler.Timer timer;
 
@@ -31,10 +35,29 @@ public final class PortHealth {
         this.notices = notices;
     }
 
-    /** Describes a lost broker, beans that cannot be created and deliveries that hang; empty if there are none. */
+    /**
+     * Describes a lost broker, beans that cannot be created, deliveries that hang and work that gets no thread; empty
+     * if there are none.
+     */
     public String problem() {
-        return guarded.read(() -> Stream.concat(obstacles().stream(), hung().map(this::describe))
-                .collect(Collectors.joining("; ")));
+        return guarded.read(() -> Stream.of(obstacles().stream(), hung().map(this::describe),
+                Stream.ofNullable(queuedWork.get())).flatMap(problems -> problems).collect(Collectors.joining("; ")));
+    }
+
+    /** The server has given the port's work no thread for that long. It is a problem until {@link #workRuns}. */
+    public void workQueued(Duration time) {
+        String problem = "its work has been waiting for a thread of the server for more than " + time.toSeconds()
+                + " s";
+        if (queuedWork.getAndSet(problem) == null) {
+            notices.write(PortMessage.WORK_QUEUED, "", problem);
+        }
+    }
+
+    /** No work of the port is overdue any more. */
+    public void workRuns() {
+        if (queuedWork.getAndSet(null) != null) {
+            notices.write(PortMessage.WORK_RUNS, "");
+        }
     }
 
     /** Returns whether the port is running but cannot deliver to one of its beans. */

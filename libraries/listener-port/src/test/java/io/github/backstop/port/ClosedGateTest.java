@@ -97,13 +97,12 @@ class ClosedGateTest {
     }
 
     @Test
-    void aBeanThatHasLeftCanComeBack() {
+    void aSuspendedBeanCanResume() {
         port.closeGate(bean);
-        port.leave("shop#OrderBean", fixture.delegate, bean);
+        port.suspend(fixture.delegate, bean);
         assertThat(fixture.delegate.isOpen()).isFalse();
 
-        port.openGate(bean);
-        port.join("shop#OrderBean", fixture.delegate);
+        port.resume(fixture.delegate, bean);
         fixture.work.runAll();
 
         assertThat(fixture.delegate.isOpen()).isTrue();

@@ -52,6 +52,9 @@ public enum PortMessage {
     DRAIN_TIMED_OUT("BSTP0021W", "%s deliveries still run after %s s (drainTimeout); they are left to finish"),
     LISTENER_FAILED("BSTP0022E", "a listener of its events failed on %s"),
     WORK_REJECTED("BSTP0023W", "the server had no thread to start or stop it: %s; a thread of its own is used"),
+    WORK_QUEUED("BSTP1810W", "%s; messages stay on the queue; take a thread dump to see what holds the threads, or "
+            + "give the server's work manager more"),
+    WORK_RUNS("BSTP1811I", "its work no longer waits for a thread of the server"),
     STEP_FAILED("BSTP0025E", "an unexpected error while it was started or stopped; look at its state, and report this"),
     MANAGEMENT_FAILED("BSTP0024W", "JMX %s could not be registered: %s; the port works, but the console does not show "
             + "it"),
