@@ -172,8 +172,8 @@ public final class AdapterProperties {
     public static final PropertyDefinition<String> DELEGATE_LOOKUP = PropertyDefinition
             .of("delegateLookup", String.class, "", "JNDI name of any object of the wrapped adapter, such as a "
                     + "connection factory. Backstop loads the adapter's classes through it.")
-            .withInteraction("Required if that adapter is deployed as a separate archive. Backstop's archive and the "
-                    + "server's libraries are searched first.");
+            .withInteraction("Required if that adapter is deployed as a separate archive. That archive is searched "
+                    + "first, then Backstop's, then the server's libraries.");
 
     public static final PropertyDefinition<String> DELEGATE_PROPERTIES = PropertyDefinition
             .of("delegateProperties", String.class, "", "Properties of the wrapped adapter, by its own names.")

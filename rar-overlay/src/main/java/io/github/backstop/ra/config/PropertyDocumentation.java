@@ -4,17 +4,53 @@ package io.github.backstop.ra.config;
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.connector.SecurityProperties;
+import io.github.backstop.port.settings.AllowedValues;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The property tables as Markdown, for the user guide. */
 public final class PropertyDocumentation {
-    private static final String CONNECTION_SCOPE =
-            "Set these on the resource adapter, a connection factory or an activation specification.";
+    /** The first tier, in the order in which a new user needs them. */
+    static final List<String> ESSENTIAL = List.of("hostName", "port", "channel", "queueManager", "userName",
+            "password", "destination", "listenerPort", "maximumRetries", "maximumSessions");
+
+    /** The second tier. A property that is in neither list is in the third. */
+    static final List<String> FREQUENT = List.of(
+            "maxSequentialDeliveryFailures", "initialState", "recoveryRetries", "recoveryInterval", "halfOpenAfter",
+            "backoutThreshold", "backoutRequeueQueue", "failureDetails", "redeliveryDelay",
+            "queueName", "topicName", "destinationLookup", "connectionFactoryLookup", "destinationType",
+            "subscriptionDurability", "subscriptionName", "messageSelector", "listenerPortJndi",
+            "connectionNameList", "ccdtURL", "clientId",
+            "sslCipherSuite", "sslPeerName", "sslKeyStore", "sslKeyStorePassword", "sslTrustStore",
+            "sslTrustStorePassword",
+            "baseQueueName", "targetClient", "baseTopicName");
+
+    private static final String CONNECTION_SCOPE = "the resource adapter, a connection factory or an activation "
+            + "specification";
+
+    private static final List<Group> GROUPS = List.of(
+            new Group("Listener port", "the activation specification or a `ListenerPortSettings` object",
+                    PortProperties.TABLE),
+            new Group("Message source", "the activation specification", AdapterProperties.INBOUND),
+            new Group("Connection", CONNECTION_SCOPE, ConnectionProperties.BASIC.and(ConnectionProperties.ADVANCED)),
+            new Group("[TLS and exits](tls.md)", CONNECTION_SCOPE, SecurityProperties.TABLE),
+            new Group("Connection factory", "a connection factory", AdapterProperties.FACTORY_ONLY),
+            new Group("Queue", "a `jakarta.jms.Queue` object", DestinationProperties.QUEUE),
+            new Group("Topic", "a `jakarta.jms.Topic` object, instead of a queue's two base names",
+                    DestinationProperties.TOPIC.without(DestinationProperties.COMMON)),
+            new Group("[Wrapped adapter](other-providers.md)", "the resource adapter or the activation "
+                    + "specification; `delegateActivationProperties` on the latter only",
+                    AdapterProperties.DELEGATE.and(PropertyTable.of(AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES))),
+            new Group("Recovery and queue monitoring", "the resource adapter", AdapterProperties.ADAPTER_ONLY));
 
     private PropertyDocumentation() { }
 
@@ -30,45 +66,84 @@ public final class PropertyDocumentation {
 
                 A blank value means that the property is not set. An administered object overrides the activation
                 specification, which overrides the resource adapter. An invalid value is refused with the property's
-                name and its allowed values.
+                name and its allowed values. Numbers go up to 2147483647 unless stated.
+
+                ## Essentials
+
+                Set the six connection properties once on the resource adapter; a connection factory or an activation
+                specification can override them. Set the others on the bean's activation specification. A
+                `ListenerPortSettings` object takes the last three, `connectionFactoryLookup` and `destinationLookup`.
+
                 """
-                + section("Listener port", "Set these on the activation specification or on a `ListenerPortSettings` "
-                        + "object. That object also takes `connectionFactoryLookup` and `destinationLookup`.",
-                        PortProperties.TABLE)
-                + section("Message source", "Set these on the activation specification.", AdapterProperties.INBOUND)
-                + section("Connection", CONNECTION_SCOPE, ConnectionProperties.BASIC)
-                + section("TLS and exits", CONNECTION_SCOPE + " See [TLS](tls.md).", SecurityProperties.TABLE)
-                + section("Advanced connection properties", CONNECTION_SCOPE, ConnectionProperties.ADVANCED)
-                + section("Connection factory", "Set this on a connection factory.", AdapterProperties.FACTORY_ONLY)
-                + section("Queue", "Set these on a `jakarta.jms.Queue` object.", DestinationProperties.QUEUE)
-                + section("Topic", "A `jakarta.jms.Topic` object has these instead of a queue's two base names.",
-                        DestinationProperties.TOPIC.without(DestinationProperties.COMMON))
-                + section("Wrapped adapter", "Set these on the resource adapter or the activation specification; "
-                        + "`delegateActivationProperties` on the latter only.",
-                        AdapterProperties.DELEGATE
-                                .and(PropertyTable.of(AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES)))
-                + section("Recovery and queue monitoring", "Set these on the resource adapter.",
-                        AdapterProperties.ADAPTER_ONLY)
-                + section("IBM properties without effect", "These are accepted where IBM's adapter accepts them, so "
-                        + "that its configurations load. Each one that is set is logged as BSTP0106I.",
-                        IbmProperties.ACTIVATION.and(IbmProperties.ADAPTER));
+                + table(ESSENTIAL.stream().map(PropertyDocumentation::find).toList())
+                + tier("Frequently used", FREQUENT::contains)
+                + tier("Rarely used", name -> !ESSENTIAL.contains(name) && !FREQUENT.contains(name))
+                + withoutEffect();
     }
 
-    private static String section(String title, String scope, PropertyTable table) {
-        StringBuilder text = new StringBuilder("\n## " + title + "\n\n" + scope + "\n\n"
-                + "| Property | Default | Allowed values | Description |\n|---|---|---|---|\n");
-        for (PropertyDefinition<?> property : table) {
-            Object value = property.defaultValue();
-            text.append("| `").append(property.name()).append("` | ")
-                    .append(value == null || "".equals(value) ? "" : "`" + value + "`").append(" | ")
-                    .append(property.type() == Boolean.class ? "`true` or `false`" : cell(property.allowed().text()))
-                    .append(property.unit().isBlank() ? "" : " " + property.unit()).append(" | ")
-                    .append(cell((property.meaning() + " " + property.interaction()).trim())).append(" |\n");
+    private static PropertyDefinition<?> find(String name) {
+        return GROUPS.stream().flatMap(group -> group.table().find(name).stream()).findFirst()
+                .orElseThrow(() -> new IllegalStateException("no property table has " + name));
+    }
+
+    private static String tier(String title, Predicate<String> includes) {
+        StringBuilder text = new StringBuilder("\n## " + title + "\n");
+        for (Group group : GROUPS) {
+            List<PropertyDefinition<?>> properties = group.table().definitions().stream()
+                    .filter(property -> includes.test(property.name())).toList();
+            if (!properties.isEmpty()) {
+                text.append("\n### " + group.title() + "\n\nSet on " + group.scope() + ".\n\n" + table(properties));
+            }
         }
         return text.toString();
     }
 
+    private static String table(List<? extends PropertyDefinition<?>> properties) {
+        StringBuilder text = new StringBuilder("| Property | Default | Values | Description |\n|---|---|---|---|\n");
+        for (PropertyDefinition<?> property : properties) {
+            Object value = property.defaultValue();
+            text.append("| `" + property.name() + "` |")
+                    .append(cell(value == null || "".equals(value) ? "" : "`" + value + "`"))
+                    .append(cell(values(property)))
+                    .append(cell(property.meaning() + " " + property.interaction())).append('\n');
+        }
+        return text.toString();
+    }
+
+    private static String values(PropertyDefinition<?> property) {
+        if (property.type() == Boolean.class) {
+            return "`true` or `false`";
+        }
+        String allowed = property.allowed().text();
+        return (allowed.equals(AllowedValues.any().text()) ? ""
+                : allowed.replace(" to " + Integer.MAX_VALUE, " or more")) + " " + property.unit();
+    }
+
+    private static String withoutEffect() {
+        Map<String, String> namesByReason = IbmProperties.ACTIVATION.and(IbmProperties.ADAPTER).definitions().stream()
+                .collect(Collectors.groupingBy(PropertyDefinition::interaction, LinkedHashMap::new,
+                        Collectors.mapping(property -> "`" + property.name() + "`", Collectors.joining(", "))));
+        StringBuilder text = new StringBuilder("""
+
+                ## Without effect
+
+                These are accepted where IBM's adapter accepts them, so that its configurations load. Their values are
+                still checked. Each one that is set is logged as BSTP0106I.
+
+                """);
+        namesByReason.forEach((reason, names) ->
+                text.append("* " + names + ": " + escape(reason.replaceFirst("^Why: ", "")) + "\n"));
+        return text.toString();
+    }
+
     private static String cell(String text) {
+        return text.isBlank() ? " |" : " " + escape(text.trim()) + " |";
+    }
+
+    private static String escape(String text) {
         return text.replace("|", "\\|").replace("*", "\\*").replace("<", "&lt;");
     }
+
+    /** @param scope where the properties of the table are set */
+    private record Group(String title, String scope, PropertyTable table) { }
 }

@@ -121,8 +121,23 @@ class DescriptorTest {
     @Test
     void theDocumentationHasARowForEachProperty() {
         String text = PropertyDocumentation.text();
-        assertThat(names(AdapterProperties.ACTIVATION_SPEC)).allSatisfy(name ->
+        assertThat(names(AdapterProperties.ACTIVATION_SPEC.without(IbmProperties.ACTIVATION))).allSatisfy(name ->
                 assertThat(text).contains("| `" + name + "` |"));
+    }
+
+    @Test
+    void theDocumentationListsThePropertiesInTiers() {
+        String[] tiers = PropertyDocumentation.text().split("\n## ");
+
+        assertThat(rows(tiers[1])).hasSize(10).isEqualTo(PropertyDocumentation.ESSENTIAL);
+        assertThat(rows(tiers[2])).containsExactlyInAnyOrderElementsOf(PropertyDocumentation.FREQUENT);
+        assertThat(rows(tiers[3])).doesNotContainAnyElementsOf(rows(tiers[1] + tiers[2]));
+        assertThat(names(IbmProperties.ACTIVATION.and(IbmProperties.ADAPTER))).allSatisfy(name ->
+                assertThat(tiers[4]).containsOnlyOnce("`" + name + "`"));
+    }
+
+    private static List<String> rows(String text) {
+        return text.lines().filter(line -> line.startsWith("| `")).map(line -> line.split("`")[1]).toList();
     }
 
     private static List<String> names(PropertyTable table) {

@@ -122,10 +122,10 @@ public final class PortProperties {
                     + "while maximumRetries is -1.");
 
     public static final PropertyDefinition<RequeueEngine> ENGINE = PropertyDefinition
-            .choice("engine", RequeueEngine.AUTO, "Who finds messages and moves those that reach the backout "
-                    + "threshold. IBM: the provider's client, using BOTHRESH and BOQNAME. BACKSTOP: the port. AUTO: "
-                    + "the port moves if backoutThreshold or backoutRequeueQueue is set, and also finds if "
-                    + "redeliveryDelay is set; otherwise IBM.")
+            .choice("engine", RequeueEngine.AUTO, "Who moves poison messages, and which consumer is used. IBM: "
+                    + "IBM's client and consumer, with BOTHRESH and BOQNAME. BACKSTOP: the port, with Backstop's "
+                    + "consumer. AUTO: like IBM, but the port moves if backoutThreshold or backoutRequeueQueue is "
+                    + "set; like BACKSTOP with redeliveryDelay or messageRetention=false.")
             .withInteraction("With a wrapped adapter or nonASFTimeout, this selects only who moves. IBM's client "
                     + "always acts on BOTHRESH, so set BOTHRESH(0) if the port should move later or never.");
 
@@ -202,7 +202,8 @@ public final class PortProperties {
     public static final PropertyDefinition<Integer> DEAD_LETTER_INTERVAL = PropertyDefinition
             .of("deadLetterInterval", Integer.class, 60, "Time between runs of deadLetterRules.")
             .withAllowed(AllowedValues.range(1, 86_400)).withUnit("seconds")
-            .withInteraction("RETRYINT in the table sets when a message is retried. WAIT and INPUTQM are not used.");
+            .withInteraction("RETRYINT in the table sets when a message is retried. WAIT is not used. INPUTQM must be "
+                    + "blank or the port's queue manager.");
 
     public static final PropertyTable TABLE = PropertyTable.of(LISTENER_PORT, DESCRIPTION, MAXIMUM_RETRIES,
             RETRY_COUNTING, MAX_SEQUENTIAL_DELIVERY_FAILURES, MAXIMUM_SESSIONS, MAXIMUM_MESSAGES, INITIAL_STATE,
