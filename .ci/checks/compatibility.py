@@ -1,24 +1,30 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Fails if something that the release offered is gone. Run `mvn package -Plint -DskipTests` first.
+"""Fails if something that a release offered is gone. Run `mvn package -Plint -DskipTests` first.
 
 japicmp compares the classes, which include the MXBean interfaces. The rest is compared by name.
+With arguments, such as `listener-port rar-overlay`, only the classes of these modules are compared.
 """
 import json
 import os
 import re
 import shutil
+import sys
 import tempfile
 from pathlib import Path
 from xml.etree import ElementTree
 
 from lint import module_class_path
-from tools import JAVA, RELEASE, ROOT, WORK, findings, output, report, tool
+from tools import JAVA, ROOT, WORK, findings, output, report, tool
 
-MODULES = ["mq-formats", "listener-port", "queue-manager", "queue-manager-junit5", "reports", "dead-letter-handler",
-           "jms-requeue", "rar-overlay", "migration", "rar-builder", "ejb-module", "cli"]
+FIRST_MODULES = ["mq-formats", "listener-port", "queue-manager", "queue-manager-junit5", "reports",
+                 "dead-letter-handler", "jms-requeue", "rar-overlay", "migration", "rar-builder", "ejb-module", "cli"]
+# Each release with the modules that it published. The console is not listed because its classes may change freely.
+RELEASES = {"acf054e": FIRST_MODULES,
+            "1ec70a2e": FIRST_MODULES + ["mq-connector", "command", "sample-bean", "orders"]}
 INTERNAL = [f"io.github.backstop.ra.{name}" for name in ["asf", "nonasf", "consumer", "inbound", "requeue", "mq"]]
-# The released migration and RAR builder programs have no flags.
+INTERNAL += ["*.internal"]
+# The first release's migration and RAR builder programs have no flags.
 PROGRAMS = [("cli", "backstop-cli.jar", "cli.BackstopCommand"),
             ("queue-manager", "backstop-queue-manager-standalone.jar", "qmgr.StandaloneQueueManager"),
             ("dead-letter-handler", "backstop-dead-letter-handler-program.jar", "dlq.Main"),
@@ -27,20 +33,30 @@ PROPERTY_OWNERS = ["resourceadapter-class", "managedconnectionfactory-class", "a
                    "adminobject-class"]
 
 
-def build_release() -> Path:
-    tree = WORK / RELEASE
+def build_release(release: str) -> Path:
+    tree = WORK / release
     if not (tree / "built").exists():
         tree.mkdir(parents=True, exist_ok=True)
-        output("git", "archive", "-o", WORK / "release.zip", RELEASE)
+        output("git", "archive", "-o", WORK / "release.zip", release)
         shutil.unpack_archive(WORK / "release.zip", tree)
-        output("mvn", "-B", "-q", "-f", tree, "package", "-Dmaven.test.skip=true", "-pl", ",".join(MODULES), "-am")
+        modules = ",".join(str(module(tree, name).relative_to(tree)) for name in [*RELEASES[release], "console"])
+        output("mvn", "-B", "-q", "-f", tree, "package", "-Dmaven.test.skip=true", "-pl", modules, "-am")
         (tree / "built").touch()
     return tree
 
 
 def module(tree: Path, name: str) -> Path:
-    return next(path for path in [tree / name, tree / "libraries" / name, tree / "tools" / name]
-                if (path / "pom.xml").exists())
+    return next(tree / group / name for group in [".", "libraries", "tools", "examples"]
+                if (tree / group / name / "pom.xml").exists())
+
+
+def classes(tree: Path, names: list[str]) -> list[Path]:
+    return [module(tree, name) / "target/classes" for name in names]
+
+
+def class_path(names: list[str]) -> list[str]:
+    return list(dict.fromkeys(entry for name in names
+                              for entry in module_class_path(module(ROOT, name)).split(os.pathsep) if entry))
 
 
 def japicmp(old: list[Path], new: list[Path], dependencies: list[str]) -> list[str]:
@@ -50,11 +66,19 @@ def japicmp(old: list[Path], new: list[Path], dependencies: list[str]) -> list[s
             return [shutil.make_archive(f"{work}/{side}{index}", "zip", directory)
                     for index, directory in enumerate(directories)]
         before, after = archives("old", old), archives("new", new)
-        return findings(*JAVA, "-cp", tool("japicmp"), "japicmp.JApiCmp", "--old", ";".join(before),
-                        "--new", ";".join(after), "--old-classpath", os.pathsep.join(before + dependencies),
-                        "--new-classpath", os.pathsep.join(after + dependencies), "--exclude", ";".join(INTERNAL),
-                        "--only-incompatible", "--error-on-binary-incompatibility", "--error-on-source-incompatibility",
-                        "--no-error-on-exclusion-incompatibility")
+        # not --only-incompatible: it drops the changes that break only the source, such as a new abstract method
+        failures = findings(*JAVA, "-cp", tool("japicmp"), "japicmp.JApiCmp", "--old", ";".join(before),
+                            "--new", ";".join(after), "--old-classpath", os.pathsep.join(before + dependencies),
+                            "--new-classpath", os.pathsep.join(after + dependencies), "--exclude", ";".join(INTERNAL),
+                            "--only-modified", "--error-on-binary-incompatibility",
+                            "--error-on-source-incompatibility", "--no-error-on-exclusion-incompatibility")
+    return [change for text in failures for change in incompatibilities(text)]
+
+
+def incompatibilities(text: str) -> list[str]:
+    """Returns the changes that japicmp's last line lists, or all of its output if it failed for another reason."""
+    listed = re.search(r"There is at least one incompatibility: (.*)", text)
+    return re.findall(r"(\S.*?:[A-Z_]+)(?:,|$)", listed[1]) if listed else [text]
 
 
 def adapter_properties(descriptor: str) -> set[str]:
@@ -68,7 +92,7 @@ def adapter_properties(descriptor: str) -> set[str]:
 
 
 def openapi_document(tree: Path) -> str:
-    """The release kept a handwritten document. Now the build generates it from the REST resources."""
+    """The first release kept a handwritten document. Now the build generates it from the REST resources."""
     written = tree / "console/src/main/resources/io/github/backstop/console/openapi.json"
     generated = tree / "console/target/classes/io/github/backstop/console/api/openapi.json"
     return (written if written.exists() else generated).read_text(encoding="utf-8")
@@ -98,6 +122,19 @@ def command_line(tree: Path, name: str, jar: str, program: str) -> set[str]:
     return flags(program, usage) | {f"command {program} {command}" for command in commands}
 
 
+def completed(script: str) -> set[str]:
+    """The completion script names every command and flag, so one run replaces a --help for each command."""
+    return {f"command line {command.replace('_', ' ')} {word}"
+            for command, body in re.findall(r"^function _picocli_(\w[\w-]*)\(\) \{(.*?)^\}", script, re.S | re.M)
+            for words in re.findall(r'local (?:commands|flag_opts|arg_opts)="(.*)"', body)
+            for word in words.replace("'", "").split()}
+
+
+def backstop_command(tree: Path, names: list[str]) -> set[str]:
+    entries = [*map(str, classes(tree, names)), *class_path(names)]
+    return completed(output(*JAVA, "-cp", os.pathsep.join(entries), "io.github.backstop.command.Backstop", "completion"))
+
+
 def names_in_sources(tree: Path) -> set[str]:
     files = [file for depth in ["*", "libraries/*", "tools/*"] for file in tree.glob(f"{depth}/src/main/**/*.java")]
     text = "".join(file.read_text(encoding="utf-8") for file in files)
@@ -106,10 +143,12 @@ def names_in_sources(tree: Path) -> set[str]:
             | pages(text))
 
 
-def offered(tree: Path) -> set[str]:
+def offered(tree: Path, names: list[str]) -> set[str]:
     descriptor = tree / "rar-overlay/target/descriptor/ra.xml"
     kinds = [adapter_properties(descriptor.read_text(encoding="utf-8")), routes(openapi_document(tree)),
              names_in_sources(tree), *(command_line(tree, *program) for program in PROGRAMS)]
+    if "command" in names:
+        kinds.append(backstop_command(tree, names))
     if not all(kinds):
         raise ValueError(f"found nothing to compare in a part of {tree}")
     return set().union(*kinds)
@@ -120,13 +159,21 @@ def removed(old: set[str], new: set[str]) -> list[str]:
 
 
 def main() -> None:
-    release = build_release()
-    dependencies = dict.fromkeys(entry for name in MODULES
-                                 for entry in module_class_path(module(ROOT, name)).split(os.pathsep) if entry)
-    old, new = ([module(tree, name) / "target/classes" for name in MODULES] for tree in [release, ROOT])
-    names = offered(release)
-    report(f"compatibility with {RELEASE} (classes and {len(names)} names)",
-           japicmp(old, new, list(dependencies)) + removed(names, offered(ROOT)))
+    published = list(dict.fromkeys(name for names in RELEASES.values() for name in names))
+    wanted = sys.argv[1:] or published
+    if unknown := set(wanted) - set(published):
+        sys.exit(f"Unknown modules: {' '.join(sorted(unknown))}. The modules are: {' '.join(published)}")
+    today = None if sys.argv[1:] else offered(ROOT, published)
+    problems = []
+    for release, modules in RELEASES.items():
+        tree = build_release(release)
+        names = [name for name in modules if name in wanted]
+        # all of today's modules, because a class may have moved to a module that its release did not have
+        found = japicmp(classes(tree, names), classes(ROOT, wanted), class_path(wanted)) if names else []
+        if today is not None:
+            found += removed(offered(tree, modules), today)
+        problems += [f"since {release}: {problem}" for problem in found]
+    report(f"compatibility with {' and '.join(RELEASES)}", problems)
 
 
 if __name__ == "__main__":

@@ -55,11 +55,27 @@ class Checks(unittest.TestCase):
         self.assertEqual([], compatibility.japicmp(old, old, []))
         self.assertIn("getDepth", compatibility.japicmp(old, self.classes("void start();"), [])[0])
 
+    def test_japicmp_exempts_only_packages_with_the_segment_internal(self) -> None:
+        def classes(package: str, members: str) -> list[Path]:
+            source = self.file("Port.java", f"package {package}; public class Port {{ {members} }}")
+            output("javac", "-d", source.parent, source)
+            return [source.parent]
+        for package, expected in [("a.internal", 0), ("a.internal.b", 0), ("a.internals", 1)]:
+            with self.subTest(package):
+                self.assertEqual(expected, len(compatibility.japicmp(classes(package, "public int depth;"),
+                                                                     classes(package, ""), [])))
+
+    def test_japicmp_finds_a_new_interface_method_without_a_default(self) -> None:
+        old = self.classes("void start();")
+        self.assertEqual([], compatibility.japicmp(old, self.classes("void start(); default void pause() { }"), []))
+        self.assertIn("pause", compatibility.japicmp(old, self.classes("void start(); void pause();"), [])[0])
+
     def test_removed_names(self) -> None:
         descriptor = ("<adminobject><adminobject-class>A</adminobject-class><config-property>"
                       "<config-property-name>old</config-property-name></config-property></adminobject>")
         for read, text in [(compatibility.adapter_properties, descriptor),
                            (compatibility.routes, '{"paths": {"/old": {"get": {}}}}'),
+                           (compatibility.completed, 'function _picocli_backstop_put() {\n  local arg_opts="--old"\n}'),
                            (lambda usage: compatibility.flags("cli", usage), "  --old N  --json")]:
             with self.subTest(text):
                 self.assertEqual([], compatibility.removed(read(text), read(text)))

@@ -51,7 +51,9 @@ public interface GatedEndpoint extends MessageEndpoint, MessageListener {
     }
 
     /** From now on {@code beforeDelivery} returns only in a transaction. */
-    void beginWith(TransactedBegin begin);
+    default void beginWith(TransactedBegin begin) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot ensure a transaction");
+    }
 
     /** Whether the server has put the delivery's session into a transaction. */
     boolean isInTransaction();
