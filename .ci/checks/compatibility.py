@@ -72,7 +72,9 @@ def japicmp(old: list[Path], new: list[Path], dependencies: list[str]) -> list[s
                             "--new-classpath", os.pathsep.join(after + dependencies), "--exclude", ";".join(INTERNAL),
                             "--only-modified", "--error-on-binary-incompatibility",
                             "--error-on-source-incompatibility", "--no-error-on-exclusion-incompatibility")
-    return [change for text in failures for change in incompatibilities(text)]
+    # an abstract method that gains a default still links and compiles (JLS 13.5)
+    return [change for text in failures for change in incompatibilities(text)
+            if not change.endswith(":METHOD_ABSTRACT_NOW_DEFAULT")]
 
 
 def incompatibilities(text: str) -> list[str]:

@@ -70,6 +70,11 @@ class Checks(unittest.TestCase):
         self.assertEqual([], compatibility.japicmp(old, self.classes("void start(); default void pause() { }"), []))
         self.assertIn("pause", compatibility.japicmp(old, self.classes("void start(); void pause();"), [])[0])
 
+    def test_japicmp_lists_every_change_but_a_new_default(self) -> None:
+        found = compatibility.japicmp(self.classes("void a(); void b(int x, int y); void c();"),
+                                      self.classes("default void a() { }"), [])
+        self.assertEqual(["sample.PortMXBean.b(int,int):METHOD_REMOVED", "sample.PortMXBean.c():METHOD_REMOVED"], found)
+
     def test_removed_names(self) -> None:
         descriptor = ("<adminobject><adminobject-class>A</adminobject-class><config-property>"
                       "<config-property-name>old</config-property-name></config-property></adminobject>")
