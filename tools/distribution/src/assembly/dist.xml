@@ -53,6 +53,7 @@
         <include>queue-manager/docs/**</include>
         <!-- the manual links these -->
         <include>bench/README.md</include>
+        <include>src-it/README.md</include>
         <include>src-it/servers/README.md</include>
         <include>tools/migration/README.md</include>
         <include>queue-manager/src/test/conformance/*</include>
