@@ -10,7 +10,7 @@ import java.util.Hashtable;
 import java.util.Map;
 
 /** Connects with the IBM MQ classes for Java, which can inquire about objects and pass message context. */
-final class BaseConnections {
+final class BaseConnections implements Client<MQQueueManager, MQException> {
     // IBM declares these names only in its deprecated MQC interface
     private static final String HEADER_COMPRESSION = "Header Compression Property";
     private static final String MESSAGE_COMPRESSION = "Message Compression Property";
@@ -37,46 +37,64 @@ final class BaseConnections {
             Map.entry(WMQConstants.WMQ_RECEIVE_EXIT_INIT, CMQC.CHANNEL_RECEIVE_EXIT_USER_DATA_PROPERTY));
 
     private final ConnectionConfig config;
+    private final boolean identifies;
+    private final Map<String, Object> options;
 
-    BaseConnections(ConnectionConfig config) {
+    private BaseConnections(ConnectionConfig config, boolean identifies) throws ConnectFailure {
         this.config = config;
-    }
-
-    MQQueueManager open(String wanted) throws MQException {
-        String name = config.get(ConnectionProperties.QUEUE_MANAGER);
-        MQException failure = null;
-        for (Route route : Route.of(config, !wanted.isEmpty())) {
-            ChannelTableCheck.requireCiphers(config, route);
-            try {
-                MQQueueManager manager = route instanceof Route.Table table
-                        ? new MQQueueManager(name, properties(route), table.url())
-                        : new MQQueueManager(name, properties(route));
-                if (!wanted.isEmpty()) {
-                    disconnectUnless(wanted, manager);
-                }
-                return manager;
-            } catch (InvalidPropertyException e) {
-                throw ConnectFailure.invalid(e);
-            } catch (MQException e) {
-                failure = ConnectFailure.moreUseful(failure,
-                        ConnectFailure.explain(e, route).map(MQException.class::cast).orElse(e));
-            }
-        }
-        throw failure;
-    }
-
-    private static void disconnectUnless(String wanted, MQQueueManager manager) throws MQException {
-        String reached = "";
+        this.identifies = identifies;
         try {
-            reached = manager.getAttributeString(CMQC.MQCA_Q_MGR_IDENTIFIER, CMQC.MQ_Q_MGR_IDENTIFIER_LENGTH).trim();
-        } finally {
-            if (!wanted.equals(reached)) {
-                manager.disconnect();
-            }
+            options = config.clientOptions();
+        } catch (InvalidPropertyException e) {
+            throw ConnectFailure.invalid(e);
         }
-        if (!wanted.equals(reached)) {
-            throw ConnectFailure.wrongQueueManager(wanted, reached);
+    }
+
+    static MQQueueManager open(ConnectionConfig config, String wanted) throws MQException {
+        return new Dialer<>(new BaseConnections(config, !wanted.isEmpty()), config).connect(wanted);
+    }
+
+    @Override
+    public Reached<MQQueueManager> open(Route route) throws MQException {
+        String name = config.get(ConnectionProperties.QUEUE_MANAGER);
+        try {
+            MQQueueManager manager = route instanceof Route.Table table
+                    ? new MQQueueManager(name, properties(route), table.forClient())
+                    : new MQQueueManager(name, properties(route));
+            return identifies ? identify(manager) : new Reached<>(manager, "", "");
+        } catch (MQException e) {
+            throw ConnectFailure.explain(e, route).map(MQException.class::cast).orElse(e);
         }
+    }
+
+    private Reached<MQQueueManager> identify(MQQueueManager manager) throws MQException {
+        try {
+            return new Reached<>(manager,
+                    manager.getAttributeString(CMQC.MQCA_Q_MGR_IDENTIFIER, CMQC.MQ_Q_MGR_IDENTIFIER_LENGTH).trim(),
+                    manager.getAttributeString(CMQC.MQCA_Q_MGR_NAME, CMQC.MQ_Q_MGR_NAME_LENGTH).trim());
+        } catch (MQException e) {
+            discard(manager);
+            throw e;
+        }
+    }
+
+    @Override
+    public void discard(MQQueueManager manager) {
+        try {
+            manager.disconnect();
+        } catch (MQException ignored) {
+            // it holds no work
+        }
+    }
+
+    @Override
+    public MQException wrap(ConnectFailure failure) {
+        return failure;
+    }
+
+    @Override
+    public Class<MQException> exceptionType() {
+        return MQException.class;
     }
 
     @SuppressWarnings("JdkObsolete") // the client's constructors take a Hashtable
@@ -85,15 +103,15 @@ final class BaseConnections {
         properties.put(CMQC.TRANSPORT_PROPERTY, route instanceof Route.Bindings ? CMQC.TRANSPORT_MQSERIES_BINDINGS
                 : CMQC.TRANSPORT_MQSERIES_CLIENT);
         if (route instanceof Route.Tcp tcp) {
-            properties.put(CMQC.HOST_NAME_PROPERTY, tcp.address().host());
-            properties.put(CMQC.PORT_PROPERTY, tcp.address().port());
+            properties.put(CMQC.HOST_NAME_PROPERTY, tcp.listener().host());
+            properties.put(CMQC.PORT_PROPERTY, tcp.listener().port());
             properties.put(CMQC.CHANNEL_PROPERTY, config.get(ConnectionProperties.CHANNEL));
         }
         if (!config.get(ConnectionProperties.USER_NAME).isEmpty()) {
             properties.put(CMQC.USER_ID_PROPERTY, config.get(ConnectionProperties.USER_NAME));
             properties.put(CMQC.PASSWORD_PROPERTY, config.password());
         }
-        config.clientOptions().forEach((key, value) -> {
+        options.forEach((key, value) -> {
             if (KEYS.containsKey(key)) {
                 properties.put(KEYS.get(key), value);
             } else if (key.equals(WMQConstants.WMQ_SHARE_CONV_ALLOWED) && value.toString().equals("0")) {

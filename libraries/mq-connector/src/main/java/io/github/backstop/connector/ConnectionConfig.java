@@ -5,8 +5,10 @@ import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.port.settings.SettingSource;
 import java.net.MalformedURLException;
 import java.net.URL;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +75,12 @@ public final class ConnectionConfig {
         String list = get(ConnectionProperties.CONNECTION_NAME_LIST);
         return !list.isEmpty() ? ConnectionName.parseList(list) : List.of(
                 new ConnectionName(get(ConnectionProperties.HOST_NAME), values.get(ConnectionProperties.PORT)));
+    }
+
+    /** A lone address has no limit by default, as there is no other to go on to and it may just be slow. */
+    Optional<Duration> addressTimeout(boolean listed) {
+        return listed || values.source(ConnectionProperties.ADDRESS_TIMEOUT) != SettingSource.DEFAULT
+                ? Optional.of(Duration.ofSeconds(values.get(ConnectionProperties.ADDRESS_TIMEOUT))) : Optional.empty();
     }
 
     Optional<URL> channelTable() {

@@ -32,7 +32,8 @@ public final class ConnectionProperties {
                     "up to 48 characters of A-Z a-z 0-9 . _ / %, with a leading * for a queue manager group"));
 
     public static final PropertyDefinition<String> CONNECTION_NAME_LIST = PropertyDefinition
-            .of("connectionNameList", String.class, "", "Addresses to try, in order.")
+            .of("connectionNameList", String.class, "", "Addresses to try, in order. The one that worked last is "
+                    + "tried first.")
             .withAllowed(new AllowedValues<>(text -> text.isBlank() || ConnectionName.isList(text),
                     "host or host(port), several separated by commas"))
             .withInteraction("Overrides hostName and port.");
@@ -44,6 +45,12 @@ public final class ConnectionProperties {
                     "blank, or a URL with file:, http:, https: or ftp:"))
             .withInteraction("Overrides hostName, port, channel and connectionNameList, and requires queueManager. The "
                     + "table is read for each connection.");
+
+    public static final PropertyDefinition<Integer> ADDRESS_TIMEOUT = PropertyDefinition
+            .of("addressTimeout", Integer.class, 15, "How long one address of connectionNameList or of a JSON channel "
+                    + "table may take to connect. After that the next is tried, and this one goes to the end.")
+            .withAllowed(AllowedValues.range(1, 3600)).withUnit("seconds")
+            .withInteraction("Applies to hostName, to bindings and to a binary table as a whole only if it is set.");
 
     public static final PropertyDefinition<String> TRANSPORT_TYPE = PropertyDefinition
             .of("transportType", String.class, "CLIENT", "CLIENT connects over TCP. BINDINGS connects to a queue "
@@ -117,7 +124,8 @@ public final class ConnectionProperties {
 
     /** Where to connect, and as whom. */
     public static final PropertyTable BASIC = PropertyTable.of(HOST_NAME, PORT, CHANNEL, QUEUE_MANAGER,
-            CONNECTION_NAME_LIST, CCDT_URL, TRANSPORT_TYPE, USER_NAME, PASSWORD, CLIENT_ID, APPLICATION_NAME);
+            CONNECTION_NAME_LIST, CCDT_URL, ADDRESS_TIMEOUT, TRANSPORT_TYPE, USER_NAME, PASSWORD, CLIENT_ID,
+            APPLICATION_NAME);
 
     public static final PropertyTable ADVANCED = ClientProperty.table(CHANNEL_OPTIONS)
             .and(ClientProperty.table(CLIENT_OPTIONS)).and(PropertyTable.of(ARBITRARY_PROPERTIES));

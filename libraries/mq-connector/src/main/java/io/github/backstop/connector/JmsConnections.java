@@ -10,84 +10,98 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.XAConnection;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /** Connects with the IBM MQ classes for Jakarta Messaging. */
-final class JmsConnections {
+final class JmsConnections<C extends Connection> implements Client<C, JMSException> {
     private final ConnectionConfig config;
-    private final String user;
+    private final Opener<C> opener;
+    private final Map<String, Object> options;
 
     private interface Opener<C extends Connection> {
-        C open(MQXAConnectionFactory factory) throws JMSException;
+        C open(MQXAConnectionFactory factory, String user, String password) throws JMSException;
     }
 
-    JmsConnections(ConnectionConfig config) {
+    private JmsConnections(ConnectionConfig config, Opener<C> opener) throws JMSException {
         this.config = config;
-        user = config.get(ConnectionProperties.USER_NAME);
+        this.opener = opener;
+        try {
+            options = config.clientOptions();
+        } catch (InvalidPropertyException e) {
+            throw wrap(ConnectFailure.invalid(e), null);
+        }
     }
 
-    Connection open(String queueManagerId) throws JMSException {
-        return connect(Route.of(config, !queueManagerId.isEmpty()), queueManagerId, this::create);
+    static JmsConnections<Connection> plain(ConnectionConfig config) throws JMSException {
+        return new JmsConnections<>(config, (factory, user, password) ->
+                user.isEmpty() ? factory.createConnection() : factory.createConnection(user, password));
     }
 
-    private Connection create(MQXAConnectionFactory factory) throws JMSException {
-        return user.isEmpty() ? factory.createConnection() : factory.createConnection(user, config.password());
+    static JmsConnections<XAConnection> xa(ConnectionConfig config) throws JMSException {
+        return new JmsConnections<>(config, (factory, user, password) ->
+                user.isEmpty() ? factory.createXAConnection() : factory.createXAConnection(user, password));
     }
 
-    Set<String> alternatives() {
-        List<Route> routes = Route.of(config, true);
-        Set<String> reached = new LinkedHashSet<>();
-        for (Route route : routes.size() > 1 ? routes : List.<Route>of()) {
-            try (Connection connection = connect(List.of(route), "", this::create)) {
-                reached.add(queueManagerId(connection));
-            } catch (JMSException ignored) {
-                // a standby instance refuses connections
+    Dialer<C, JMSException> dialer() throws JMSException {
+        return new Dialer<>(this, config);
+    }
+
+    C connect(String queueManagerId) throws JMSException {
+        C connection = dialer().connect(queueManagerId);
+        // Only now: one connection in a JVM may have it, and that must not be an attempt that was given up.
+        if (!config.get(ConnectionProperties.CLIENT_ID).isEmpty()) {
+            try {
+                connection.setClientID(config.get(ConnectionProperties.CLIENT_ID));
+            } catch (JMSException | RuntimeException e) {
+                discard(connection);
+                throw e;
             }
         }
-        return reached;
+        return connection;
     }
 
-    XAConnection openXa(String queueManagerId) throws JMSException {
-        return connect(Route.of(config, !queueManagerId.isEmpty()), queueManagerId, factory -> user.isEmpty()
-                ? factory.createXAConnection() : factory.createXAConnection(user, config.password()));
+    @Override
+    public Reached<C> open(Route route) throws JMSException {
+        try {
+            C connection = opener.open(factory(route), config.get(ConnectionProperties.USER_NAME), config.password());
+            return new Reached<>(connection, queueManagerId(connection),
+                    property(connection, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER));
+        } catch (JMSException e) {
+            throw ConnectFailure.explain(e, route).map(clear -> wrap(clear, e.getErrorCode())).orElse(e);
+        }
     }
 
     static String queueManagerId(Connection connection) {
+        return property(connection, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID);
+    }
+
+    private static String property(Connection connection, String name) {
         try {
-            return connection instanceof JmsReadablePropertyContext properties ? Objects.requireNonNullElse(
-                    properties.getStringProperty(WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID), "").trim() : "";
+            return connection instanceof JmsReadablePropertyContext properties
+                    ? Objects.requireNonNullElse(properties.getStringProperty(name), "").trim() : "";
         } catch (JMSException e) {
             return "";
         }
     }
 
-    private <C extends Connection> C connect(List<Route> routes, String wanted, Opener<C> opener) throws JMSException {
-        JMSException failure = null;
-        for (Route route : routes) {
-            JMSException attempt;
-            try {
-                ChannelTableCheck.requireCiphers(config, route);
-                C connection = opener.open(factory(route));
-                String reached = queueManagerId(connection);
-                if (wanted.isEmpty() || wanted.equals(reached)) {
-                    return connection;
-                }
-                connection.close();
-                attempt = wrap(ConnectFailure.wrongQueueManager(wanted, reached), null);
-            } catch (ConnectFailure e) {
-                throw wrap(e, null);
-            } catch (InvalidPropertyException e) {
-                throw wrap(ConnectFailure.invalid(e), null);
-            } catch (JMSException e) {
-                attempt = ConnectFailure.explain(e, route).map(clear -> wrap(clear, e.getErrorCode())).orElse(e);
-            }
-            failure = ConnectFailure.moreUseful(failure, attempt);
+    @Override
+    public void discard(C connection) {
+        try {
+            connection.close();
+        } catch (JMSException ignored) {
+            // it holds no work
         }
-        throw failure;
+    }
+
+    @Override
+    public Class<JMSException> exceptionType() {
+        return JMSException.class;
+    }
+
+    @Override
+    public JMSException wrap(ConnectFailure failure) {
+        return wrap(failure, null);
     }
 
     private static JMSException wrap(ConnectFailure failure, String code) {
@@ -104,21 +118,18 @@ final class JmsConnections {
                 : WMQConstants.WMQ_CM_CLIENT);
         factory.setQueueManager(config.get(ConnectionProperties.QUEUE_MANAGER));
         if (route instanceof Route.Table table) {
-            factory.setCCDTURL(table.url()); // the client refuses a channel name beside it (2423)
+            factory.setCCDTURL(table.forClient()); // the client refuses a channel name beside it (2423)
         } else if (route instanceof Route.Tcp tcp) {
             factory.setChannel(config.get(ConnectionProperties.CHANNEL));
-            factory.setConnectionNameList(tcp.address().toString());
+            factory.setConnectionNameList(tcp.address());
         }
-        for (Map.Entry<String, Object> option : config.clientOptions().entrySet()) {
+        for (Map.Entry<String, Object> option : options.entrySet()) {
             factory.setObjectProperty(option.getKey(), option.getValue());
         }
         // otherwise a failed consumer is never reported
         factory.setAsyncExceptions(WMQConstants.ASYNC_EXCEPTIONS_ALL);
         // callers reconnect, because the client cannot do so under XA
         factory.setClientReconnectOptions(WMQConstants.WMQ_CLIENT_RECONNECT_DISABLED);
-        if (!config.get(ConnectionProperties.CLIENT_ID).isEmpty()) {
-            factory.setClientID(config.get(ConnectionProperties.CLIENT_ID));
-        }
         return factory;
     }
 }

@@ -7,6 +7,8 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -14,7 +16,11 @@ import java.util.Set;
  * Opens JMS connections and base-class connections with the same address, credentials, TLS and exits. Thread safe.
  *
  * <p>The addresses of a list or a channel table may belong to different queue managers. The methods that take a queue
- * manager identifier (QMID) connect to that one or fail with reason 2059. An empty identifier accepts any.
+ * manager identifier (QMID) connect to that one or fail with reason 2059. An empty identifier accepts any, and
+ * so does the name of a z/OS queue-sharing group in {@code queueManager}.
+ *
+ * <p>Each address has its own time limit. All connectors share what they learn: the address that worked last is tried
+ * first, and one that gave no answer is tried last.
  */
 public final class MqConnector {
     private final ConnectionConfig config;
@@ -33,11 +39,11 @@ public final class MqConnector {
     }
 
     public Connection connection(String queueManagerId) throws JMSException {
-        return new JmsConnections(config).open(queueManagerId);
+        return JmsConnections.plain(config).connect(queueManagerId);
     }
 
     public XAConnection xaConnection(String queueManagerId) throws JMSException {
-        return new JmsConnections(config).openXa(queueManagerId);
+        return JmsConnections.xa(config).connect(queueManagerId);
     }
 
     public MQQueueManager baseConnection() throws MQException {
@@ -45,7 +51,7 @@ public final class MqConnector {
     }
 
     public MQQueueManager baseConnection(String queueManagerId) throws MQException {
-        return new BaseConnections(config).open(queueManagerId);
+        return BaseConnections.open(config, queueManagerId);
     }
 
     /**
@@ -53,7 +59,27 @@ public final class MqConnector {
      * one way to connect, which is then not tried.
      */
     public Set<String> alternativeQueueManagerIds() {
-        return new JmsConnections(config).alternatives();
+        Set<String> reached = new LinkedHashSet<>();
+        try {
+            Dialer<Connection, JMSException> dialer = JmsConnections.plain(config).dialer();
+            if (dialer.hasAlternatives()) {
+                dialer.survey().stream().filter(status -> status.failure().isEmpty())
+                        .forEach(status -> reached.add(status.queueManagerId()));
+            }
+        } catch (JMSException ignored) {
+            // nothing can be reached, and the next connection says why
+        }
+        return reached;
+    }
+
+    /**
+     * Connects to all addresses at once and returns what answers at each. An address that was silent before is given
+     * only a moment.
+     *
+     * @throws JMSException if the configuration allows no attempt at all
+     */
+    public List<AddressStatus> survey() throws JMSException {
+        return JmsConnections.plain(config).dialer().survey();
     }
 
     /** Returns the QMID that a connection has reached, or an empty string if the client does not report it. */

@@ -2,39 +2,43 @@
 package io.github.backstop.connector;
 
 import java.net.URL;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 
 /** One way to reach a queue manager. */
 sealed interface Route {
-    /** The client picks the table's entry, so another attempt may reach another member of a weighted group. */
-    int GROUP_ATTEMPTS = 8;
+    /** Names the far end, without any secret. */
+    String address();
+
+    /** Whether each connection draws its route anew, instead of taking the one that worked last. */
+    default boolean isBalanced() {
+        return false;
+    }
 
     /** Shared memory on this host. */
-    record Bindings() implements Route { }
+    record Bindings() implements Route {
+        @Override
+        public String address() {
+            return "bindings";
+        }
+    }
 
     /** A listener. */
-    record Tcp(ConnectionName address) implements Route { }
+    record Tcp(ConnectionName listener) implements Route {
+        @Override
+        public String address() {
+            return listener.toString();
+        }
+    }
 
-    /** A client channel definition table. */
-    record Table(URL url) implements Route { }
-
-    /** Returns the routes to try, in order; {@code specific} says that only one particular queue manager will do. */
-    static List<Route> of(ConnectionConfig config, boolean specific) {
-        Optional<URL> table = config.channelTable();
-        if (table.isPresent()) {
-            boolean group = config.get(ConnectionProperties.QUEUE_MANAGER).startsWith("*");
-            return Collections.nCopies(specific && group ? GROUP_ATTEMPTS : 1, new Table(table.get()));
+    /**
+     * A client channel definition table, or one of its addresses.
+     *
+     * @param url       as configured
+     * @param forClient the table that IBM's client is given
+     */
+    record Table(URL url, URL forClient, String address, boolean isBalanced) implements Route {
+        /** The whole table, from which IBM's client picks an address. */
+        Table(URL url) {
+            this(url, url, "table " + ConnectionProperties.CCDT_URL.show(url.toString()), false);
         }
-        List<Route> routes = new ArrayList<>();
-        if (config.transport() != ConnectionConfig.Transport.CLIENT) {
-            routes.add(new Bindings());
-        }
-        if (config.transport() != ConnectionConfig.Transport.BINDINGS) {
-            config.addresses().forEach(address -> routes.add(new Tcp(address)));
-        }
-        return routes;
     }
 }

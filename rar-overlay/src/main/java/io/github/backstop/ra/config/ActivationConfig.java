@@ -34,6 +34,9 @@ public final class ActivationConfig {
     private static final PropertyTable PER_BEAN = IbmProperties.ACTIVATION.and(DestinationProperties.CONVERSION)
             .and(PropertyTable.of(AdapterProperties.MESSAGE_SELECTOR, AdapterProperties.USE_JNDI));
 
+    /** What no wrapped adapter has, under any name. */
+    private static final List<PropertyDefinition<?>> OWN_CONNECTIONS = List.of(ConnectionProperties.ADDRESS_TIMEOUT);
+
     private final PropertyValues values;
     private final Map<String, String> given;
     private final PropertyValues adapterOnly;
@@ -97,6 +100,13 @@ public final class ActivationConfig {
             if (!mqDefaults || !values.get(property).toString().equals(adapter.get(property))) {
                 throw new InvalidPropertyException(property.name(), property.show(values.get(property)),
                         "with delegateClass, set it in delegateProperties or delegateActivationProperties");
+            }
+        }
+        for (PropertyDefinition<?> property : OWN_CONNECTIONS) {
+            if (!values.get(property).equals(property.defaultValue())
+                    && (!mqDefaults || !values.get(property).toString().equals(adapter.get(property)))) {
+                throw new InvalidPropertyException(property.name(), property.show(values.get(property)),
+                        "blank, as a wrapped adapter makes its own connections");
             }
         }
     }

@@ -25,7 +25,7 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
                                  String connectionNameList, String ccdtUrl, String userName, String password,
                                  String clientId, String applicationName, Map<String, String> options) {
     private static final PropertyTable OPTIONS = ConnectionProperties.TABLE.without(ConnectionProperties.BASIC)
-            .and(PropertyTable.of(ConnectionProperties.TRANSPORT_TYPE));
+            .and(PropertyTable.of(ConnectionProperties.TRANSPORT_TYPE, ConnectionProperties.ADDRESS_TIMEOUT));
 
     public ConnectionSettings {
         options = Map.copyOf(options);

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.connector;
+
+import io.github.backstop.connector.internal.ChannelTable;
+import java.io.IOException;
+import java.net.URL;
+import java.nio.charset.CharacterCodingException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The routes of a configuration, in the order that it asks for.
+ *
+ * @param limit for each route; empty if the caller waits for as long as IBM's client does
+ * @param tries how often to go through the routes when only one particular queue manager will do
+ */
+record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
+    /** IBM's client picks the entry of a whole table, so another try may reach another member of a weighted group. */
+    private static final int GROUP_TRIES = 8;
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
+    /** Reads the channel table, if there is one. */
+    static RoutePlan of(ConnectionConfig config) throws ConnectFailure {
+        Optional<URL> table = config.channelTable();
+        if (table.isPresent()) {
+            return ofTable(config, table.get());
+        }
+        List<Route> routes = new ArrayList<>();
+        if (config.transport() != ConnectionConfig.Transport.CLIENT) {
+            routes.add(new Route.Bindings());
+        }
+        if (config.transport() != ConnectionConfig.Transport.BINDINGS) {
+            config.addresses().forEach(address -> routes.add(new Route.Tcp(address)));
+        }
+        return new RoutePlan(routes,
+                config.addressTimeout(!config.get(ConnectionProperties.CONNECTION_NAME_LIST).isEmpty()), 1);
+    }
+
+    private static RoutePlan ofTable(ConnectionConfig config, URL url) throws ConnectFailure {
+        Route.Table whole = new Route.Table(url);
+        ChannelTableCheck.requireCiphers(config, whole);
+        String name = config.get(ConnectionProperties.QUEUE_MANAGER);
+        List<Route> routes = split(url, name);
+        return routes.isEmpty()
+                ? new RoutePlan(List.of(whole), config.addressTimeout(false), name.startsWith("*") ? GROUP_TRIES : 1)
+                : new RoutePlan(routes, config.addressTimeout(true), 1);
+    }
+
+    /** Returns no route for a table that only IBM's client can read, or whose fault it should report. */
+    private static List<Route> split(URL url, String name) {
+        ChannelTable table;
+        List<ChannelTable.Entry> entries;
+        try {
+            table = ChannelTable.read(url);
+            entries = inOrder(table.entries(name));
+        } catch (CharacterCodingException e) {
+            warnOnce(url, "it is not JSON in UTF-8");
+            return List.of();
+        } catch (IOException | IllegalArgumentException reportedByTheClient) {
+            return List.of();
+        }
+        boolean single = entries.stream().mapToInt(entry -> entry.addresses().size()).sum() == 1;
+        List<Route> routes = new ArrayList<>();
+        try {
+            for (ChannelTable.Entry entry : entries) {
+                for (int i = 0; i < entry.addresses().size(); i++) {
+                    String address = entry.addresses().get(i);
+                    routes.add(new Route.Table(url, single ? url
+                            : TableCopies.of(entry.channel() + ' ' + address, table.narrowedTo(entry, i)), address,
+                            entry.weight() > 0 && !entry.preferred()));
+                }
+            }
+        } catch (IOException e) {
+            warnOnce(url, "a copy cannot be written to java.io.tmpdir (" + e + ")");
+            return List.of();
+        }
+        return routes;
+    }
+
+    private static void warnOnce(URL url, String reason) {
+        String shown = ConnectionProperties.CCDT_URL.show(url.toString());
+        if (WARNED.add(shown)) {
+            ConnectorMessage.TABLE_NOT_SPLIT.log(shown, reason);
+        }
+    }
+
+    /** IBM's order (CLNTWGHT): weight 0 first, by channel name, then the others at random in proportion to weight. */
+    private static List<ChannelTable.Entry> inOrder(List<ChannelTable.Entry> entries) {
+        List<ChannelTable.Entry> lots = new ArrayList<>();
+        entries.forEach(entry -> lots.addAll(Collections.nCopies(Math.max(0, Math.min(entry.weight(), 99)), entry)));
+        Collections.shuffle(lots, ThreadLocalRandom.current());
+        lots.addAll(0, entries.stream().filter(entry -> entry.weight() <= 0)
+                .sorted(Comparator.comparing(ChannelTable.Entry::channel)).toList());
+        return lots.stream().distinct().toList();
+    }
+}
