@@ -16,15 +16,32 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Activation {
     private final ListenerPort port;
     private final PortSettings settings;
+    private final boolean recovery;
+    private volatile boolean attempted = true;
     private volatile OptionalInt queueThreshold = OptionalInt.empty();
     /** The problem of each bean that cannot be called, by its name. */
     final Map<String, String> unavailableBeans = new ConcurrentHashMap<>();
     /** Why a wrapped adapter's broker counts as lost; null while it does not. */
     final AtomicReference<String> brokerProblem = new AtomicReference<>();
 
-    Activation(ListenerPort port, PortSettings settings) {
+    Activation(ListenerPort port, PortSettings settings, boolean recovery) {
         this.port = port;
         this.settings = settings;
+        this.recovery = recovery;
+    }
+
+    /** Returns true if the port is retrying by itself, and false if it was started. */
+    public boolean isRecovery() {
+        return recovery;
+    }
+
+    /** The delegate is about to fail without having tried the provider, so this uses up none of recoveryRetries. */
+    public void notAttempted() {
+        attempted = false;
+    }
+
+    boolean wasAttempted() {
+        return attempted;
     }
 
     /** The settings in force for this life: they were asked for anew. */

@@ -183,7 +183,8 @@ final class Consumer {
             stayStopped(begin.left());
             return null;
         }
-        current = new Activation(port, halfOpen.isProbing() ? begin.settings().withOneSession() : begin.settings());
+        current = new Activation(port, halfOpen.isProbing() ? begin.settings().withOneSession() : begin.settings(),
+                begin.obeys() && guarded.state().kind() == Kind.RECOVERING);
         return current;
     }
 
@@ -376,7 +377,8 @@ final class Consumer {
     }
 
     private void recover(String reason) {
-        int attempt = guarded.state() instanceof PortState.Recovering last ? last.attempt() + 1 : 1;
+        int used = current == null || current.wasAttempted() ? 1 : 0;
+        int attempt = guarded.state() instanceof PortState.Recovering last ? last.attempt() + used : 1;
         if (attempt > guarded.settings().recoveryRetries()) {
             end(StoppedBy.RECOVERY_EXHAUSTED, reason);
             return;

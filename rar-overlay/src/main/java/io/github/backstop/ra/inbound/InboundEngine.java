@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.overlay.TimeLimits;
@@ -39,6 +40,9 @@ public final class InboundEngine implements Delegate {
     public void activate(Activation activation) throws Exception {
         ConsumerType type = types.apply(activation.settings());
         source.forget();
+        if (!activation.isRecovery()) {
+            source.connections().allowLogin();
+        }
         boolean xa = factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE);
         DeliveryLoop fresh = new DeliveryLoop(source, type, factory, activation);
         FutureTask<Void> opening = new FutureTask<>(() -> {
@@ -53,6 +57,9 @@ public final class InboundEngine implements Delegate {
             loop = fresh;
         } catch (ExecutionException e) {
             close(fresh);
+            if (MqConnections.isPausedLogin(e.getCause())) {
+                activation.notAttempted();
+            }
             throw source.notStarted(e.getCause());
         } catch (TimeoutException | InterruptedException e) {
             fresh.stopDelivering();

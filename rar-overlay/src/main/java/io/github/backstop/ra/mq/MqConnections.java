@@ -34,7 +34,7 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public XAConnection xaConnection(String queueManagerId) throws JMSException {
-        return ContextLoader.callAsAdapter(() -> connector().xaConnection(queueManagerId));
+        return RefusedLogins.SHARED.jms(settings, () -> connector().xaConnection(queueManagerId));
     }
 
     public Connection connection() throws JMSException {
@@ -43,7 +43,7 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public Connection connection(String queueManagerId) throws JMSException {
-        return ContextLoader.callAsAdapter(() -> connector().connection(queueManagerId));
+        return RefusedLogins.SHARED.jms(settings, () -> connector().connection(queueManagerId));
     }
 
     /** See {@link MqConnector#alternativeQueueManagerIds}. */
@@ -62,7 +62,17 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public MQQueueManager baseConnection(String queueManagerId) throws MQException {
-        return ContextLoader.callAsAdapter(() -> connector().baseConnection(queueManagerId));
+        return RefusedLogins.SHARED.base(settings, () -> connector().baseConnection(queueManagerId));
+    }
+
+    /** Ends the pause after a refused login, for a start that somebody has asked for. */
+    public void allowLogin() {
+        RefusedLogins.SHARED.allowNext(settings);
+    }
+
+    /** Returns whether a connection failed during the pause after a refused login, without being tried. */
+    public static boolean isPausedLogin(Throwable failure) {
+        return RefusedLogins.wasNotSent(failure);
     }
 
     /** Returns the QMID that a connection has reached, or an empty string if it is unknown. */
