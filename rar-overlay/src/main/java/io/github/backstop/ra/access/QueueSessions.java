@@ -3,6 +3,9 @@ package io.github.backstop.ra.access;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Authority;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.Reasons;
 import io.github.backstop.dlq.management.Connecting;
 import io.github.backstop.dlq.move.AmbiguousMessageException;
@@ -18,6 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class QueueSessions {
     private static final int MAX_SESSIONS = 32;
     private static final Duration ABANDONED_AFTER = Duration.ofMinutes(30);
+    private static final String QUEUE_REFUSED = "the port's user needs "
+            + Authority.list(Feature.MONITORING.on(Resource.BACKOUT)) + " on a queue to read it, and "
+            + Authority.list(Feature.ACTIONS.on(Resource.BACKOUT)) + " to move its messages";
 
     private final Connecting connections;
     private final Map<String, QueueSession> sessions = new ConcurrentHashMap<>();
@@ -37,7 +43,7 @@ final class QueueSessions {
             throw new IllegalStateException(MAX_SESSIONS + " queue operations are under way. Try again later.");
         }
         String id = UUID.randomUUID().toString();
-        sessions.put(id, translated(() -> new QueueSession(connections.connect(), perSecond)));
+        sessions.put(id, translated(Feature.LOGIN_REFUSED, () -> new QueueSession(connections.connect(), perSecond)));
         if (closed) {
             close(id);
         }
@@ -49,16 +55,16 @@ final class QueueSessions {
         if (session == null) {
             throw new IllegalStateException("The session is closed.");
         }
-        return translated(() -> session.call(call));
+        return translated(QUEUE_REFUSED, () -> session.call(call));
     }
 
     /** A JMX client has neither IBM's exception classes nor ours. */
-    private static <T> T translated(ContextLoader.Call<T, MQException> call) {
+    private static <T> T translated(String ifNotAuthorized, ContextLoader.Call<T, MQException> call) {
         try {
             return ContextLoader.callAsAdapter(call);
         } catch (MQException e) {
             throw new IllegalStateException(Reasons.describe(e.getReason()) + switch (e.getReason()) {
-                case CMQC.MQRC_NOT_AUTHORIZED -> "; the port's user needs +inq and +browse to read, and +get to move";
+                case CMQC.MQRC_NOT_AUTHORIZED -> "; " + ifNotAuthorized;
                 case CMQC.MQRC_OPTION_NOT_VALID_FOR_TYPE -> "; only a local queue can be read";
                 default -> "";
             });

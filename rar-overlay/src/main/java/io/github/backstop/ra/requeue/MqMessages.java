@@ -4,6 +4,8 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.move.AmbiguousMessageException;
 import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.dlq.move.MessageName;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** What operators do with messages on IBM MQ, as the port's own user, on a connection that is made for each call. */
 public final class MqMessages implements QueuedMessages {
@@ -55,19 +58,20 @@ public final class MqMessages implements QueuedMessages {
 
     @Override
     public List<QueuedMessage> browse(MessagePlace place, int most) {
-        return on(manager -> view(manager, place).browse(most, place == MessagePlace.INPUT ? message -> ""
-                : new MessageOrigin(manager, queue, backoutQueue(manager))::of));
+        return on(Feature.MONITORING, List.of(place), manager -> view(manager, place).browse(most,
+                place == MessagePlace.INPUT ? message -> ""
+                        : new MessageOrigin(manager, queue, backoutQueue(manager))::of));
     }
 
     @Override
     public Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody) {
         MessageName id = id(messageId);
-        return on(manager -> view(manager, place).read(id, longestBody));
+        return on(Feature.MONITORING, List.of(place), manager -> view(manager, place).read(id, longestBody));
     }
 
     @Override
     public Optional<Fingerprint> fingerprint(String name) {
-        return on(manager -> {
+        return on(Feature.MONITORING, List.of(MessagePlace.values()), manager -> {
             for (String place : List.of(queue, backoutQueue(manager), QueueInquiry.deadLetterQueue(manager))) {
                 Optional<Fingerprint> found = place.isEmpty() ? Optional.empty()
                         : MessageTraits.fingerprint(manager, place, id(name));
@@ -82,7 +86,8 @@ public final class MqMessages implements QueuedMessages {
     @Override
     public String perform(MessageVerb verb, MessagePlace place, String messageId) {
         MessageName id = id(messageId);
-        return on(manager -> {
+        List<MessagePlace> places = verb == MessageVerb.RESEND ? List.of(place, MessagePlace.INPUT) : List.of(place);
+        return on(Feature.ACTIONS, places, manager -> {
             QueueView view = view(manager, place);
             try (QueueCursor cursor = QueueCursor.open(manager, view.queue(), QueueCursor.INPUT)) {
                 PoisonedMessage message = PoisonedMessage.of(view.find(cursor, id, 0)
@@ -173,18 +178,45 @@ public final class MqMessages implements QueuedMessages {
         T on(MQQueueManager manager) throws MQException;
     }
 
-    private <T> T on(Call<T> call) {
+    private String needs(MQQueueManager manager, Feature feature, MessagePlace place) {
+        Resource resource = switch (place) {
+            case INPUT -> Resource.INPUT;
+            case BACKOUT -> Resource.BACKOUT;
+            case DEAD_LETTER -> Resource.DEAD_LETTER;
+        };
+        try {
+            return feature.describe(resource, switch (place) {
+                case INPUT -> queue;
+                case BACKOUT -> backoutQueue(manager);
+                case DEAD_LETTER -> QueueInquiry.deadLetterQueue(manager);
+            });
+        } catch (MQException nameNotReadable) {
+            return feature.describe(resource, "") + ", and INQ on queue " + source.baseName();
+        }
+    }
+
+    private String describe(MQException e) {
+        return "completion code " + e.getCompCode() + ", " + MqFailure.of(e).text() + " on " + connections;
+    }
+
+    private <T> T on(Feature feature, List<MessagePlace> places, Call<T> call) {
         return ContextLoader.callAsAdapter(() -> {
             try {
                 MQQueueManager manager = source.connect(connections);
                 try {
                     return call.on(manager);
+                } catch (MQException e) {
+                    if (e.getReason() != CMQC.MQRC_NOT_AUTHORIZED) {
+                        throw e;
+                    }
+                    throw new MessageRefusedException(describe(e) + "; the port's user needs " + places.stream()
+                            .map(place -> needs(manager, feature, place)).collect(Collectors.joining(" and ")));
                 } finally {
                     manager.disconnect();
                 }
             } catch (MQException e) {
-                throw new MessageRefusedException("completion code " + e.getCompCode() + ", "
-                        + MqFailure.of(e).text() + " on " + connections);
+                throw new MessageRefusedException(describe(e)
+                        + (e.getReason() == CMQC.MQRC_NOT_AUTHORIZED ? "; " + Feature.LOGIN_REFUSED : ""));
             } catch (AmbiguousMessageException e) {
                 throw new MessageRefusedException(e.getMessage());
             }

@@ -5,6 +5,11 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Authority;
+import io.github.backstop.connector.internal.authority.AuthorityProbe;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Grantee;
+import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
@@ -12,6 +17,8 @@ import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Looks, when a port starts, whether the queues that take messages which fail too often will do so: whoever moves them,
@@ -84,8 +91,8 @@ public final class PlacesCheck {
             AdapterMessage.NO_PLACE.log(port, rule.threshold(), source.baseName());
         }
         int longest = longest(manager);
-        check(manager, "backout queue", rule.backoutQueue(), longest);
-        check(manager, "dead-letter queue", deadLetterQueue, longest);
+        check(manager, Resource.BACKOUT, rule.backoutQueue(), longest);
+        check(manager, Resource.DEAD_LETTER, deadLetterQueue, longest);
     }
 
     void checkLimit(MQQueueManager manager, String setting, int limit) throws MQException {
@@ -109,14 +116,15 @@ public final class PlacesCheck {
         }
     }
 
-    private void check(MQQueueManager manager, String kind, String name, int longest) throws MQException {
+    private void check(MQQueueManager manager, Resource resource, String name, int longest) throws MQException {
+        String kind = resource.label();
         if (name.isEmpty()) {
             return;
         }
         try {
             manager.accessQueue(name, OUTPUT).close();
         } catch (MQException e) {
-            warn(kind, name, MqFailure.of(e).text(), remedy(e.getReason(), name));
+            warn(kind, name, MqFailure.of(e).text(), remedy(manager, e.getReason(), resource, name));
             return;
         }
         int[] numbers = new int[SELECTORS.length];
@@ -144,19 +152,26 @@ public final class PlacesCheck {
         }
     }
 
-    private String remedy(int reason, String name) {
+    private String remedy(MQQueueManager manager, int reason, Resource resource, String name) {
         return switch (reason) {
             case CMQC.MQRC_UNKNOWN_OBJECT_NAME -> "DEFINE QLOCAL('" + name + "')";
-            case CMQC.MQRC_NOT_AUTHORIZED -> connections.user().isBlank()
-                    ? grant(name, "<user>") + " for the user as whom channel " + connections.channel() + " connects"
-                    : grant(name, connections.user());
+            case CMQC.MQRC_NOT_AUTHORIZED -> grant(resource, name,
+                    new AuthorityProbe(manager, resource, name).toGrant(needed(resource)));
             default -> "look at the queue";
         };
     }
 
-    private static String grant(String name, String user) {
-        return "SET AUTHREC PROFILE('" + name + "') OBJTYPE(QUEUE) PRINCIPAL('" + user
-                + "') AUTHADD(PUT,PASSALL,INQ)";
+    /** This check itself inquires. */
+    private static Set<Authority> needed(Resource resource) {
+        Set<Authority> needed = Feature.needed(List.of(Feature.POISON), resource);
+        needed.add(Authority.INQ);
+        return needed;
+    }
+
+    private String grant(Resource resource, String name, Set<Authority> authorities) {
+        return connections.user().isBlank() ? Grantee.user("<user>").grant(resource, name, authorities)
+                + " for the user as whom channel " + connections.channel() + " connects"
+                : Grantee.user(connections.user()).grant(resource, name, authorities);
     }
 
     private void warn(String kind, String name, String why, String remedy) {

@@ -93,6 +93,20 @@ class PlacesCheckTest {
     }
 
     @Test
+    void theGrantRepeatsWhatAGenericProfileGives() throws Exception {
+        site = Site.secured("""
+                DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
+                DEFINE QLOCAL(BOQ)
+                DEFINE QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ)
+                SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
+                SET AUTHREC PROFILE('**') OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,GET,INQ,BROWSE)
+                """, "app", "secret");
+        site.start("places", TestBean.transacted("bean", (message, transaction) -> { }), spec -> { });
+        assertThat(log.lines().stream().filter(line -> line.startsWith("BSTP0154W"))).singleElement().asString()
+                .contains("PROFILE('BOQ') OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(GET,BROWSE,PUT,PASSALL,INQ)");
+    }
+
+    @Test
     void whereTheChannelSaysWhoTheUserIsTheAdministratorHasToFillItIn() throws Exception {
         site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ)");
         site.queueManager().faults().fail(Verb.MQOPEN, "BOQ", 2035);

@@ -120,7 +120,7 @@ public final class Indexer implements AutoCloseable {
             if (index().hasFailed()) {
                 replaceIndex();
             }
-            track(discovery.discover(sessions, now()));
+            track(discovery.discover(sessions, now(), urgent));
             queues.values().forEach(queue -> queue.update(sessions, urgent));
             problem = "";
         } catch (RuntimeException | LinkageError | OutOfMemoryError e) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Finds the ports' backout and dead-letter queues. A port whose provider is down keeps those that it had. */
@@ -19,6 +20,7 @@ final class QueueDiscovery {
 
     private final PortDirectory ports;
     private final Map<String, PortQueues> known = new TreeMap<>();
+    private final Denials denials = new Denials();
     private Instant expires = Instant.MIN;
     private volatile Map<String, String> problems = Map.of();
 
@@ -26,12 +28,17 @@ final class QueueDiscovery {
         this.ports = ports;
     }
 
-    List<FailureQueue> discover(SessionGroup sessions, Instant now) {
+    List<FailureQueue> discover(SessionGroup sessions, Instant now, boolean urgent) {
         List<String> names = ports.names();
         known.keySet().retainAll(names);
         boolean expired = now.isAfter(expires);
         Map<String, String> failed = new TreeMap<>();
         for (String port : names) {
+            Optional<String> denial = denials.of(port, now).filter(problem -> !urgent);
+            if (denial.isPresent()) {
+                failed.put(port, denial.get());
+                continue;
+            }
             try {
                 PortRoute route = ports.route(port);
                 if (expired || !known.containsKey(port) || !known.get(port).route().equals(route)) {
@@ -41,6 +48,7 @@ final class QueueDiscovery {
             } catch (PortRefusedException e) {
                 failed.put(port, e.getMessage());
             }
+            denials.ended(port, failed.get(port), now);
         }
         if (expired) {
             expires = now.plus(MAX_AGE);

@@ -24,6 +24,7 @@ public final class TrackedQueue {
     private static final int REST_FACTOR = 4;
 
     private final IndexContext context;
+    private final Denials denials = new Denials();
     private volatile FailureQueue queue;
     private volatile PortQueues reader;
     private volatile Optional<Instant> checkedAt = Optional.empty();
@@ -54,18 +55,29 @@ public final class TrackedQueue {
         Set<String> tried = new HashSet<>();
         String refusal = "";
         for (PortQueues user : Stream.concat(Stream.of(reader), queue.users().stream()).toList()) {
-            try {
-                if (tried.add(user.route().sessionKey() + queue.nameFor(user))) {
-                    update(sessions.of(user.route()), queue.nameFor(user), urgent);
+            String request = user.route().sessionKey() + queue.nameFor(user);
+            if (tried.add(request)) {
+                refusal = denials.of(request, context.clock().instant()).filter(denial -> !urgent)
+                        .orElseGet(() -> updateAs(user, request, sessions, urgent));
+                if (refusal.isEmpty()) {
                     reader = user;
-                    problem = "";
-                    return;
+                    break;
                 }
-            } catch (PortRefusedException e) {
-                refusal = e.getMessage();
             }
         }
         problem = refusal;
+    }
+
+    /** Returns the refusal; empty if there was none. */
+    private String updateAs(PortQueues user, String request, SessionGroup sessions, boolean urgent) {
+        String refusal = "";
+        try {
+            update(sessions.of(user.route()), queue.nameFor(user), urgent);
+        } catch (PortRefusedException e) {
+            refusal = e.getMessage();
+        }
+        denials.ended(request, refusal, context.clock().instant());
+        return refusal;
     }
 
     private void update(QueueSession session, String name, boolean urgent) {

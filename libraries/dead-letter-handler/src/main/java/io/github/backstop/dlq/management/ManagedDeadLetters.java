@@ -4,6 +4,9 @@ package io.github.backstop.dlq.management;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Authority;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.ClientConstants;
 import io.github.backstop.dlq.DeadLetterHandler;
 import io.github.backstop.dlq.DeadLetterQueue;
@@ -287,7 +290,19 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     private <T> T on(Call<T> call) {
-        return connected(manager -> call.on(manager, name(manager)));
+        return connected(manager -> {
+            String queue = name(manager);
+            try {
+                return call.on(manager, queue);
+            } catch (MQException e) {
+                if (e.getReason() != CMQC.MQRC_NOT_AUTHORIZED) {
+                    throw e;
+                }
+                throw new IllegalStateException(refused(e).getMessage() + "; the port's user needs "
+                        + Feature.MONITORING.describe(Resource.DEAD_LETTER, queue) + " to read it, and "
+                        + Authority.list(Feature.ACTIONS.on(Resource.DEAD_LETTER)) + " to redrive or apply rules");
+            }
+        });
     }
 
     private <T> T connected(Working<T> call) {

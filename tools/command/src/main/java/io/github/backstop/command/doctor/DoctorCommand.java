@@ -35,6 +35,9 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private MqConnectionOptions connection;
 
+    @Mixin
+    private AuthorityOptions features;
+
     @Parameters(paramLabel = "QUEUE", description = "An input queue of a listener port.")
     private List<String> queues = new ArrayList<>();
 
@@ -53,8 +56,9 @@ public final class DoctorCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Map<String, String> properties = validated();
         MqConnector connector = new MqConnector(properties);
-        Mqsc mqsc = new Mqsc(properties.getOrDefault("userName", ""), properties.containsKey("ccdtURL")
-                ? "<channel in the table>" : properties.getOrDefault("channel", "SYSTEM.DEF.SVRCONN"));
+        Mqsc mqsc = new Mqsc(features.grantee(properties.getOrDefault("userName", "")),
+                properties.containsKey("ccdtURL") ? "<channel in the table>"
+                        : properties.getOrDefault("channel", "SYSTEM.DEF.SVRCONN"));
         int exitCode;
         try {
             MQQueueManager manager = connector.baseConnection();
@@ -68,6 +72,10 @@ public final class DoctorCommand implements Callable<Integer> {
         } catch (MQException failure) {
             report(ConnectionChecks.failure(connector.toString(), failure, mqsc));
             exitCode = MqConnectionOptions.exitCode(failure);
+        }
+        if (!json && findings.stream().flatMap(finding -> finding.mqsc().stream())
+                .anyMatch(command -> command.startsWith("SET AUTHREC"))) {
+            AuthorityChecks.ADVICE.lines().forEach(spec.commandLine().getOut()::println);
         }
         spec.commandLine().getOut().println(json
                 ? new JSONObject().put("findings", findings.stream().map(Finding::toJson).toList()).toString()
@@ -83,6 +91,7 @@ public final class DoctorCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--maximum-retries needs a QUEUE, and -1 or more");
         }
         try {
+            features.validate(!queues.isEmpty());
             return connection.properties(System.getenv());
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
@@ -92,14 +101,16 @@ public final class DoctorCommand implements Callable<Integer> {
     private void check(MQQueueManager manager, Map<String, String> properties, Mqsc mqsc)
             throws MQException, IOException, InterruptedException {
         report(ConnectionChecks.tls(properties, mqsc));
-        new QueueChecks(manager, mqsc, this::report).run(queues, Optional.ofNullable(maximumRetries));
+        AuthorityChecks authorities = new AuthorityChecks(manager, mqsc.grantee(), features, this::report);
+        new QueueChecks(manager, mqsc, authorities, this::report).run(queues, Optional.ofNullable(maximumRetries));
+        authorities.checkNamedObjects();
         if (scratch != null) {
             // the port logs each staged failure, which would bury the findings
             Logger log = Logger.getLogger("io.github.backstop");
             Level level = log.getLevel();
             log.setLevel(Level.SEVERE);
             try {
-                new PoisonScenarios(manager, properties, scratch.get(0), scratch.get(1)).run(mqsc, this::report);
+                new PoisonScenarios(manager, properties, scratch.get(0), scratch.get(1)).run(authorities, this::report);
             } finally {
                 log.setLevel(level);
             }

@@ -1,28 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.doctor;
 
-/** Writes the MQSC of a fix. Names are quoted, because MQSC folds unquoted names to upper case. */
-record Mqsc(String user, String channel) {
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Grantee;
+import io.github.backstop.connector.internal.authority.Resource;
 
-    Mqsc {
-        user = user.isBlank() ? "<MCAUSER of the channel>" : user;
-    }
+/** Writes the MQSC of a fix. Names are quoted, because MQSC folds unquoted names to upper case. */
+record Mqsc(Grantee grantee, String channel) {
 
     static String quote(String name) {
-        return "'" + name.replace("'", "''") + "'";
+        return Grantee.quote(name);
     }
 
     static String define(String queue, int maxLength) {
         return "DEFINE QLOCAL(" + quote(queue) + ")" + (maxLength > 0 ? " MAXMSGL(" + maxLength + ")" : "");
     }
 
-    String grant(String queue, String authorities) {
-        return "SET AUTHREC PROFILE(" + quote(queue) + ") OBJTYPE(QUEUE) PRINCIPAL(" + quote(user) + ") AUTHADD("
-                + authorities + ")";
-    }
-
     String grantConnect() {
-        return "SET AUTHREC OBJTYPE(QMGR) PRINCIPAL(" + quote(user) + ") AUTHADD(CONNECT,INQ)";
+        return grantee.grant(Resource.QUEUE_MANAGER, "", Feature.DELIVERY.on(Resource.QUEUE_MANAGER));
     }
 
     String onChannel(String verb, String attributes) {

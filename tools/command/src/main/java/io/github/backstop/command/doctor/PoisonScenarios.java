@@ -5,6 +5,8 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.MqConnector;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.Reasons;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import jakarta.resource.ResourceException;
@@ -46,8 +48,10 @@ final class PoisonScenarios {
         this.backout = backout;
     }
 
-    void run(Mqsc mqsc, Consumer<Finding> report) throws MQException, IOException, InterruptedException {
-        List<Finding> problems = Stream.of(input, backout).flatMap(name -> unusable(name, mqsc).stream()).toList();
+    void run(AuthorityChecks authorities, Consumer<Finding> report)
+            throws MQException, IOException, InterruptedException {
+        List<Finding> problems = Stream.of(input, backout).flatMap(name -> unusable(name, authorities).stream())
+                .toList();
         problems.forEach(report);
         if (!problems.isEmpty()) {
             return;
@@ -66,7 +70,7 @@ final class PoisonScenarios {
     }
 
     /** A backout queue that refused the message would send it on to the real dead-letter queue. */
-    private Optional<Finding> unusable(String name, Mqsc mqsc) {
+    private Optional<Finding> unusable(String name, AuthorityChecks authorities) {
         try {
             QueueAttributes queue = QueueAttributes.read(manager, name);
             if (queue.depth() != 0 || queue.consumers() != 0) {
@@ -84,7 +88,7 @@ final class PoisonScenarios {
         } catch (MQException failure) {
             return Optional.of(Finding.error(SUBJECT, name + " cannot be opened: "
                     + Reasons.describe(failure.getReason()), failure.getReason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME
-                    ? Mqsc.define(name, 0) : mqsc.grant(name, "GET,BROWSE,INQ,PUT,PASSALL")));
+                    ? Mqsc.define(name, 0) : authorities.grant(Resource.INPUT, name, Feature.ACTIONS.on(Resource.INPUT))));
         }
     }
 

@@ -4,6 +4,7 @@ package io.github.backstop.command.doctor;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.Reasons;
 import java.util.List;
 import java.util.Optional;
@@ -13,20 +14,20 @@ import java.util.function.Consumer;
 final class QueueChecks {
     private static final int INPUT = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_BROWSE | CMQC.MQOO_INQUIRE;
     private static final int OUTPUT = CMQC.MQOO_OUTPUT | CMQC.MQOO_PASS_ALL_CONTEXT;
-    private static final String INPUT_AUTHORITIES = "GET,BROWSE,INQ";
-    private static final String OUTPUT_AUTHORITIES = "PUT,PASSALL,INQ";
     private static final int DEAD_LETTER_HEADER_LENGTH = 172;
     private static final int LARGEST_MAXMSGL = 104_857_600;
     private static final long LARGEST_MAXDEPTH = 999_999_999;
 
     private final MQQueueManager manager;
     private final Mqsc mqsc;
+    private final AuthorityChecks authorities;
     private final Consumer<Finding> report;
     private int longestInput;
 
-    QueueChecks(MQQueueManager manager, Mqsc mqsc, Consumer<Finding> report) {
+    QueueChecks(MQQueueManager manager, Mqsc mqsc, AuthorityChecks authorities, Consumer<Finding> report) {
         this.manager = manager;
         this.mqsc = mqsc;
+        this.authorities = authorities;
         this.report = report;
     }
 
@@ -35,7 +36,7 @@ final class QueueChecks {
                 .strip();
         for (String name : inputQueues) {
             String subject = "queue " + name;
-            open(subject, name, INPUT, 0).ifPresent(queue -> {
+            open(subject, name, Resource.INPUT, 0).ifPresent(queue -> {
                 longestInput = Math.max(longestInput, queue.maxLength());
                 if (!queue.shared()) {
                     report.accept(Finding.warning(subject, "it is opened exclusively, and a port needs several handles",
@@ -56,7 +57,7 @@ final class QueueChecks {
             report.accept(Finding.warning("dead-letter queue", "DEADQ is blank, so a message that its backout queue "
                     + "refuses has nowhere to go", "ALTER QMGR DEADQ('SYSTEM.DEAD.LETTER.QUEUE')"));
         } else {
-            target("dead-letter queue " + deadLetterQueue, deadLetterQueue, longestInput == 0 ? 0 : needed);
+            target(Resource.DEAD_LETTER, deadLetterQueue, longestInput == 0 ? 0 : needed);
         }
     }
 
@@ -96,14 +97,15 @@ final class QueueChecks {
         } else if (name.equals(deadLetterQueue)) {
             report.accept(Finding.warning(subject, "BOQNAME is the dead-letter queue, where its messages arrive "
                     + "without an MQDLH", fix));
-        } else if (target("backout queue " + name, name, queue.maxLength())
+        } else if (target(Resource.BACKOUT, name, queue.maxLength())
                 .filter(target -> target.name().equals(queue.name())).isPresent()) {
             report.accept(Finding.error(subject, "BOQNAME leads back to the queue itself", fix));
         }
     }
 
-    private Optional<QueueAttributes> target(String subject, String name, int needed) {
-        Optional<QueueAttributes> target = open(subject, name, OUTPUT, needed);
+    private Optional<QueueAttributes> target(Resource resource, String name, int needed) {
+        String subject = resource.label() + " " + name;
+        Optional<QueueAttributes> target = open(subject, name, resource, needed);
         target.ifPresent(queue -> {
             if (queue.depth() >= queue.maxDepth()) {
                 report.accept(Finding.error(subject, "it is full, with " + queue.depth() + " messages", queue.alter(
@@ -118,16 +120,16 @@ final class QueueChecks {
     }
 
     /** Opens a queue as a port does, and returns the local queue that it resolves to. */
-    private Optional<QueueAttributes> open(String subject, String name, int options, int maxLength) {
-        String authorities = options == INPUT ? INPUT_AUTHORITIES : OUTPUT_AUTHORITIES;
+    private Optional<QueueAttributes> open(String subject, String name, Resource resource, int maxLength) {
+        boolean input = resource == Resource.INPUT;
         try {
-            manager.accessQueue(name, options | CMQC.MQOO_FAIL_IF_QUIESCING).close();
-            report.accept(Finding.ok(subject, options == INPUT ? "the user may get, browse and inquire"
-                    : "the user may put and pass all context"));
+            manager.accessQueue(name, (input ? INPUT : OUTPUT) | CMQC.MQOO_FAIL_IF_QUIESCING).close();
         } catch (MQException failure) {
             String text = "it cannot be opened: " + Reasons.describe(failure.getReason());
             report.accept(switch (failure.getReason()) {
-                case CMQC.MQRC_NOT_AUTHORIZED -> Finding.error(subject, text, mqsc.grant(name, authorities));
+                case CMQC.MQRC_NOT_AUTHORIZED -> Optional.of(authorities.compare(subject, resource, name))
+                        .filter(finding -> finding.status() == Finding.Status.ERROR)
+                        .orElseGet(() -> Finding.error(subject, text, authorities.grant(resource, name)));
                 case CMQC.MQRC_UNKNOWN_OBJECT_NAME -> Finding.error(subject, text, Mqsc.define(name, maxLength));
                 case CMQC.MQRC_OBJECT_IN_USE -> Finding.error(subject, text,
                         "DISPLAY QSTATUS(" + Mqsc.quote(name) + ") TYPE(HANDLE) ALL");
@@ -135,7 +137,8 @@ final class QueueChecks {
             });
             return Optional.empty();
         }
-        return resolve(subject, name, options == INPUT);
+        report.accept(authorities.compare(subject, resource, name));
+        return resolve(subject, name, input);
     }
 
     private Optional<QueueAttributes> resolve(String subject, String name, boolean input) {
@@ -146,7 +149,8 @@ final class QueueChecks {
             // IBM's client reads BOTHRESH from the queue behind an input alias; a target only has to take the put
             report.accept(new Finding(input ? Finding.Status.ERROR : Finding.Status.WARNING, subject,
                     "the attributes of " + name + " cannot be read: " + Reasons.describe(failure.getReason()),
-                    failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED ? List.of(mqsc.grant(name, "INQ")) : List.of()));
+                    failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED
+                            ? List.of(authorities.grant(Resource.ALIAS_TARGET, name)) : List.of()));
             return Optional.empty();
         }
         if (input ? queue.getInhibited() : queue.putInhibited()) {

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.record.Verb;
+import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.TestBean;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A port whose login is refused must not lock the account, whoever asks it to connect. */
+class RefusedLoginTest {
+    private final Site site = Site.secured("DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)\nDEFINE QLOCAL(Q1)", "app", "secret");
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    @Test
+    void recoveryAndOperatorsShareOnePauseWhichAStartEnds() throws Exception {
+        try (AdapterLog log = new AdapterLog("io.github.backstop")) {
+            ListenerPortMXBean port = site.activate("refused", TestBean.transacted("bean", (message, transaction) -> { }),
+                    spec -> spec.setRecoveryRetries("3"));
+            await().atMost(Duration.ofMinutes(1)).until(() -> log.lines().stream()
+                    .filter(line -> line.contains("once a minute") && line.contains("attempt")).count() >= 3);
+            assertThatThrownBy(() -> port.browseMessages("INPUT", 1))
+                    .hasMessageContainingAll("2035", "the login was refused");
+            assertThat(port.getState()).as("attempts that were not sent do not count").isEqualTo("RECOVERING");
+            assertThat(site.queueManager().recorder().calls(Verb.MQCONN)).hasSize(2);
+
+            site.queueManager().mqsc("""
+                    SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
+                    SET AUTHREC PROFILE(Q1) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(GET,BROWSE,INQ)
+                    """);
+            await().atMost(Duration.ofSeconds(30)).until(() -> {
+                port.start();
+                return port.getState().equals("STARTED");
+            });
+        }
+    }
+}

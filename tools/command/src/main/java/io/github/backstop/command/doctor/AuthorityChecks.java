@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Authority;
+import io.github.backstop.connector.internal.authority.AuthorityProbe;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Grantee;
+import io.github.backstop.connector.internal.authority.Resource;
+import io.github.backstop.dlq.Reasons;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Compares what the user may do with the table of authorities, and writes grants that take nothing away. */
+final class AuthorityChecks {
+    /** Printed once below findings that hold a grant. */
+    static final String ADVICE = """
+            A record for one name replaces a generic profile, so each grant repeats what the user can already open.
+            It cannot repeat DSP, CHG, CLR or DLT: compare with DISPLAY ENTAUTH. Where the queue manager authorizes by
+            group, PRINCIPAL changes the user's whole primary group; use --group.""";
+    private static final String SUBSCRIPTION_QUEUES = "SYSTEM.MANAGED.**";
+
+    private final MQQueueManager manager;
+    private final Grantee grantee;
+    private final AuthorityOptions options;
+    private final Consumer<Finding> report;
+
+    AuthorityChecks(MQQueueManager manager, Grantee grantee, AuthorityOptions options, Consumer<Finding> report) {
+        this.manager = manager;
+        this.grantee = grantee;
+        this.options = options;
+        this.report = report;
+    }
+
+    /** Checks the objects that options name, and prints the grants that no open can test. */
+    void checkNamedObjects() {
+        options.objects().forEach((resource, names) -> names.forEach(name -> checkNamed(resource, name)));
+        if (options.checked().contains(Feature.SUBSCRIPTION)) {
+            untestable(Feature.SUBSCRIPTION, Resource.SUBSCRIPTION_QUEUE, SUBSCRIPTION_QUEUES,
+                    needed(Resource.SUBSCRIPTION_QUEUE));
+        }
+        if (options.checked().contains(Feature.ALTERNATE_USER)) {
+            untestable(Feature.ALTERNATE_USER, Resource.QUEUE_MANAGER, "", needed(Resource.QUEUE_MANAGER));
+        }
+    }
+
+    private void checkNamed(Resource resource, String name) {
+        String subject = resource.label() + " " + name;
+        AuthorityProbe probe = new AuthorityProbe(manager, resource, name);
+        Optional<Integer> otherFailure = needed(resource).stream().map(probe::reason)
+                .filter(reason -> reason != CMQC.MQRC_NONE && reason != CMQC.MQRC_NOT_AUTHORIZED).findFirst();
+        report.accept(otherFailure.map(reason -> Finding.error(subject, "it cannot be opened: "
+                + Reasons.describe(reason), "DISPLAY " + resource.objectType() + "(" + Mqsc.quote(name) + ") ALL"))
+                .orElseGet(() -> compare(subject, resource, name, probe)));
+        if (needed(resource).contains(Authority.RESUME)) {
+            untestable(Feature.DURABLE_SUBSCRIPTION, resource, name, probe.toGrant(needed(resource)));
+        }
+    }
+
+    private void untestable(Feature feature, Resource resource, String name, Set<Authority> authorities) {
+        report.accept(Finding.warning(feature.id(), "it needs " + feature.describe(resource, name)
+                + ", which doctor cannot test", grantee.grant(resource, name, authorities)));
+    }
+
+    Finding compare(String subject, Resource resource, String name) {
+        return compare(subject, resource, name, new AuthorityProbe(manager, resource, name));
+    }
+
+    private Finding compare(String subject, Resource resource, String name, AuthorityProbe probe) {
+        Set<Authority> needed = needed(resource);
+        Set<Authority> missing = probe.missing(needed);
+        if (missing.isEmpty()) {
+            return Finding.ok(subject, "the user has " + Authority.list(needed.stream()
+                    .filter(authority -> authority != Authority.RESUME).toList()));
+        }
+        List<Feature> lost = options.checked().stream()
+                .filter(feature -> !Collections.disjoint(feature.on(resource), missing)).toList();
+        List<String> grants = new ArrayList<>(List.of(grantee.grant(resource, name, probe.toGrant(needed))));
+        if (missing.contains(Authority.SETALL)) {
+            // an open that sets context is checked on both, and its refusal does not say on which
+            grants.add(grantee.grant(Resource.QUEUE_MANAGER, "", Feature.COPY.on(Resource.QUEUE_MANAGER)));
+        }
+        return new Finding(Collections.disjoint(lost, options.required()) ? Finding.Status.WARNING
+                : Finding.Status.ERROR, subject, "the user lacks " + Authority.list(missing) + " ("
+                + Reasons.describe(CMQC.MQRC_NOT_AUTHORIZED) + "), needed for "
+                + lost.stream().map(Feature::id).collect(Collectors.joining(", ")), grants);
+    }
+
+    /** Returns the grant of all that the checked features need on this object. */
+    String grant(Resource resource, String name) {
+        return grant(resource, name, needed(resource));
+    }
+
+    String grant(Resource resource, String name, Set<Authority> needed) {
+        return grantee.grant(resource, name, new AuthorityProbe(manager, resource, name).toGrant(needed));
+    }
+
+    private Set<Authority> needed(Resource resource) {
+        return Feature.needed(options.checked(), resource);
+    }
+}
