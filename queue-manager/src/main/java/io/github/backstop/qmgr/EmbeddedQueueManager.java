@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -79,6 +80,7 @@ public final class EmbeddedQueueManager implements AutoCloseable {
             if (builder.withoutSegments) {
                 queueManager.withoutSegments();
             }
+            builder.variants.forEach(queueManager::enable);
             builder.brokerSettings.stanza().logWithoutEffect();
             scriptWarnings = queueManager.load(builder.scripts);
             queueManager.refreshSecurity();
@@ -254,6 +256,7 @@ public final class EmbeddedQueueManager implements AutoCloseable {
         private final Protection protection = new Protection();
         private boolean embeddedJmsServer;
         private boolean withoutSegments;
+        private final Set<Variant> variants = EnumSet.noneOf(Variant.class);
         private BrokerSettings brokerSettings = BrokerSettings.DEFAULT;
         private Supplier<Store> store = () -> Store.NONE;
         private int fapLevel = ChannelSettings.DEFAULT_FAP_LEVEL;
@@ -383,6 +386,12 @@ public final class EmbeddedQueueManager implements AutoCloseable {
          */
         public Builder withoutSegments() {
             withoutSegments = true;
+            return this;
+        }
+
+        /** Takes the other reading of a behaviour that IBM leaves open; adds to those given before. Default: none. */
+        public Builder variant(Variant value) {
+            variants.add(Objects.requireNonNull(value, "variant"));
             return this;
         }
 

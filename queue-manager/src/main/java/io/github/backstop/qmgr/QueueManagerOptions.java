@@ -90,6 +90,11 @@ final class QueueManagerOptions {
             description = "Emulate a queue manager without message segmentation, such as on z/OS.")
     private boolean withoutSegments;
 
+    @Option(names = "--variant", paramLabel = "NAME",
+            description = "Take the other reading of a behaviour that IBM leaves open: ${COMPLETION-CANDIDATES}. Can "
+                    + "be repeated.")
+    private List<Variant> variants = new ArrayList<>();
+
     private interface FileSetting {
         void read(Path file) throws IOException;
     }
@@ -116,6 +121,7 @@ final class QueueManagerOptions {
         if (withoutSegments) {
             builder.withoutSegments();
         }
+        variants.forEach(builder::variant);
         if (embeddedJmsServer) {
             builder.embeddedJmsServer();
         }

@@ -12,7 +12,15 @@ package io.github.backstop.qmgr.call;
  * @param defaultPutResponse   DEFPRESP, what MQPMO_RESPONSE_AS_Q_DEF stands for: 1 synchronous, 2 asynchronous
  * @param propertyControl      PROPCTL of the queue as MQPROP_*: the client keeps to it where it has a message handle
  * @param topicString          full topic string of a topic, "" for other objects
+ * @param defaultReadAhead     DEFREADA of the queue as MQREADA_*: the client decides by it whether to read ahead
  */
 public record OpenResult(int handle, String objectName, String resolvedQueue, String resolvedQueueManager,
-        int defaultPersistence, int defaultPutResponse, int propertyControl, String topicString) {
+        int defaultPersistence, int defaultPutResponse, int propertyControl, String topicString, int defaultReadAhead) {
+
+    /** For an object without DEFREADA. */
+    public OpenResult(int handle, String objectName, String resolvedQueue, String resolvedQueueManager,
+            int defaultPersistence, int defaultPutResponse, int propertyControl, String topicString) {
+        this(handle, objectName, resolvedQueue, resolvedQueueManager, defaultPersistence, defaultPutResponse,
+                propertyControl, topicString, 0);
+    }
 }

@@ -14,4 +14,17 @@ import io.github.backstop.formats.MessageDescriptor;
  */
 public record StreamRequest(MessageDescriptor selection, GetOptions options, int requestedBytes, int maximumLength,
         int flags) {
+
+    private static final int FROM_THE_HEAD = GetOptions.BROWSE_FIRST | GetOptions.BROWSE_NEXT;
+
+    /** Whether a browser that reads ahead starts again: it asks for the first message and the next ones at once. */
+    public boolean rewinds() {
+        return (options.options() & FROM_THE_HEAD) == FROM_THE_HEAD;
+    }
+
+    /** Returns the options of the get that finds the first message. */
+    public GetOptions firstGet() {
+        return !rewinds() ? options : new GetOptions(options.options() & ~GetOptions.BROWSE_NEXT,
+                options.waitInterval(), options.matchOptions(), options.token());
+    }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.qmgr.mqi;
 
 import io.github.backstop.formats.ReasonCode;
+import io.github.backstop.qmgr.Variant;
 import io.github.backstop.qmgr.call.Xid;
 import io.github.backstop.qmgr.queue.CoreMessage;
 import io.github.backstop.qmgr.store.Change;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The XA branches of the queue manager. Any connection may finish a branch that another one worked on. Guarded by
@@ -44,9 +46,11 @@ final class BranchTable {
 
     private final Map<Xid, Branch> branches = new LinkedHashMap<>();
     private final Store store;
+    private final Set<Variant> variants;
 
-    BranchTable(Store store) {
+    BranchTable(Store store, Set<Variant> variants) {
         this.store = store;
+        this.variants = variants;
     }
 
     /** A branch that was found prepared in the store. */
@@ -264,12 +268,15 @@ final class BranchTable {
                 if (!branch.workers.remove(connection)) {
                     continue;
                 }
+                boolean ended = !branch.active.contains(connection) && !branch.suspended.contains(connection);
                 branch.active.remove(connection);
                 branch.suspended.remove(connection);
                 if (branch.prepared || branch.deciding) {
                     if (branch.xid.formatId() != OF_CHANNELS) {
                         CoreMessage.LEFT_PREPARED.log(branch.xid);
                     }
+                } else if (ended && keepsWhenEnded(branch)) {
+                    continue;
                 } else if (branch.active.isEmpty()) {
                     branches.remove(branch.xid);
                     lost.add(branch);
@@ -279,5 +286,9 @@ final class BranchTable {
             }
         }
         lost.forEach(branch -> branch.work.backout());
+    }
+
+    private boolean keepsWhenEnded(Branch branch) {
+        return variants.contains(Variant.KEEP_ENDED_BRANCHES) && branch.xid.formatId() != OF_CHANNELS;
     }
 }

@@ -390,7 +390,7 @@ final class Connection implements MqConnection {
         checkAlive(request.options().options());
         // Whether it is usable still, its consumer says: nothing answers a request but messages.
         QueueHandle queue = handles.queue(handle, ReasonCode.NOT_OPEN_FOR_INPUT);
-        GetRules.check(request.options(), queue.options());
+        GetRules.check(request.firstGet(), queue.options());
         queueManager.segments().check(request.options());
         if (queue.consumer() == null) {
             queue.consumer(new Consumer(queue, getting, executor, queueManager.timer()));

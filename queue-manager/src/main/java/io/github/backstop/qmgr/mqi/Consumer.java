@@ -178,8 +178,9 @@ final class Consumer {
     void request(StreamRequest request, MessageSink sink) {
         stopWaiting();
         int limit = request.maximumLength() < 0 ? Integer.MAX_VALUE : request.maximumLength();
-        Retrieval wanted = Retrieval.of(request.selection(), request.options(), limit)
+        Retrieval wanted = Retrieval.of(request.selection(), request.firstGet(), limit)
                 .rendered(handle.rendering(request.options(), request.selection()));
+        browsed &= !request.rewinds();
         turn = new Turn(request, sink, browsed ? onwards(wanted) : wanted);
         turn.pump();
     }

@@ -28,7 +28,8 @@ record Opened(QueueManager queueManager, String name, int handle) {
                 remote == null ? queue.queue().name() : remote.queue(),
                 remote == null ? queueManager.queueManagerName() : remote.queueManager(),
                 defaults.number(Attribute.DEFPSIST), defaults.number(Attribute.DEFPRESP),
-                queue.propertyControl().ordinal(), "");
+                queue.propertyControl().ordinal(), "",
+                defaults.has(Attribute.DEFREADA) ? defaults.number(Attribute.DEFREADA) : 0);
     }
 
     private OpenResult of(TopicHandle topic) {

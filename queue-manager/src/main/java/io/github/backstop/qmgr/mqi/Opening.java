@@ -2,6 +2,7 @@
 package io.github.backstop.qmgr.mqi;
 
 import io.github.backstop.formats.ReasonCode;
+import io.github.backstop.qmgr.Variant;
 import io.github.backstop.qmgr.call.MqiException;
 import io.github.backstop.qmgr.call.ObjectDescriptor;
 import io.github.backstop.qmgr.pubsub.Tally;
@@ -19,6 +20,7 @@ import io.github.backstop.qmgr.security.Authority;
 import io.github.backstop.qmgr.selector.Selector;
 import io.github.backstop.qmgr.selector.SelectorException;
 import java.util.List;
+import java.util.Set;
 
 /** Finds what an object descriptor names and opens it: MQOPEN, and the first half of MQPUT1. */
 final class Opening {
@@ -28,14 +30,16 @@ final class Opening {
     private final TopicCatalog topics;
     private final Resolving resolving;
     private final Access access;
+    private final Set<Variant> variants;
 
     /** @param access what the user may do for whom objects are opened */
-    Opening(String queueManager, ObjectCatalog catalog, TopicCatalog topics, Access access) {
+    Opening(String queueManager, ObjectCatalog catalog, TopicCatalog topics, Access access, Set<Variant> variants) {
         this.queueManager = queueManager;
         this.catalog = catalog;
         this.topics = topics;
         this.resolving = new Resolving(queueManager, catalog);
         this.access = access;
+        this.variants = variants;
     }
 
     ObjectHandle open(ObjectDescriptor object, OpenOptions options, int contextOptions) {
@@ -131,7 +135,7 @@ final class Opening {
         }
     }
 
-    private static Selector selector(String text, OpenOptions options) {
+    private Selector selector(String text, OpenOptions options) {
         if (text.isBlank()) {
             return null;
         }
@@ -144,7 +148,9 @@ final class Opening {
                     "a selector, and the queue is opened neither for input nor for browsing");
         }
         try {
-            return Selector.parse(text);
+            Selector selector = Selector.parse(text);
+            return variants.contains(Variant.DELIVERY_COUNT_FROM_ZERO)
+                    ? selector.withSynonym("JMSXDeliveryCount", Selector.BACKOUT_COUNT) : selector;
         } catch (SelectorException e) {
             throw MqiException.because(ReasonCode.SELECTOR_SYNTAX_ERROR, e.getMessage());
         }

@@ -3,6 +3,7 @@ package io.github.backstop.qmgr.mqi;
 
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.qmgr.QueueView;
+import io.github.backstop.qmgr.Variant;
 import io.github.backstop.qmgr.call.Admission;
 import io.github.backstop.qmgr.call.ChannelInstance;
 import io.github.backstop.qmgr.call.ClientSocket;
@@ -82,6 +83,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
     private final Commands commands;
     private final Mqsc mqsc;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final Set<Variant> variants = ConcurrentHashMap.newKeySet();
     private final Channels channels;
     private final DelayedDelivery delayedDelivery;
     private final Store store;
@@ -120,7 +122,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
         Contents found = store.contents();
         this.definitions = new Definitions(store, found.entries());
         this.reports = new Reports(this);
-        this.branches = new BranchTable(store);
+        this.branches = new BranchTable(store, variants);
         this.identifier = store.identifier().isEmpty() ? newIdentifier(name, clock) : store.identifier();
         this.identifiers = new Identifiers(name, clock.millis());
         AtomicLong sequence = new AtomicLong();
@@ -139,24 +141,8 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
         this.channels = new Channels(catalog, clock);
         this.ending = new Ending(name, connections, channels);
         commands.control(new ChannelControl(channels, connections, timer));
-        StateRows states = new StateRows(this, clock.instant(), connections);
-        commands.show(View.QMGR, states::queueManager);
-        commands.show(View.QMSTATUS, states::status);
-        commands.show(View.CONN, states::connections);
-        HandleRows handles = new HandleRows(connections);
-        commands.show(View.QSTATUS_HANDLES, handles::ofQueues);
-        commands.show(View.CONN_HANDLES, handles::ofConnections);
-        commands.show(View.CONN_ALL, pattern -> handles.ofConnections(pattern,
-                connection -> List.of(StateRows.connection(connection))));
-        TopicRows tree = new TopicRows(publishSubscribe, connections);
-        commands.show(View.TPSTATUS, tree::topics);
-        commands.show(View.TPSTATUS_SUBS, tree::subscribers);
-        commands.show(View.TPSTATUS_PUBS, tree::publishers);
-        commands.show(View.SBSTATUS, tree::subscriptions);
-        commands.show(View.PUBSUB, pattern -> tree.publishSubscribe(name, settings().number(Attribute.PSMODE)));
-        commands.show(View.LSSTATUS, pattern -> List.of());
         commands.onClear(publishSubscribe::clearRetained);
-        commands.show(View.CHSTATUS, new ChannelRows(channels)::rows);
+        StatusViews.register(this, commands, connections, channels);
         this.delayedDelivery = new DelayedDelivery(this, catalog, clock, timer);
         KeptRecords.keepEach(commands.records(View.AUTHREC), "AUTHREC", definitions);
         KeptRecords.keep(commands.records(View.CHLAUTH), "CHLAUTH", definitions);
@@ -232,6 +218,11 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
     /** From now on it knows no segments; before clients are let in. */
     public void withoutSegments() {
         segments = SegmentSupport.NONE;
+    }
+
+    /** Call it before clients are let in. */
+    public void enable(Variant variant) {
+        variants.add(variant);
     }
 
     SegmentSupport segments() {
@@ -462,7 +453,7 @@ public final class QueueManager implements ConnectionFactory, AutoCloseable {
 
     /** Opens objects for a user. */
     Opening opening(Access access) {
-        return new Opening(name, catalog, topics, access);
+        return new Opening(name, catalog, topics, access, variants);
     }
 
     /** What a user may do. */

@@ -4,10 +4,15 @@ package io.github.backstop.qmgr.selector;
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.formats.MessageDescriptor;
+import io.github.backstop.formats.MessageFlag;
 import io.github.backstop.formats.NameValue;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.formats.StructureInput;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
@@ -24,6 +29,8 @@ import java.util.TreeMap;
 public final class MessageProperties {
 
     private static final Object[] NOTHING = {};
+    private static final DateTimeFormatter PUT_TIME =
+            DateTimeFormatter.ofPattern("uuuuMMddHHmmssSS").withZone(ZoneOffset.UTC);
 
     private final MessageDescriptor descriptor;
     private final byte[] data;
@@ -48,6 +55,17 @@ public final class MessageProperties {
             case "JMS_IBM_PutApplType" -> descriptor.putApplType();
             case "JMS_IBM_PutDate" -> descriptor.putDate();
             case "JMS_IBM_PutTime" -> descriptor.putTime();
+            case "JMS_IBM_Last_Msg_In_Group" ->
+                    MessageFlag.LAST_MSG_IN_GROUP.in(descriptor.messageFlags()) ? Boolean.TRUE : null;
+            case "JMS_IBM_Report_Exception" -> report(0x700_0000);
+            case "JMS_IBM_Report_Expiration" -> report(0xE0_0000);
+            case "JMS_IBM_Report_COA" -> report(0x700);
+            case "JMS_IBM_Report_COD" -> report(0x3800);
+            case "JMS_IBM_Report_PAN" -> report(0x1);
+            case "JMS_IBM_Report_NAN" -> report(0x2);
+            case "JMS_IBM_Report_Pass_Msg_ID" -> report(0x80);
+            case "JMS_IBM_Report_Pass_Correl_ID" -> report(0x40);
+            case "JMS_IBM_Report_Discard_Msg" -> report(0x800_0000);
             default -> {
                 Object found = inHeader(name);
                 yield found == null ? instead(name) : found;
@@ -62,8 +80,29 @@ public final class MessageProperties {
                     : id(descriptor.correlationId());
             case "JMS_IBM_Format" -> descriptor.format();
             case "JMS_IBM_Encoding" -> descriptor.encoding();
+            case "JMSXGroupID" -> isGrouped() ? id(descriptor.groupId()) : null;
+            case "JMSXGroupSeq" -> isGrouped() ? Integer.valueOf(descriptor.sequenceNumber()) : null;
+            case "JMSTimestamp" -> putTime();
             default -> null;
         };
+    }
+
+    /** The MQRO_* bits of one kind of report; null when the message asks for none. */
+    private Integer report(int mask) {
+        int bits = descriptor.report() & mask;
+        return bits == 0 ? null : bits;
+    }
+
+    private boolean isGrouped() {
+        return MessageFlag.grouped(descriptor.messageFlags());
+    }
+
+    private Long putTime() {
+        try {
+            return PUT_TIME.parse(descriptor.putDate() + descriptor.putTime(), Instant::from).toEpochMilli();
+        } catch (DateTimeException setByTheSender) {
+            return null;
+        }
     }
 
     private Object inHeader(String name) {

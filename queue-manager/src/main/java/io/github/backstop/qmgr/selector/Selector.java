@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.selector;
 
+import java.util.function.Predicate;
+
 /**
  * A compiled message selector (Jakarta Messaging 3.1, 3.8.1.1). Unknown is not a match: three-valued logic.
  * Matching takes time linear in the selector and, for LIKE, in pattern times value; a selector from a client can
@@ -15,20 +17,26 @@ public final class Selector {
     public static final int LONGEST = 10_240;
 
     private final String text;
-    private final Expression condition;
+    private final Predicate<PropertySource> condition;
 
-    private Selector(String text, Expression condition) {
+    private Selector(String text, Predicate<PropertySource> condition) {
         this.text = text;
         this.condition = condition;
     }
 
     /** @throws SelectorException when the text is not a selector, or is nested deeper than 200 levels */
     public static Selector parse(String text) {
-        return new Selector(text, new Parser(text).parse());
+        Expression expression = new Parser(text).parse();
+        return new Selector(text, message -> Boolean.TRUE.equals(expression.evaluate(message)));
+    }
+
+    /** Returns a selector that reads the property {@code meaning} wherever this one names {@code synonym}. */
+    public Selector withSynonym(String synonym, String meaning) {
+        return new Selector(text, message -> matches(name -> message.value(name.equals(synonym) ? meaning : name)));
     }
 
     public boolean matches(PropertySource message) {
-        return Boolean.TRUE.equals(condition.evaluate(message));
+        return condition.test(message);
     }
 
     @Override

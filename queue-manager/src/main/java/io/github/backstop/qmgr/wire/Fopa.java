@@ -31,9 +31,9 @@ public record Fopa(int version, int defaultPersistence, int defaultPutResponse, 
         out.int32(defaultPersistence).int32(defaultPutResponse).int32(defaultReadAhead).int32(propertyControl);
     }
 
-    /** Real values, without read ahead. */
+    /** With real values in place of -1. */
     Fopa answer(OpenResult result) {
-        return new Fopa(version, result.defaultPersistence(), result.defaultPutResponse(), 0,
+        return new Fopa(version, result.defaultPersistence(), result.defaultPutResponse(), result.defaultReadAhead(),
                 result.propertyControl());
     }
 }

@@ -32,7 +32,7 @@ public record Lpoo(int version, int options, int contextOptions, int defaultPers
 
     /** With real values in place of -1, see {@link Fopa}. */
     Lpoo answer(OpenResult result) {
-        return new Lpoo(version, options, contextOptions, result.defaultPersistence(), result.defaultPutResponse(), 0,
-                result.propertyControl());
+        return new Lpoo(version, options, contextOptions, result.defaultPersistence(), result.defaultPutResponse(),
+                result.defaultReadAhead(), result.propertyControl());
     }
 }
