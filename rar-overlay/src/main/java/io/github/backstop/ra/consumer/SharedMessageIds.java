@@ -29,8 +29,8 @@ final class SharedMessageIds {
         return ahead;
     }
 
-    /** Adds the message's delivery count to a selector, which may be null. */
+    /** Adds the message's backout count to a selector, which may be null. */
     static String withCount(MessageReference message, String selector) {
-        return JmsLookup.both("JMSXDeliveryCount = " + message.deliveryCount(), selector);
+        return JmsLookup.both(JmsLookup.BACKOUT_COUNT + " = " + message.backoutCount(), selector);
     }
 }

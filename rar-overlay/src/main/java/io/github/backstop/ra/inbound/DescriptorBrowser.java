@@ -32,8 +32,9 @@ public final class DescriptorBrowser implements AutoCloseable {
         this.port = port;
         this.searched = searched;
         this.connection = connection;
+        // A handle that reads ahead refuses changed get options (2457).
         queue = connection.accessQueue(searched.queue().name(),
-                options | CMQC.MQOO_BROWSE | CMQC.MQOO_FAIL_IF_QUIESCING);
+                options | CMQC.MQOO_BROWSE | CMQC.MQOO_NO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING);
     }
 
     /** Opens the loop's queue on a new connection to the loop's queue manager. */

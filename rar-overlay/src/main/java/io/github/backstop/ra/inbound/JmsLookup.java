@@ -11,6 +11,9 @@ import java.util.Enumeration;
 /** Asks a JMS browser about the messages that have one MsgId. */
 public record JmsLookup(Session session, Queue queue) {
 
+    /** IBM does not say whether JMSXDeliveryCount starts at 0 or 1 in a selector, so selectors name this field. */
+    public static final String BACKOUT_COUNT = "Root.MQMD.BackoutCount";
+
     /** Returns a selector for the messages with the id that meet the condition, which may be null. */
     public static String selector(String messageId, String condition) {
         return both("JMSMessageID = '" + messageId + "'", condition);

@@ -78,7 +78,7 @@ record UnreadableSearch(DeliveryLoop loop, SearchedQueue queue, int scan, Descri
         List<MessageReference> before = withId(id);
         // A trial get of a good message would raise its backout count.
         String condition = before.size() == 1 ? queue.selector()
-                : JmsLookup.both("JMSXDeliveryCount > 1", queue.selector());
+                : JmsLookup.both(JmsLookup.BACKOUT_COUNT + " > 0", queue.selector());
         if (before.isEmpty() || lookup.shows(1, selector(id, condition)) || !withId(id).equals(before)) {
             return false;
         }

@@ -38,6 +38,7 @@ public final class BranchCompleter {
     private final DecisionStore store;
     private final CompleterStatus status;
     private final Routes routes = new Routes();
+    private final UnpreparedBranches unprepared = new UnpreparedBranches();
     private final Attempts attempts = new Attempts();
     private final Semaphore wakeUp = new Semaphore(0);
     private final Map<BranchId, CountDownLatch> firstAttempts = new ConcurrentHashMap<>();
@@ -118,6 +119,10 @@ public final class BranchCompleter {
         return routes;
     }
 
+    UnpreparedBranches unprepared() {
+        return unprepared;
+    }
+
     TransactionsMXBean status() {
         return status;
     }
@@ -125,8 +130,12 @@ public final class BranchCompleter {
     /** Returns whether the transaction manager may forget the branch. */
     boolean takeOver(Decision decision, XAException cause) {
         BranchId branch = decision.branch();
-        XaMessage.INTERRUPTED.log(decision.owner(), decision.outcome(), branch, decision.address(),
-                XaErrors.describe(cause));
+        if (decision.prepared()) {
+            XaMessage.INTERRUPTED.log(decision.owner(), decision.outcome(), branch, decision.address(),
+                    XaErrors.describe(cause));
+        } else {
+            XaMessage.UNPREPARED.log(decision.owner(), branch, decision.address(), XaErrors.describe(cause));
+        }
         CountDownLatch attempted = new CountDownLatch(1);
         firstAttempts.put(branch, attempted);
         boolean saved = store.add(decision);
@@ -214,10 +223,25 @@ public final class BranchCompleter {
             decisions.forEach(decision -> complete(decision, resource));
         } catch (JMSException | RuntimeException e) {
             decisions.stream().filter(decision -> isPending(decision.branch()))
-                    .forEach(decision -> status.failed(decision, e));
+                    .forEach(decision -> unreachable(decision, e));
         } finally {
             decisions.stream().map(decision -> firstAttempts.get(decision.branch())).filter(Objects::nonNull)
                     .forEach(CountDownLatch::countDown);
+        }
+    }
+
+    private void unreachable(Decision decision, Exception cause) {
+        Optional<String> reason = unprepared.reasonToGiveUp(decision);
+        try {
+            if (reason.isPresent()) {
+                store.remove(decision.branch());
+                XaMessage.GIVEN_UP.log(decision.owner(), decision.branch(), reason.get(), decision.qmid(),
+                        decision.since());
+            } else {
+                status.failed(decision, cause);
+            }
+        } catch (IOException e) {
+            status.failed(decision, e);
         }
     }
 

@@ -29,6 +29,7 @@ public final class BranchGuard {
         this.owner = owner;
         qmid = MqConnections.queueManagerId(connection);
         completer.routes().reached(settings, qmid);
+        completer.unprepared().reached(settings.toString(), qmid);
     }
 
     /** Wraps the client's resource of one of the connection's sessions. */

@@ -72,7 +72,11 @@ final class CompleterStatus implements TransactionsMXBean {
 
     void completed(Decision decision) {
         completed.incrementAndGet();
-        XaMessage.COMPLETED.log(decision.owner(), decision.outcome(), decision.branch(), decision.address());
+        if (decision.prepared()) {
+            XaMessage.COMPLETED.log(decision.owner(), decision.outcome(), decision.branch(), decision.address());
+        } else { // not "rolled back": a one-phase commit may have lost only its reply
+            XaMessage.RELEASED.log(decision.owner(), decision.branch(), decision.address());
+        }
     }
 
     void failed(Decision decision, Exception cause) {

@@ -13,8 +13,9 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /**
- * Tracks the branches of one session, and hands a prepared branch to the {@link BranchCompleter} when its commit or
- * rollback gets no answer. Branches that were never prepared roll back with their session.
+ * Tracks the branches of one session, and hands a branch to the {@link BranchCompleter} when a call that ends it gets
+ * no answer. That includes a branch that was never prepared: IBM MQ can keep an ended one after its connection has
+ * gone (APAR IV25873), and recovery does not list it.
  */
 public final class CompletingXaResource implements XAResource {
     private final XAResource resource;
@@ -26,6 +27,8 @@ public final class CompletingXaResource implements XAResource {
     private final Set<BranchId> joined = ConcurrentHashMap.newKeySet();
     /** The last branch that failed before it was prepared. The manager may or may not follow with a rollback. */
     private volatile BranchId failed;
+    /** The last branch that the completer was asked to roll back before the manager's own rollback. */
+    private volatile BranchId handedOver;
 
     CompletingXaResource(XAResource resource, BranchGuard guard, BranchCompleter completer) {
         this.resource = resource;
@@ -56,8 +59,8 @@ public final class CompletingXaResource implements XAResource {
             resource.start(xid, flags);
         } catch (XAException | RuntimeException e) {
             if (added) {
-                if (flags == TMNOFLAGS) {
-                    rollBackIfBroken(xid, XaErrors.checked(e));
+                if (flags == TMNOFLAGS && XaErrors.isUnanswered(XaErrors.checked(e))) {
+                    rollBackHere(xid); // it has no work yet, so it needs no new connection
                 }
                 abandon(branch);
             }
@@ -72,7 +75,9 @@ public final class CompletingXaResource implements XAResource {
         } catch (XAException | RuntimeException e) {
             XAException failure = XaErrors.checked(e);
             if (failure.errorCode != XAException.XAER_PROTO) {
-                rollBackIfBroken(xid, failure);
+                if (!XaErrors.isUnanswered(failure) || !rollBackHere(xid)) {
+                    rollBackElsewhere(BranchId.of(xid), failure);
+                }
                 abandon(BranchId.of(xid));
             }
             throw failure;
@@ -86,19 +91,29 @@ public final class CompletingXaResource implements XAResource {
      * When one socket of a connection breaks, IBM's client fails the calls of sessions on its other sockets too, and
      * closes those without disconnecting. Their branches would keep their messages locked, since Liberty sends no
      * rollback after a failed end. The calls still arrive, and a branch that is not prepared may always roll back.
+     *
+     * @return whether the queue manager has confirmed that the branch is over
      */
-    private void rollBackIfBroken(Xid xid, XAException failure) {
-        if (failure.errorCode != XAException.XAER_RMERR && failure.errorCode != XAException.XAER_RMFAIL) {
-            return;
-        }
+    private boolean rollBackHere(Xid xid) {
         try {
-            try {
-                resource.end(xid, TMFAIL);
-            } finally {
-                resource.rollback(xid);
-            }
+            resource.end(xid, TMFAIL);
         } catch (XAException | RuntimeException ignored) {
             // reported as failed whether it arrived or not
+        }
+        try {
+            resource.rollback(xid);
+            return true;
+        } catch (XAException | RuntimeException e) {
+            return XaErrors.isRolledBack(XaErrors.checked(e));
+        }
+    }
+
+    /** XAER_NOTA for a branch that this session began proves nothing: in IV25873 a closed session answered so. */
+    private void rollBackElsewhere(BranchId branch, XAException failure) {
+        boolean denied = failure.errorCode == XAException.XAER_NOTA && open.contains(branch);
+        if ((denied || XaErrors.isUnanswered(failure)) && !branch.equals(handedOver) && !prepared.contains(branch)) {
+            handedOver = branch;
+            completer.takeOver(guard.decision(branch, Outcome.ROLLBACK).unprepared(), failure);
         }
     }
 
@@ -119,8 +134,11 @@ public final class CompletingXaResource implements XAResource {
             if (!prepared.contains(branch)) {
                 if (!XaErrors.isFinal(failure)) {
                     // Only the reply may be lost. This exception is a vote against, so the manager cannot commit.
+                    handedOver = branch;
                     completer.takeOver(guard.decision(branch, Outcome.ROLLBACK), failure);
                     failure = diagnose(failure);
+                } else {
+                    rollBackElsewhere(branch, failure);
                 }
                 abandon(branch);
             }
@@ -139,6 +157,7 @@ public final class CompletingXaResource implements XAResource {
             XAException failure = XaErrors.checked(e);
             if (onePhase) {
                 failed = branch;
+                rollBackElsewhere(branch, failure); // if the commit has arrived, there is nothing to roll back
                 throw diagnose(failure);
             }
             handOver(branch, Outcome.COMMIT, failure);
@@ -160,6 +179,7 @@ public final class CompletingXaResource implements XAResource {
             XAException failure = XaErrors.checked(e);
             if (!recovered && !prepared.contains(branch)) {
                 failed = branch;
+                rollBackElsewhere(branch, failure);
                 throw diagnose(failure);
             }
             handOver(branch, Outcome.ROLLBACK, failure);

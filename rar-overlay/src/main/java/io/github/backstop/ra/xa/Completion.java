@@ -25,7 +25,8 @@ final class Completion {
             }
         } catch (XAException e) {
             if (e.errorCode == XAException.XAER_NOTA && !BranchId.preparedAt(resource).contains(decision.branch())) {
-                return commit || Duration.between(decision.since(), Instant.now()).abs().compareTo(LATE_PREPARE) > 0;
+                return commit || !decision.prepared()
+                        || Duration.between(decision.since(), Instant.now()).abs().compareTo(LATE_PREPARE) > 0;
             }
             if (!XaErrors.isRolledBack(e) && !XaErrors.isHeuristic(e)) {
                 throw e;

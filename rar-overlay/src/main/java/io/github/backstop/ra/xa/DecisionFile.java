@@ -51,9 +51,11 @@ final class DecisionFile {
             if (!file.endsWith(name(branch))) {
                 throw new IOException("the xid does not match the file name");
             }
-            return new Decision(branch, Decision.Outcome.valueOf(required(values, "outcome")),
+            Decision decision = new Decision(branch, Decision.Outcome.valueOf(required(values, "outcome")),
                     required(values, "qmid"), required(values, "address"), required(values, "owner"),
                     Instant.parse(required(values, "since")));
+            return decision.outcome() == Decision.Outcome.ROLLBACK && "false".equals(values.getProperty("prepared"))
+                    ? decision.unprepared() : decision;
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -73,6 +75,9 @@ final class DecisionFile {
         values.putAll(Map.of("format", FORMAT, "xid", decision.branch().toString(),
                 "outcome", decision.outcome().name(), "qmid", decision.qmid(), "address", decision.address(),
                 "owner", decision.owner(), "since", decision.since().toString()));
+        if (!decision.prepared()) {
+            values.put("prepared", "false");
+        }
         StringWriter text = new StringWriter();
         values.store(text, "Backstop deletes this file when the queue manager has confirmed the outcome.");
         create(directory.toAbsolutePath());

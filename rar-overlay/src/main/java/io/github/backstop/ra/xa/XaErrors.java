@@ -28,6 +28,11 @@ final class XaErrors {
         return e.errorCode >= XAException.XA_HEURMIX && e.errorCode <= XAException.XA_HEURHAZ;
     }
 
+    /** Returns whether the connection may be broken: IBM's client reports that as XAER_RMERR too. */
+    static boolean isUnanswered(XAException e) {
+        return e.errorCode == XAException.XAER_RMERR || e.errorCode == XAException.XAER_RMFAIL;
+    }
+
     /** Returns whether the queue manager has said that the branch is over. */
     static boolean isFinal(XAException e) {
         return isRolledBack(e) || isHeuristic(e) || e.errorCode == XAException.XAER_NOTA;

@@ -10,13 +10,18 @@ import java.util.Locale;
 enum XaMessage {
     INTERRUPTED("BSTP0430W", "%s: %s of transaction branch %s was not confirmed by %s: %s; Backstop repeats it on a "
             + "new connection until it succeeds"),
+    UNPREPARED("BSTP1900W", "%s: transaction branch %s was not prepared, and %s did not confirm its end: %s; Backstop "
+            + "rolls it back on a new connection, so that no message stays locked"),
+    RELEASED("BSTP1901I", "%s: transaction branch %s locks no message at %s"),
+    GIVEN_UP("BSTP1902W", "%s: the rollback of unprepared transaction branch %s is given up, because %s; if the queue "
+            + "manager with QMID %s has been running since %s, look for the branch with dspmqtrn -a"),
     COMPLETED("BSTP0431I", "%s: %s of transaction branch %s is complete at %s"),
     PENDING("BSTP0432W", "%s: %s of transaction branch %s has been pending since %s: %s; its messages stay locked "
             + "until %s (QMID %s) is reachable"),
     NOT_SAVED("BSTP0433E", "%s: the decision to %s transaction branch %s could not be saved: %s; make the directory "
             + "writable, and do not restart the server until BSTP0431I reports the branch complete"),
     UNREADABLE("BSTP0434E", "cannot read transaction decisions from %s: %s; restore it, or resolve the branch with "
-            + "rsvmqtrn as its BSTP0430W line says and delete the file"),
+            + "rsvmqtrn as its BSTP0430W line says, forget it with rsvmqtrn -f and delete the file"),
     HEURISTIC("BSTP0435E", "%s: the decision for transaction branch %s was %s, but %s answered %s; compare the "
             + "queue with the other resources of the transaction and correct the difference"),
     COMMIT_STANDS("BSTP0436I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "

@@ -9,6 +9,7 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
+import io.github.backstop.ra.server.PendingBranches;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
@@ -268,5 +269,6 @@ final class Site implements AutoCloseable {
         Assertions.assertThat(Ports.all()).as("ports left in JMX").isEmpty();
         queueManager.close();
         server.close();
+        PendingBranches.discard(queueManager.port());
     }
 }

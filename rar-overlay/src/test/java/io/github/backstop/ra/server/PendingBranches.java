@@ -3,7 +3,13 @@ package io.github.backstop.ra.server;
 
 import io.github.backstop.ra.xa.PendingBranch;
 import io.github.backstop.ra.xa.TransactionsMXBean;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.List;
 import javax.management.JMX;
 import javax.management.MBeanServer;
@@ -21,5 +27,29 @@ public final class PendingBranches {
         return jmx.queryNames(new ObjectName("io.github.backstop:type=Transactions,*"), null).stream()
                 .flatMap(name -> JMX.newMXBeanProxy(jmx, name, TransactionsMXBean.class).getPendingBranches().stream())
                 .filter(branch -> branch.queueManager().contains("(" + port + ")")).toList();
+    }
+
+    /** Deletes the decisions for a queue manager that has ended for good, which later tests would keep retrying. */
+    public static void discard(int port) {
+        Path directory = Path.of(System.getProperty("user.home"), ".backstop", "transactions");
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.decision")) {
+            for (Path file : files) {
+                discardIfAt(file, port);
+            }
+        } catch (NoSuchFileException neverWritten) {
+            // nothing to delete
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void discardIfAt(Path file, int port) throws IOException {
+        try {
+            if (Files.readString(file).contains("(" + port + ")")) {
+                Files.delete(file);
+            }
+        } catch (NoSuchFileException completed) {
+            // meanwhile
+        }
     }
 }

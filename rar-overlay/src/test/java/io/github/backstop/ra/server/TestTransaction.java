@@ -12,6 +12,7 @@ import javax.transaction.xa.XAResource;
 public final class TestTransaction {
     private record Branch(XAResource resource, TestXid xid) { }
 
+    private volatile Runnable afterEnd = () -> { };
     private final TestXid xid = TestXid.next();
     private final List<Branch> branches = new ArrayList<>();
     private final List<Consumer<Boolean>> whenOver = new ArrayList<>();
@@ -45,6 +46,11 @@ public final class TestTransaction {
     /** Leaves the branch to its resource manager, as Liberty does. */
     public void skipRollbackAfterFailedEnd() {
         rollsBackAfterFailedEnd = false;
+    }
+
+    /** Runs the action between the end of the branches and their completion. */
+    public void afterEnd(Runnable action) {
+        afterEnd = action;
     }
 
     public void setRollbackOnly() {
@@ -87,6 +93,7 @@ public final class TestTransaction {
             }
             throw e;
         }
+        afterEnd.run();
         if (rollbackOnly) {
             rollBack();
         } else if (branches.size() == 1) {

@@ -120,5 +120,6 @@ public final class Wire implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         cut();
+        PendingBranches.discard(port());
     }
 }

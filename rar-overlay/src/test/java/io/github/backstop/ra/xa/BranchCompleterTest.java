@@ -198,7 +198,7 @@ class BranchCompleterTest {
     void aFailedOnePhaseCommitIsReportedAndNotRepeated() {
         wire.cut();
         assertFails(() -> resource.commit(xid, true), XAException.XAER_RMFAIL);
-        assertThat(decisions()).doesNotExist();
+        awaitMessages(0);
     }
 
     @Test

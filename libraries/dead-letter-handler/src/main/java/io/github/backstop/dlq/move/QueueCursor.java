@@ -26,6 +26,8 @@ public final class QueueCursor implements AutoCloseable {
     public static final int INPUT = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_SAVE_ALL_CONTEXT;
     /** Open options for looking only, which also works beside an exclusive consumer. */
     public static final int BROWSE = CMQC.MQOO_BROWSE;
+    /** A handle that reads ahead refuses changed get options (2457), and a get under the cursor. */
+    private static final int OPEN = BROWSE | CMQC.MQOO_NO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING;
     private static final int GET = CMQC.MQGMO_PROPERTIES_FORCE_MQRFH2 | CMQC.MQGMO_FAIL_IF_QUIESCING;
     private static final int OPEN_ATTEMPTS = 20;
     private static final Duration OPEN_PAUSE = Duration.ofMillis(50);
@@ -48,8 +50,7 @@ public final class QueueCursor implements AutoCloseable {
     public static QueueCursor open(MQQueueManager manager, String name, int options) throws MQException {
         for (int attempt = 1;; attempt++) {
             try {
-                return new QueueCursor(manager, name,
-                        manager.accessQueue(name, options | BROWSE | CMQC.MQOO_FAIL_IF_QUIESCING));
+                return new QueueCursor(manager, name, manager.accessQueue(name, options | OPEN));
             } catch (MQException e) {
                 if (e.getReason() != CMQC.MQRC_OBJECT_IN_USE || attempt == OPEN_ATTEMPTS) {
                     throw e;

@@ -42,7 +42,7 @@ public final class ReportQueue implements AutoCloseable {
      */
     public static ReportQueue open(MQQueueManager queueManager, String name) throws MQException {
         return new ReportQueue(queueManager.accessQueue(name,
-                CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_BROWSE | CMQC.MQOO_FAIL_IF_QUIESCING));
+                CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_BROWSE | CMQC.MQOO_NO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING));
     }
 
     /**
