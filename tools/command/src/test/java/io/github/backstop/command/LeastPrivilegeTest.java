@@ -111,7 +111,7 @@ class LeastPrivilegeTest {
         assertThat(deadLetters().workOn("export", "DLQ", "", "", 0, 0, "", OPERATOR)).contains("MQMESSAGE");
         mq.mqsc("ALTER QLOCAL(APP.BOQ) PUT(ENABLED)");
         assertThat(deadLetters().handle("ACTION(FWD) FWDQ(APP.BOQ) HEADER(NO)", OPERATOR)).startsWith("1 messages");
-        port.handleMessage("DELETE", "BACKOUT", id, OPERATOR);
+        port.handleMessage("DELETE", "BACKOUT", port.browseMessages("BACKOUT", 10).get(0).getMessageId(), OPERATOR);
 
         assertThat(List.of("APP.IN", "APP.BOQ", "DLQ")).allMatch(name -> mq.queue(name).depth() == 0);
         assertThat(mq.recorder().calls(call -> call.reason() == CMQC.MQRC_NOT_AUTHORIZED)).isEmpty();
