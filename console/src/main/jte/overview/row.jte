@@ -32,6 +32,7 @@
         <summary>
           <bdi class="toned">${row.headline()}</bdi>
           @if(row.isBlocked())<bdi>${Format.unqualified(row.port().lastFailure())}</bdi>@endif
+          @if(row.port().isPaused())<bdi>${Format.unqualified(row.port().pause().cause())}</bdi>@endif
         </summary>
         @template.port.remedy(visit, row)
       </details>

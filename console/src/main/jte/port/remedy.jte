@@ -7,7 +7,9 @@
 @param PortRow row
 !{PortView port = row.port();}
 <div class="stack">
-  @if(row.handled().isEmpty())
+  @if(port.isPaused())
+    @template.port.pause(visit, port)
+  @elseif(row.handled().isEmpty())
     @if(!row.reason().isEmpty())<p>${row.reason()}</p>@endif
     @if(row.isBlocked())@template.port.failure(row)@endif
     @if(!PortStory.next(port).isEmpty())<p><b>Next:</b> ${PortStory.next(port)}</p>@endif

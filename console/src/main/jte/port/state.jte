@@ -15,7 +15,7 @@
   <div class="heading" data-status="${port.name()}: ${row.state()}">
     <h1>${port.name()}</h1>
     <span class="badge ${row.tone()}">${row.state()}</span>
-    <span class="quiet">since @template.part.time(port.stateSince())</span>
+    <span class="quiet">since @template.part.time(port.isPaused() ? port.pause().since() : port.stateSince())</span>
     <p class="buttons">
       <a class="button" href="${failures.at("history").href()}">History</a>
       <a class="button" href="${failures.at("explain").href()}">Explain</a>

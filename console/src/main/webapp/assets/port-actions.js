@@ -43,6 +43,13 @@ export const portActions = {
   stop: async (button) => await confirmStop(button.port) && onPort(button),
   "start-everywhere": onPort,
   "stop-everywhere": async (button) => await confirmStop(`${button.port} on all servers`) && onPort(button),
+  "try-now": onPort,
+  "dismiss-outage": async (button) => await confirmed({
+    title: `Resume ${button.port}?`,
+    text: "Until a message succeeds, every failure counts against its message. If this is an outage after all, " +
+      "good messages can be backed out or stop the port.",
+    yes: "Resume",
+  }) && onPort(button),
   "start-selected": () => onPorts("start"),
   "stop-selected": async () => await confirmStop(count(selected().length, "port")) && onPorts("stop"),
 

@@ -16,6 +16,25 @@ tests:
               description: Read the cause on the port's console page, fix it, then start the port.
       - {alertname: BackstopPortStopped, eval_time: 6m}
 
+  - name: a pause fires with its cause, is no lost connection, and resolves by itself
+    interval: 1m
+    input_series:
+      - {series: 'backstop_port_paused{instance="a",port="P"}', values: 0 1+0x4 0+0x3}
+      - {series: 'backstop_port_pause_cause{instance="a",port="P",exception="java.sql.SQLException"}', values: _ 1+0x4 stale}
+      - {series: 'backstop_port_state{instance="a",port="P",backstop_port_state="recovering"}', values: 0 1+0x4 0+0x3}
+    alert_rule_test:
+      - {alertname: BackstopPortPaused, eval_time: 2m}
+      - alertname: BackstopPortPaused
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {instance: a, port: P, severity: warning}
+            exp_annotations:
+              summary: Port P is paused by an outage
+              description: >-
+                Cause: java.sql.SQLException. Messages wait, and the port resumes by itself. The console shows the next attempt.
+      - {alertname: BackstopPortReconnecting, eval_time: 4m}
+      - {alertname: BackstopPortPaused, eval_time: 7m}
+
   - name: two servers raise one alert for a queue, and a steady or shrinking queue raises none
     interval: 1m
     input_series:

@@ -14,14 +14,29 @@ groups:
           summary: "Port {{ $labels.port }} stopped: {{ $labels.stopped_by }}"
           description: Read the cause on the port's console page, fix it, then start the port.
 
+      # A paused port is in the state "recovering" too.
       - alert: BackstopPortReconnecting
-        expr: backstop_port_state{backstop_port_state="recovering"} == 1
+        expr: |
+          backstop_port_state{backstop_port_state="recovering"} == 1
+          unless ignoring (backstop_port_state) backstop_port_paused == 1
         for: 2m
         labels:
           severity: warning
         annotations:
           summary: "Port {{ $labels.port }} cannot reach its queue manager"
           description: Check the queue manager and the network. The port stops after recoveryRetries attempts.
+
+      # The cause is not a label of the alert, because it may change during an outage.
+      - alert: BackstopPortPaused
+        expr: backstop_port_paused == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Port {{ $labels.port }} is paused by an outage"
+          description: >-
+            Cause:{{ range printf "backstop_port_pause_cause{instance=%q,port=%q}" $labels.instance $labels.port | query }}
+            {{ .Labels.exception }}{{ end }}. Messages wait, and the port resumes by itself. The console shows the next attempt.
 
       - alert: BackstopPortStalled
         expr: backstop_port_stalled == 1

@@ -37,14 +37,14 @@ public class ConsoleApi extends Application {
     static final String PORT = "ports/{port: .+}";
     /** Excludes the words that follow a port's name, so that a port may be called {@code lp/messages}. */
     static final String MESSAGE_ID = "{messageId: (?!start$|stop$|start-everywhere$|stop-everywhere$|history$"
-            + "|redrive$|queue-work$)[^/]+}";
+            + "|redrive$|queue-work$|try-now$|dismiss-outage$)[^/]+}";
 
     @Override
     public Set<Class<?>> getClasses() {
         return Set.of(SessionResource.class, PortResource.class, PortControlResource.class, PortMessageResource.class,
                 DeadLetterResource.class, QueueWorkResource.class, FailedMessageResource.class, JobResource.class,
                 JournalResource.class, RequestNormalizer.class, ParameterCheck.class, ValueConverters.class,
-                AnswerWriter.class, ErrorMapper.class);
+                AnswerWriter.class, ErrorMapper.class, OutageResource.class);
     }
 
     @Override

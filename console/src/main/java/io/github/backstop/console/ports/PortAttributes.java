@@ -20,7 +20,7 @@ final class PortAttributes {
         "LastFailedMessageId", "LastFailedDeliveryCount", "LastFailure", "LastFailureTime", "Engine",
         "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
         "Stops", "Dispositions", "QueueDepths", "WatchedQueues", "Cluster", "Problem", "Stalled", "StalledBy",
-        "Starting"};
+        "Starting", "Paused", "PausedSince", "PauseCause", "NextAttempt", "Outages"};
 
     private final Map<String, Object> values = new HashMap<>();
 
@@ -37,7 +37,9 @@ final class PortAttributes {
                 text("LastFailedMessageId"), number("LastFailedDeliveryCount"), text("LastFailure"),
                 text("LastFailureTime"), new MoverView(text("Engine"), text("EngineReason"), text("Consumer"),
                 number("Moved"), text("LastMovedMessageId"), text("LastMove")), text("Cluster"), settings(),
-                text("Problem"), flag("Stalled"), text("StalledBy"), flag("Starting"));
+                text("Problem"), flag("Stalled"), text("StalledBy"), flag("Starting"),
+                new PauseView(flag("Paused"), text("PausedSince"), text("PauseCause"), text("NextAttempt"),
+                        number("Outages")));
     }
 
     private String text(String name) {

@@ -3,6 +3,8 @@ package io.github.backstop.console.ports;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What the console knows of one listener port: the attributes of its MXBean at one moment. Texts are never null. */
 public record PortView(
@@ -30,7 +32,21 @@ public record PortView(
         String problem,
         boolean stalled,
         String stalledBy,
-        boolean connecting) {
+        boolean connecting,
+        PauseView pause) {
+
+    private static final Pattern ATTEMPT_PROBLEM = Pattern.compile("; the last attempt failed: (.*); attempt \\d+");
+
+    /** It waits for an outage to end. Attributes are read one by one, so the state has to agree. */
+    public boolean isPaused() {
+        return pause.paused() && "RECOVERING".equals(state);
+    }
+
+    /** Why a paused port's last attempt could not connect; empty if it could. Only the reason has that. */
+    public String attemptProblem() {
+        Matcher problem = ATTEMPT_PROBLEM.matcher(reason);
+        return problem.find() ? problem.group(1) : "";
+    }
 
     /** Whether other servers stop with it. */
     public boolean hasCluster() {
@@ -53,7 +69,7 @@ public record PortView(
 
     public boolean mayStart() {
         return "STOPPED".equals(state) && !isStarting() && advice.isEmpty()
-                || "RECOVERING".equals(state) || isHalfOpen();
+                || "RECOVERING".equals(state) && !isPaused() || isHalfOpen();
     }
 
     public boolean mayStop() {

@@ -127,6 +127,16 @@ public final class Ports {
         invoke(portName, "stopEverywhere", new Object[] {operator}, TEXT);
     }
 
+    /** Ends the wait of a paused port. */
+    public void tryNow(String portName, String operator) {
+        invoke(portName, "tryNow", new Object[] {operator}, TEXT);
+    }
+
+    /** Resumes a paused port, whose failures then count against their messages. */
+    public void dismissOutage(String portName, String operator) {
+        invoke(portName, "dismissOutage", new Object[] {operator}, TEXT);
+    }
+
     /** Why a message failed; empty if the port does not know that it has. */
     public Optional<CompositeData> failure(String portName, String messageId) {
         return Optional.ofNullable((CompositeData) invoke(portName, "getFailure", new Object[] {messageId}, TEXT));

@@ -94,6 +94,7 @@ public class HealthServlet extends HttpServlet {
         all.stream().filter(port -> Readiness.isStopped(port) || (down.contains(port) && !port.stalled()))
                 .forEach(port -> data.add(port.name(), port.stoppedBy() + ": " + port.reason()
                         + (port.advice().isEmpty() ? "" : "; " + port.advice())));
+        all.stream().filter(PortView::isPaused).forEach(port -> data.add(port.name(), "PAUSED: " + port.reason()));
         return data;
     }
 }

@@ -34,6 +34,7 @@ final class MetricsText {
         text.deliveries();
         text.moves();
         text.states();
+        text.pauses();
         text.failingMessages();
         new QueueMetrics(metrics, ports, now).write();
         text.transactions(transactions);
@@ -44,7 +45,7 @@ final class MetricsText {
         each(PortView::delivered);
         metrics.counter("backstop_port_commits", "Deliveries that were committed.");
         each(PortView::committed);
-        metrics.counter("backstop_port_rollbacks", "Failed deliveries, which count towards maximumRetries.");
+        metrics.counter("backstop_port_rollbacks", "Failed deliveries, also those of an outage.");
         each(PortView::rolledBack);
         metrics.gauge("backstop_port_active_deliveries", "", "Deliveries in flight.");
         each(PortView::activeSessions);
@@ -75,6 +76,19 @@ final class MetricsText {
         each("stopped_by", port -> Readiness.isStopped(port.view()) ? Map.of(port.view().stoppedBy(), 1L) : Map.of());
         metrics.gauge("backstop_port_stalled", "", "1 if the port is started but cannot deliver.");
         each(port -> port.stalled() ? 1 : 0);
+    }
+
+    private void pauses() {
+        metrics.gauge("backstop_port_paused", "", "1 while the port waits for an outage to end.");
+        each(port -> port.isPaused() ? 1 : 0);
+        metrics.counter("backstop_port_outages", "Outages that paused the port.");
+        each(port -> port.pause().outages());
+        metrics.gauge("backstop_port_next_attempt_timestamp_seconds", "seconds", "When a paused port tries again.");
+        ports.stream().filter(port -> !port.view().pause().nextAttempt().isEmpty()).forEach(port ->
+                metrics.sample(labels(port), Instant.parse(port.view().pause().nextAttempt()).getEpochSecond()));
+        metrics.gauge("backstop_port_pause_cause", "", "1 while the port is paused, with the exception's class.");
+        ports.stream().filter(port -> port.view().isPaused()).forEach(port ->
+                metrics.sample(labels(port, "exception", port.view().pause().exceptionClass()), 1));
     }
 
     private void failingMessages() {

@@ -18,10 +18,11 @@ final class Readiness {
     static final String DEFAULT = "POISON,SEQUENTIAL_FAILURES,NO_PLACE_FOR_MESSAGE,ADAPTER_STOPPED,STALLED";
     private static final String STALLED = "STALLED";
     private static final String BROKER_LOST = "BROKER_LOST";
+    private static final String PAUSED = "PAUSED";
     private static final String NONE = "NONE";
     private static final Set<String> ALLOWED = Set.of("POISON", "SEQUENTIAL_FAILURES", "NO_PLACE_FOR_MESSAGE",
             "RECOVERY_EXHAUSTED", "CONSUMER_FAILED", "CONFIGURATION", "BEAN", "MEMBER", "OPERATOR", "INITIAL_STATE",
-            "ADAPTER_STOPPED", STALLED, BROKER_LOST);
+            "ADAPTER_STOPPED", STALLED, BROKER_LOST, PAUSED);
 
     private final Set<String> down;
 
@@ -59,6 +60,9 @@ final class Readiness {
     }
 
     private boolean isDown(PortView port) {
+        if (port.isPaused()) {
+            return down.contains(PAUSED);
+        }
         boolean stopped = port.state().equals("STOPPED") || port.state().equals("STOPPING");
         return stopped ? down.contains(port.stoppedBy()) : port.stalled() && down.contains(stallCause(port));
     }

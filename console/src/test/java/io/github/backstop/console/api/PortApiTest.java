@@ -213,6 +213,30 @@ class PortApiTest {
         }
     }
 
+    @Test
+    void showsAPauseAndPassesBothOfItsActionsOnWithTheOperator() throws Exception {
+        FakePort port = FakePort.paused("lp/messages").in(API.server);
+
+        assertThat(get("/ports").body.toString()).contains("\"state\":\"RECOVERING\"", "\"paused\":true",
+                "\"pausedSince\":\"2026-01-02T03:00:00Z\"", "\"pauseCause\":\"java.sql.SQLException",
+                "\"nextAttempt\":\"2026-01-02T03:05:05Z\"", "\"outages\":2");
+        assertThat(post("/ports/lp/messages/try-now").status).isEqualTo(200);
+        assertThat(post("/ports/lp/messages/dismiss-outage").status).isEqualTo(200);
+        assertThat(port.asked).satisfiesExactly(first -> assertThat(first).matches("tryNow\\[.+]"),
+                second -> assertThat(second).matches("dismissOutage\\[.+]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"try-now", "dismiss-outage"})
+    void aPortThatIsNotPausedRefuses(String action) throws Exception {
+        new FakePort("orders", "STARTED").in(API.server).refusal = new IllegalStateException("not paused");
+
+        Http http = post("/ports/orders/" + action);
+
+        assertThat(http.status).isEqualTo(409);
+        assertThat(http.body.toString()).contains("not paused");
+    }
+
     private Http get(String path) throws Exception {
         Http http = Http.get("/api", path).as(Http.OPERATOR);
         API.send(http);

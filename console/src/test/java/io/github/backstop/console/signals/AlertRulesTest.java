@@ -68,8 +68,8 @@ class AlertRulesTest {
                 """);
         Stream.concat(CAUSES.stream().filter(cause -> !REQUESTED.contains(cause))
                 .map(cause -> "PortStopped\",stopped_by=\"" + cause.toLowerCase(Locale.ROOT)),
-                Stream.of("PortReconnecting", "PortStalled", "BackoutQueueGrowing", "DeadLetterQueueGrowing",
-                        "TransactionInDoubt", "JournalLosingEntries", "JournalUnavailable"))
+                Stream.of("PortReconnecting", "PortPaused", "PortStalled", "BackoutQueueGrowing",
+                        "DeadLetterQueueGrowing", "TransactionInDoubt", "JournalLosingEntries", "JournalUnavailable"))
                 .forEach(alert -> test.append("    - {labels: '{alertname=\"Backstop" + alert + "\"}', value: 1}\n"));
 
         promtool("", "test", "rules", Files.writeString(directory.resolve("test.yml"), test).toString());
@@ -101,6 +101,7 @@ class AlertRulesTest {
         }
         new FakePort("starting", "STOPPED").in(server);
         new FakePort("stalled", "STARTED").with("Stalled", incident).in(server);
+        (incident ? FakePort.paused("waiting") : new FakePort("waiting", "STARTED")).in(server);
         new FakePort("remote", incident ? "RECOVERING" : "STARTED").in(server);
         for (String port : List.of("refunds", "returns")) {
             WatchedPort.register(server, port, sample("INPUT", port, 3), sample("BACKOUT", "B", incident ? 3000 : 2),

@@ -140,4 +140,16 @@ class HealthServletTest {
         assertThatThrownBy(() -> Readiness.of("POISON,VENOM")).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("backstop.health.down=POISON,VENOM", "NONE", "SEQUENTIAL_FAILURES");
     }
+
+    @Test
+    void aPauseIsNamedAndCountsOnlyIfTheAdministratorSaysSo() throws Exception {
+        FakePort.paused("orders").in(server);
+
+        Http http = ask("/health", "Authorization", "Basic " + Base64.getEncoder().encodeToString(
+                "viewer:right".getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(http.status).isEqualTo(200);
+        assertThat(http.body.toString()).contains("\"orders\":\"PAUSED: paused by an outage; cause: java.sql");
+        assertThat(Readiness.of("PAUSED").down(ports.list())).hasSize(1);
+    }
 }

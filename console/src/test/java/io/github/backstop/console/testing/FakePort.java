@@ -44,6 +44,14 @@ public final class FakePort {
                         Map.of("Priority", "4"), "Body", "two of them", "Text", true, "Whole", true)));
     }
 
+    /** Waiting for its database. */
+    public static FakePort paused(String name) {
+        String cause = "java.sql.SQLException: <db> refused";
+        return new FakePort(name, "RECOVERING").with("Paused", true).with("PausedSince", "2026-01-02T03:00:00Z")
+                .with("PauseCause", cause).with("NextAttempt", "2026-01-02T03:05:05Z").with("Outages", 2L)
+                .with("Reason", "paused by an outage; cause: " + cause + "; attempt 5 follows after 60 s");
+    }
+
     /** An object of the interface whose getters answer these values. */
     public static <T> T of(Class<T> type, Map<String, Object> values) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},

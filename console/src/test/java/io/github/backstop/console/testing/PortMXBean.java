@@ -25,6 +25,20 @@ public interface PortMXBean {
 
     boolean isStarting();
 
+    boolean isPaused();
+
+    String getPausedSince();
+
+    String getPauseCause();
+
+    String getNextAttempt();
+
+    long getOutages();
+
+    void tryNow(String operator);
+
+    void dismissOutage(String operator);
+
     String getApplication();
 
     String getDestination();

@@ -37,6 +37,9 @@ final class PortText {
         for (int i = 0; i < ports.size(); i++) {
             lines.add(rows.get(i + 1));
             addDetail(lines, "stopped by", ports.get(i).get("stoppedBy"));
+            addDetail(lines, "paused by an outage since", toSeconds(ports.get(i).getOrDefault("pausedSince", EMPTY)));
+            addDetail(lines, "cause", ports.get(i).get("pauseCause"));
+            addDetail(lines, "next attempt", toSeconds(ports.get(i).getOrDefault("nextAttempt", EMPTY)));
             addDetail(lines, "problem", ports.get(i).get("problem"));
             addDetail(lines, "failed deliveries", ports.get(i).get("rolledBack"));
             addDetail(lines, "last failed message", ports.get(i).get("lastFailedMessageId"));

@@ -17,6 +17,8 @@ enum Verb {
     STOP("PORT [PORT...]", "/stop", true, "Stop ports."),
     START_EVERYWHERE("PORT", "/start-everywhere", true, "Start a port on all servers of its cluster."),
     STOP_EVERYWHERE("PORT", "/stop-everywhere", true, "Stop a port on all servers of its cluster."),
+    TRY_NOW("PORT", "/try-now", true, "Make a port that an outage has paused try at once."),
+    DISMISS_OUTAGE("PORT", "/dismiss-outage", true, "Resume a paused port, and count failures against messages."),
     MOVE("PORT ID", "/move", true, "Move a message to the backout or dead-letter queue."),
     SKIP("PORT ID", "/skip", true, "Move a message to the end of its queue."),
     DELETE("PORT ID", "/delete", true, "Delete a message permanently."),

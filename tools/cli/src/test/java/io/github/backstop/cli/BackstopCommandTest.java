@@ -282,4 +282,14 @@ class BackstopCommandTest {
             assertThat(out.toString()).contains("\n  " + verb);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"try-now", "dismiss-outage"})
+    void actsOnAPausedPort(String command) throws Exception {
+        assertThat(run(command, "LP")).isEqualTo(ExitCode.DONE);
+        assertThat(asked.get(asked.size() - 1)).startsWith("POST /backstop/api/ports/LP/" + command + " t0ken");
+
+        status = 409;
+        assertThat(run(command, "LP")).isEqualTo(ExitCode.REFUSED);
+    }
 }

@@ -23,7 +23,7 @@ public record Port(
         @Schema(description = "Deliveries, including redeliveries, since the application started.")
         long delivered,
         @Schema(description = "Deliveries that succeeded.") long committed,
-        @Schema(description = "Deliveries that failed, and count towards maximumRetries.") long rolledBack,
+        @Schema(description = "Deliveries that failed, also in an outage.") long rolledBack,
         @Schema(description = "-1 = never stop.") long maximumRetries,
         @Schema(description = "1 or more.") long maximumSessions,
         @Schema(description = "Deliveries in flight.") long activeSessions,
@@ -46,7 +46,12 @@ public record Port(
         Long backoutDepth,
         @Schema(description = "What currently hinders deliveries; empty if nothing does.") String problem,
         @Schema(description = "Whether it is started but cannot deliver.") boolean stalled,
-        @Schema(description = "Whether a start is in progress.") boolean starting) {
+        @Schema(description = "Whether a start is in progress.") boolean starting,
+        @Schema(description = "Whether it waits for an outage to end. Its state is RECOVERING then.") boolean paused,
+        @Schema(description = "ISO-8601, UTC; empty unless it is paused.") String pausedSince,
+        @Schema(description = "The latest failure of the outage; empty unless it is paused.") String pauseCause,
+        @Schema(description = "ISO-8601, UTC; empty while it is trying, or is not paused.") String nextAttempt,
+        @Schema(description = "Pauses since the application started.") long outages) {
 
     public static Port of(PortSignals signals) {
         PortView port = signals.view();
@@ -58,6 +63,7 @@ public record Port(
                 mover.engineReason(), mover.consumer(), mover.moved(), mover.lastMovedMessageId(), mover.lastMove(),
                 port.cluster(), port.settings(), signals.input().map(QueueSignal::depth).orElse(null),
                 signals.backout().map(QueueSignal::depth).orElse(null), port.problem(), port.stalled(),
-                port.connecting());
+                port.connecting(), port.isPaused(), port.pause().since(), port.pause().cause(),
+                port.pause().nextAttempt(), port.pause().outages());
     }
 }

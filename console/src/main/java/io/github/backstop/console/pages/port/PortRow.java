@@ -80,6 +80,9 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
         if (!handled.isEmpty()) {
             return "Ready to start";
         }
+        if (port().isPaused()) {
+            return "Paused by an outage";
+        }
         String stop = port().isStarting() ? "" : PortStory.stoppedBy(port());
         String text = Format.or(stop, port().isStarted() ? port().problem() : PortStory.reason(port()));
         return text.isEmpty() ? "" : PortStory.capital(text);

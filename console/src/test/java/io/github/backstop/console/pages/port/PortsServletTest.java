@@ -11,6 +11,7 @@ import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -233,6 +234,27 @@ class PortsServletTest {
     @Test
     void anInvalidParameterIsExplained() throws Exception {
         assertThat(get("", "sort", "colour")).contains("sort must be one of: state name");
+    }
+
+    @Test
+    void aPausedPortShowsItsCauseAndNextAttemptAndNoLostConnection() throws Exception {
+        FakePort port = FakePort.paused("orders").in(server);
+
+        assertThat(List.of(get("/ports"), get("/port/state", "name", "orders"))).allSatisfy(html -> assertThat(html)
+                .contains(">Paused<", "Paused by an outage", "SQLException: &lt;db&gt; refused",
+                        "2026-01-02T03:05:05Z", "data-action=\"try-now\"", "data-action=\"dismiss-outage\"")
+                .doesNotContain("Recovering", "last attempt failed"));
+        port.with("NextAttempt", "").with("Reason", "paused; the last attempt failed: 2059; attempt 6 follows");
+        assertThat(get("/ports")).contains("running now", "The last attempt failed: <bdi>2059<");
+    }
+
+    @Test
+    void aViewerSeesAPauseWithoutItsActions() throws Exception {
+        FakePort.paused("orders").in(server);
+        Http http = Http.get("/ports", null).as(Http.VIEWER);
+        page.doGet(http.request(), http.response());
+
+        assertThat(http.body.toString()).contains("Paused by an outage").doesNotContain("data-action");
     }
 
     private String part(String servletPath, String place) throws Exception {
