@@ -8,7 +8,6 @@ import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.LibertyServer;
 import io.github.backstop.ra.config.SubscriptionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
-import io.github.backstop.ra.log.AdapterMessage;
 import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import java.util.List;
@@ -44,9 +43,6 @@ final class ConfigurationWarnings {
         if (LibertyServer.isHost() && spec.getDestination() != null && spec.getUseJNDI() == null
                 && !found.containsKey(AdapterProperties.DESTINATION_TYPE.name())) {
             ConfigurationMessage.LIBERTY_OBJECT_ID.log(port, spec.getDestination());
-        }
-        if (config.connection().userName().isEmpty() && !config.connection().password().isEmpty()) {
-            AdapterMessage.NO_EFFECT.log(subject, AdapterProperties.PASSWORD.name(), "***", "Why: userName is blank.");
         }
         if (config.connection().isGroup()) {
             ConfigurationMessage.GROUP.log(port, config.connection().queueManager());

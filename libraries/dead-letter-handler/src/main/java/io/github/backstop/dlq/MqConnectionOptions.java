@@ -96,9 +96,11 @@ public final class MqConnectionOptions {
         put(properties, ConnectionProperties.USER_NAME, user);
         put(properties, SecurityProperties.CIPHER_SUITE, cipher);
         if (passwordFile != null) {
+            properties.remove(ConnectionProperties.PASSWORD_FILE.name());
             put(properties, ConnectionProperties.PASSWORD, TextReader.readString(passwordFile, PASSWORD_FILE).lines()
                     .findFirst().orElseThrow(() -> new IOException("--password-file " + passwordFile + " is empty")));
-        } else if (user != null && !user.isEmpty() && !isSet(properties, ConnectionProperties.PASSWORD)) {
+        } else if (user != null && !user.isEmpty() && !isSet(properties, ConnectionProperties.PASSWORD)
+                && !isSet(properties, ConnectionProperties.PASSWORD_FILE)) {
             throw new IllegalArgumentException("--user needs --password-file: its first line is the password");
         }
         if ((passwordFile != null || isSet(properties, ConnectionProperties.PASSWORD))

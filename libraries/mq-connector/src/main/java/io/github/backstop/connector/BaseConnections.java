@@ -5,9 +5,11 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.internal.TokenExit;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import java.util.Hashtable;
 import java.util.Map;
+import java.util.Optional;
 
 /** Connects with the IBM MQ classes for Java, which can inquire about objects and pass message context. */
 final class BaseConnections implements Client<MQQueueManager, MQException> {
@@ -39,10 +41,12 @@ final class BaseConnections implements Client<MQQueueManager, MQException> {
     private final ConnectionConfig config;
     private final boolean identifies;
     private final Map<String, Object> options;
+    private final Credentials credentials;
 
     private BaseConnections(ConnectionConfig config, boolean identifies) throws ConnectFailure {
         this.config = config;
         this.identifies = identifies;
+        credentials = Credentials.of(config);
         try {
             options = config.clientOptions();
         } catch (InvalidPropertyException e) {
@@ -51,20 +55,45 @@ final class BaseConnections implements Client<MQQueueManager, MQException> {
     }
 
     static MQQueueManager open(ConnectionConfig config, String wanted) throws MQException {
-        return new Dialer<>(new BaseConnections(config, !wanted.isEmpty()), config).connect(wanted);
+        BaseConnections client = new BaseConnections(config, !wanted.isEmpty());
+        return new Dialer<>(client, config, RoutePlan.of(config, client.tokenExit())).connect(wanted);
+    }
+
+    private Optional<String> tokenExit() {
+        return credentials.isToken() ? Optional.of(TokenExit.class.getName()) : Optional.empty();
     }
 
     @Override
     public Reached<MQQueueManager> open(Route route) throws MQException {
-        String name = config.get(ConnectionProperties.QUEUE_MANAGER);
         try {
-            MQQueueManager manager = route instanceof Route.Table table
-                    ? new MQQueueManager(name, properties(route), table.forClient())
-                    : new MQQueueManager(name, properties(route));
+            MQQueueManager manager = credentials.isToken() ? connectWithToken(route) : connect(route);
             return identifies ? identify(manager) : new Reached<>(manager, "", "");
         } catch (MQException e) {
             throw ConnectFailure.explain(e, route).map(MQException.class::cast).orElse(e);
         }
+    }
+
+    private MQQueueManager connect(Route route) throws MQException {
+        String name = config.get(ConnectionProperties.QUEUE_MANAGER);
+        return route instanceof Route.Table table ? new MQQueueManager(name, properties(route), table.forClient())
+                : new MQQueueManager(name, properties(route));
+    }
+
+    private MQQueueManager connectWithToken(Route route) throws MQException {
+        MQQueueManager manager;
+        boolean unsent;
+        TokenExit.offer(credentials.secret());
+        try {
+            manager = connect(route);
+        } finally {
+            unsent = TokenExit.withdraw();
+        }
+        if (unsent) { // the connection would work as the JVM's user
+            discard(manager);
+            throw new ConnectFailure(CMQC.MQRC_CSP_ERROR, "IBM's classes for Java did not send the token of "
+                    + "tokenFile; with ccdtURL, the table must be JSON and its entries must have no security exit");
+        }
+        return manager;
     }
 
     private Reached<MQQueueManager> identify(MQQueueManager manager) throws MQException {
@@ -106,10 +135,11 @@ final class BaseConnections implements Client<MQQueueManager, MQException> {
             properties.put(CMQC.HOST_NAME_PROPERTY, tcp.listener().host());
             properties.put(CMQC.PORT_PROPERTY, tcp.listener().port());
             properties.put(CMQC.CHANNEL_PROPERTY, config.get(ConnectionProperties.CHANNEL));
+            tokenExit().ifPresent(exit -> properties.put(CMQC.CHANNEL_SECURITY_EXIT_PROPERTY, exit));
         }
-        if (!config.get(ConnectionProperties.USER_NAME).isEmpty()) {
-            properties.put(CMQC.USER_ID_PROPERTY, config.get(ConnectionProperties.USER_NAME));
-            properties.put(CMQC.PASSWORD_PROPERTY, config.password());
+        if (!credentials.user().isEmpty()) {
+            properties.put(CMQC.USER_ID_PROPERTY, credentials.user());
+            properties.put(CMQC.PASSWORD_PROPERTY, credentials.secret());
         }
         options.forEach((key, value) -> {
             if (KEYS.containsKey(key)) {

@@ -34,6 +34,7 @@ public final class ConnectionConfig {
             throw new InvalidPropertyException(ConnectionProperties.TRANSPORT_TYPE.name(), "BINDINGS",
                     "CLIENT, because ccdtURL is set");
         }
+        Credentials.check(this);
         options.putAll(ArbitraryProperties.parse(values.get(ConnectionProperties.ARBITRARY_PROPERTIES)));
         options.putAll(ClientProperty.convert(ConnectionProperties.CHANNEL_OPTIONS, values));
         options.putAll(ClientProperty.convert(ConnectionProperties.CLIENT_OPTIONS, values));

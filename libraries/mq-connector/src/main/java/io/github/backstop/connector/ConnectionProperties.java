@@ -63,7 +63,17 @@ public final class ConnectionProperties {
             .of("userName", String.class, "", "User ID sent to the queue manager. Also accepted as username.");
 
     public static final PropertyDefinition<String> PASSWORD = PropertyDefinition
-            .of("password", String.class, "", "Password of userName.").asConfidential();
+            .of("password", String.class, "", "Password of userName. Refused without it.").asConfidential();
+
+    public static final PropertyDefinition<String> PASSWORD_FILE = PropertyDefinition
+            .of("passwordFile", String.class, "", "File that holds the password of userName. It is read for each new "
+                    + "connection, so the password can change while the server runs.")
+            .withInteraction("Replaces an inherited password or tokenFile.");
+
+    public static final PropertyDefinition<String> TOKEN_FILE = PropertyDefinition
+            .of("tokenFile", String.class, "", "File that holds an authentication token (JWT) for IBM MQ 9.4 or later. "
+                    + "It is read for each new connection.")
+            .withInteraction("Replaces an inherited userName and its password. Refused with securityExit.");
 
     public static final PropertyDefinition<String> CLIENT_ID = PropertyDefinition
             .of("clientId", String.class, "", "JMS client identifier. Also accepted as clientID.")
@@ -124,8 +134,8 @@ public final class ConnectionProperties {
 
     /** Where to connect, and as whom. */
     public static final PropertyTable BASIC = PropertyTable.of(HOST_NAME, PORT, CHANNEL, QUEUE_MANAGER,
-            CONNECTION_NAME_LIST, CCDT_URL, ADDRESS_TIMEOUT, TRANSPORT_TYPE, USER_NAME, PASSWORD, CLIENT_ID,
-            APPLICATION_NAME);
+            CONNECTION_NAME_LIST, CCDT_URL, ADDRESS_TIMEOUT, TRANSPORT_TYPE, USER_NAME, PASSWORD, PASSWORD_FILE,
+            TOKEN_FILE, CLIENT_ID, APPLICATION_NAME);
 
     public static final PropertyTable ADVANCED = ClientProperty.table(CHANNEL_OPTIONS)
             .and(ClientProperty.table(CLIENT_OPTIONS)).and(PropertyTable.of(ARBITRARY_PROPERTIES));

@@ -16,14 +16,10 @@ final class Dialer<C, E extends Exception> {
     private final RoutePlan plan;
     private final AddressBook book = AddressBook.SHARED;
 
-    Dialer(Client<C, E> client, ConnectionConfig config) throws E {
+    Dialer(Client<C, E> client, ConnectionConfig config, RoutePlan plan) {
         this.client = client;
         configuredName = config.get(ConnectionProperties.QUEUE_MANAGER);
-        try {
-            plan = RoutePlan.of(config);
-        } catch (ConnectFailure e) {
-            throw client.wrap(e);
-        }
+        this.plan = plan;
     }
 
     /** Connects to the queue manager with this QMID, or to any if it is empty. */

@@ -12,15 +12,17 @@ import jakarta.jms.JMSSecurityException;
 import jakarta.jms.XAConnection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Connects with the IBM MQ classes for Jakarta Messaging. */
 final class JmsConnections<C extends Connection> implements Client<C, JMSException> {
     private final ConnectionConfig config;
     private final Opener<C> opener;
     private final Map<String, Object> options;
+    private final Credentials credentials;
 
     private interface Opener<C extends Connection> {
-        C open(MQXAConnectionFactory factory, String user, String password) throws JMSException;
+        C open(MQXAConnectionFactory factory, Credentials credentials) throws JMSException;
     }
 
     private JmsConnections(ConnectionConfig config, Opener<C> opener) throws JMSException {
@@ -28,23 +30,30 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
         this.opener = opener;
         try {
             options = config.clientOptions();
+            credentials = Credentials.of(config);
+        } catch (ConnectFailure e) {
+            throw wrap(e, null);
         } catch (InvalidPropertyException e) {
             throw wrap(ConnectFailure.invalid(e), null);
         }
     }
 
     static JmsConnections<Connection> plain(ConnectionConfig config) throws JMSException {
-        return new JmsConnections<>(config, (factory, user, password) ->
-                user.isEmpty() ? factory.createConnection() : factory.createConnection(user, password));
+        return new JmsConnections<>(config, (factory, login) -> login.isAbsent() ? factory.createConnection()
+                : factory.createConnection(login.user(), login.secret()));
     }
 
     static JmsConnections<XAConnection> xa(ConnectionConfig config) throws JMSException {
-        return new JmsConnections<>(config, (factory, user, password) ->
-                user.isEmpty() ? factory.createXAConnection() : factory.createXAConnection(user, password));
+        return new JmsConnections<>(config, (factory, login) -> login.isAbsent() ? factory.createXAConnection()
+                : factory.createXAConnection(login.user(), login.secret()));
     }
 
     Dialer<C, JMSException> dialer() throws JMSException {
-        return new Dialer<>(this, config);
+        try {
+            return new Dialer<>(this, config, RoutePlan.of(config, Optional.empty()));
+        } catch (ConnectFailure e) {
+            throw wrap(e);
+        }
     }
 
     C connect(String queueManagerId) throws JMSException {
@@ -64,7 +73,7 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
     @Override
     public Reached<C> open(Route route) throws JMSException {
         try {
-            C connection = opener.open(factory(route), config.get(ConnectionProperties.USER_NAME), config.password());
+            C connection = opener.open(factory(route), credentials);
             return new Reached<>(connection, queueManagerId(connection),
                     property(connection, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER));
         } catch (JMSException e) {

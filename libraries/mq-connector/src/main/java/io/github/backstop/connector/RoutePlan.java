@@ -26,11 +26,11 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
     private static final int GROUP_TRIES = 8;
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
-    /** Reads the channel table, if there is one. */
-    static RoutePlan of(ConnectionConfig config) throws ConnectFailure {
+    /** Reads the channel table, if there is one. Its entries get the security exit, unless they have one. */
+    static RoutePlan of(ConnectionConfig config, Optional<String> securityExit) throws ConnectFailure {
         Optional<URL> table = config.channelTable();
         if (table.isPresent()) {
-            return ofTable(config, table.get());
+            return ofTable(config, table.get(), securityExit);
         }
         List<Route> routes = new ArrayList<>();
         if (config.transport() != ConnectionConfig.Transport.CLIENT) {
@@ -43,18 +43,19 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
                 config.addressTimeout(!config.get(ConnectionProperties.CONNECTION_NAME_LIST).isEmpty()), 1);
     }
 
-    private static RoutePlan ofTable(ConnectionConfig config, URL url) throws ConnectFailure {
+    private static RoutePlan ofTable(ConnectionConfig config, URL url, Optional<String> securityExit)
+            throws ConnectFailure {
         Route.Table whole = new Route.Table(url);
         ChannelTableCheck.requireCiphers(config, whole);
         String name = config.get(ConnectionProperties.QUEUE_MANAGER);
-        List<Route> routes = split(url, name);
+        List<Route> routes = split(url, name, securityExit);
         return routes.isEmpty()
                 ? new RoutePlan(List.of(whole), config.addressTimeout(false), name.startsWith("*") ? GROUP_TRIES : 1)
                 : new RoutePlan(routes, config.addressTimeout(true), 1);
     }
 
     /** Returns no route for a table that only IBM's client can read, or whose fault it should report. */
-    private static List<Route> split(URL url, String name) {
+    private static List<Route> split(URL url, String name, Optional<String> securityExit) {
         ChannelTable table;
         List<ChannelTable.Entry> entries;
         try {
@@ -66,15 +67,16 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
         } catch (IOException | IllegalArgumentException reportedByTheClient) {
             return List.of();
         }
-        boolean single = entries.stream().mapToInt(entry -> entry.addresses().size()).sum() == 1;
+        boolean asItIs = securityExit.isEmpty()
+                && entries.stream().mapToInt(entry -> entry.addresses().size()).sum() == 1;
         List<Route> routes = new ArrayList<>();
         try {
             for (ChannelTable.Entry entry : entries) {
                 for (int i = 0; i < entry.addresses().size(); i++) {
                     String address = entry.addresses().get(i);
-                    routes.add(new Route.Table(url, single ? url
-                            : TableCopies.of(entry.channel() + ' ' + address, table.narrowedTo(entry, i)), address,
-                            entry.weight() > 0 && !entry.preferred()));
+                    URL forClient = asItIs ? url
+                            : TableCopies.of(entry.channel() + ' ' + address, table.narrowedTo(entry, i, securityExit));
+                    routes.add(new Route.Table(url, forClient, address, entry.weight() > 0 && !entry.preferred()));
                 }
             }
         } catch (IOException e) {

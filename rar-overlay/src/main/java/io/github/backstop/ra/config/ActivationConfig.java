@@ -35,7 +35,8 @@ public final class ActivationConfig {
             .and(PropertyTable.of(AdapterProperties.MESSAGE_SELECTOR, AdapterProperties.USE_JNDI));
 
     /** What no wrapped adapter has, under any name. */
-    private static final List<PropertyDefinition<?>> OWN_CONNECTIONS = List.of(ConnectionProperties.ADDRESS_TIMEOUT);
+    private static final List<PropertyDefinition<?>> OWN_CONNECTIONS = List.of(ConnectionProperties.ADDRESS_TIMEOUT,
+            ConnectionProperties.PASSWORD_FILE, ConnectionProperties.TOKEN_FILE);
 
     private final PropertyValues values;
     private final Map<String, String> given;

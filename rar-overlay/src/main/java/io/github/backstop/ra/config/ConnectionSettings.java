@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import static io.github.backstop.connector.ConnectionProperties.PASSWORD;
+import static io.github.backstop.connector.ConnectionProperties.PASSWORD_FILE;
+import static io.github.backstop.connector.ConnectionProperties.TOKEN_FILE;
+import static io.github.backstop.connector.ConnectionProperties.USER_NAME;
+
 import io.github.backstop.connector.ConnectionConfig;
 import io.github.backstop.connector.ConnectionName;
 import io.github.backstop.connector.ConnectionProperties;
@@ -25,7 +30,13 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
                                  String connectionNameList, String ccdtUrl, String userName, String password,
                                  String clientId, String applicationName, Map<String, String> options) {
     private static final PropertyTable OPTIONS = ConnectionProperties.TABLE.without(ConnectionProperties.BASIC)
-            .and(PropertyTable.of(ConnectionProperties.TRANSPORT_TYPE, ConnectionProperties.ADDRESS_TIMEOUT));
+            .and(PropertyTable.of(ConnectionProperties.TRANSPORT_TYPE, ConnectionProperties.ADDRESS_TIMEOUT,
+                    PASSWORD_FILE, TOKEN_FILE));
+    private static final Map<String, List<PropertyDefinition<String>>> REPLACED_BY = Map.of(
+            USER_NAME.name(), List.of(TOKEN_FILE),
+            PASSWORD.name(), List.of(PASSWORD_FILE, TOKEN_FILE),
+            PASSWORD_FILE.name(), List.of(PASSWORD, TOKEN_FILE),
+            TOKEN_FILE.name(), List.of(USER_NAME, PASSWORD, PASSWORD_FILE));
 
     public ConnectionSettings {
         options = Map.copyOf(options);
@@ -71,14 +82,22 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
                 options.put(property.name(), values.get(property).toString());
             }
         }
+        options.keySet().removeIf(name -> isReplaced(values, OPTIONS.find(name).orElseThrow()));
         ConnectionSettings settings = new ConnectionSettings(
                 values.get(AdapterProperties.HOST_NAME), values.get(AdapterProperties.PORT),
                 values.get(AdapterProperties.CHANNEL), values.get(AdapterProperties.QUEUE_MANAGER),
                 values.get(AdapterProperties.CONNECTION_NAME_LIST), values.get(AdapterProperties.CCDT_URL),
-                values.get(AdapterProperties.USER_NAME), values.get(AdapterProperties.PASSWORD),
+                isReplaced(values, USER_NAME) ? "" : values.get(USER_NAME),
+                isReplaced(values, PASSWORD) ? "" : values.get(PASSWORD),
                 values.get(AdapterProperties.CLIENT_ID), values.get(AdapterProperties.APPLICATION_NAME), options);
         ConnectionConfig.of(settings.properties()); // refuses security that would not be enforced
         return settings;
+    }
+
+    /** An inherited value cannot be unset, so another way to log in replaces it. */
+    private static boolean isReplaced(PropertyValues values, PropertyDefinition<?> property) {
+        return REPLACED_BY.getOrDefault(property.name(), List.of()).stream()
+                .anyMatch(other -> values.source(other).compareTo(values.source(property)) > 0);
     }
 
     /** Returns all values by property name, as the connector takes them. Contains secrets. */
@@ -112,8 +131,10 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
     }
 
     public ConnectionSettings withUser(String name, String secret) {
+        Map<String, String> others = new HashMap<>(options);
+        others.keySet().removeAll(REPLACED_BY.keySet());
         return new ConnectionSettings(hostName, port, channel, queueManager, connectionNameList, ccdtUrl, name, secret,
-                clientId, applicationName, options);
+                clientId, applicationName, others);
     }
 
     /** For a connection beside the one that has the client id, which only one may have. */

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.Activation;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.mq.SecretFile;
 import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.Connection;
 import jakarta.jms.ExceptionListener;
@@ -18,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class ProviderReports implements ExceptionListener {
     private final MessageSource source;
     private final Activation activation;
+    private final SecretFile secret;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean lost = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -25,6 +29,7 @@ public final class ProviderReports implements ExceptionListener {
     public ProviderReports(MessageSource source, Activation activation) {
         this.source = source;
         this.activation = activation;
+        secret = new SecretFile(source.connections().settings());
     }
 
     /**
@@ -69,8 +74,24 @@ public final class ProviderReports implements ExceptionListener {
         died(failure, thrown);
     }
 
+    /** Whether the queue manager may have refused a password or token that its file no longer has, or soon will not. */
+    private boolean isSecretOutdated(MqFailure failure) {
+        if (secret.explains(failure)) {
+            return true;
+        }
+        if (!secret.isSet() || failure.reason() != CMQC.MQRC_NOT_AUTHORIZED) {
+            return false;
+        }
+        try {
+            new MqConnections(source.connections().settings().withoutClientId()).connection().close();
+            return false; // so an authority is missing
+        } catch (JMSException refused) {
+            return true;
+        }
+    }
+
     private void died(MqFailure failure, Throwable thrown) {
-        switch (failure.kind()) {
+        switch (isSecretOutdated(failure) ? MqFailure.Kind.CONNECTION_LOST : failure.kind()) {
             case CONNECTION_LOST -> connectionLost(thrown);
             // a message that can be neither read nor moved would come again without end
             case NO_PLACE_FOR_MESSAGE -> activation.noPlaceForMessage(failure.text());

@@ -4,6 +4,7 @@ package io.github.backstop.ra.outbound;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.mq.SecretFile;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
@@ -23,6 +24,7 @@ final class ClientConnection {
     private static final Map<ConnectionSettings, ClientConnection> WITH_CLIENT_ID = new ConcurrentHashMap<>();
 
     private final ConnectionSettings settings;
+    private final SecretFile secret;
     // changed under this
     private final List<ExceptionListener> users = new CopyOnWriteArrayList<>();
     private volatile XAConnection connection;
@@ -31,6 +33,7 @@ final class ClientConnection {
 
     private ClientConnection(ConnectionSettings settings) {
         this.settings = settings;
+        secret = new SecretFile(settings);
     }
 
     /** Connects, or joins the connection that has the client identifier. The user is told if it is lost. */
@@ -76,7 +79,7 @@ final class ClientConnection {
 
     /** Tells all users, if the exception means that the connection is lost or the queue manager is ending. */
     void failed(JMSException cause) {
-        if (isLost(cause)) {
+        if (isLost(cause) || secret.explains(MqFailure.of(cause))) {
             lost = true;
             users.forEach(user -> user.onException(cause));
         }

@@ -5,6 +5,7 @@ import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.QuiesceNotice;
+import io.github.backstop.ra.mq.SecretFile;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
@@ -29,6 +30,7 @@ import javax.transaction.xa.XAResource;
 final class ManagedMqConnection implements ManagedConnection {
     private final BackstopManagedConnectionFactory factory;
     private final ConnectionSettings settings;
+    private final SecretFile secret;
     private final PhysicalConnection physical;
     private final ProducerCache producers;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
@@ -41,6 +43,7 @@ final class ManagedMqConnection implements ManagedConnection {
             throws ResourceException {
         this.factory = factory;
         this.settings = settings;
+        secret = new SecretFile(settings);
         producers = factory.newProducerCache();
         logWriter = factory.getLogWriter();
         try {
@@ -53,7 +56,7 @@ final class ManagedMqConnection implements ManagedConnection {
     }
 
     boolean matches(ConnectionSettings wanted) {
-        return isUsable() && settings.equals(wanted);
+        return isUsable() && settings.equals(wanted) && (!secret.hasChanged() || physical.hasOpenTransaction());
     }
 
     /** A queue manager that quiesces lets an open transaction finish. */

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.json.JSONArray;
 import org.json.JSONException;
 import org.json.JSONObject;
@@ -106,8 +107,10 @@ public final class ChannelTable {
     /**
      * Returns a copy in which the entry's queue manager has one address only. The other entries stay, under another
      * name, so that IBM's client still refuses a table that has a fault anywhere.
+     *
+     * @param securityExit a class to name in the entry, unless it has a security exit already
      */
-    public String narrowedTo(Entry entry, int address) {
+    public String narrowedTo(Entry entry, int address, Optional<String> securityExit) {
         JSONObject copy = new JSONObject(json);
         JSONArray channels = copy.getJSONArray(CHANNELS);
         JSONObject chosen = channels.getJSONObject(entry.index());
@@ -119,6 +122,10 @@ public final class ChannelTable {
         }
         JSONObject client = chosen.getJSONObject(CLIENT);
         client.put(ADDRESSES, new JSONArray().put(client.getJSONArray(ADDRESSES).get(address)));
+        JSONObject exits = chosen.optJSONObject("exits", new JSONObject());
+        if (securityExit.isPresent() && exits.optJSONObject("security", new JSONObject()).optString("name").isBlank()) {
+            chosen.put("exits", exits.put("security", new JSONObject().put("name", securityExit.get())));
+        }
         return copy.toString(2);
     }
 }
