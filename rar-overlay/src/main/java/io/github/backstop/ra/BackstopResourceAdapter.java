@@ -11,6 +11,9 @@ import io.github.backstop.ra.config.UnusedSettings;
 import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateRecovery;
 import io.github.backstop.ra.delegate.DelegateSource;
+import io.github.backstop.ra.internal.lifecycle.PortLifecycle;
+import io.github.backstop.ra.internal.lifecycle.Restorer;
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.outbound.TransactionRegistrySource;
 import io.github.backstop.ra.xa.BranchCompleter;
@@ -28,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAResource;
 
@@ -46,8 +48,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     private transient volatile DelegateAdapters adapters;
     private transient volatile ExplanationRegistration explanation;
     private final transient List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
-    private final transient LeftEndpoints left = new LeftEndpoints();
-    private transient volatile Restoration restoration;
+    private final transient PortLifecycle lifecycle = new PortLifecycle();
     private transient volatile BootstrapContext server;
 
     @Override
@@ -71,8 +72,18 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
 
     /** What a former adapter has left. @param rebound makes its specification one of this adapter */
     void putBack(Function<BackstopActivationSpec, BackstopActivationSpec> rebound) {
-        restoration = new Restoration(this, threads, rebound);
-        restoration.begin();
+        lifecycle.restore(new Restorer() {
+            @Override
+            public boolean hasObjectsOf(ActivationSpec spec) {
+                return AdministeredObjects.areThere((BackstopActivationSpec) spec);
+            }
+
+            @Override
+            public void restore(MessageEndpointFactory factory, ActivationSpec spec, LeftState state)
+                    throws ResourceException {
+                activate(factory, rebound.apply((BackstopActivationSpec) spec), Optional.of(state));
+            }
+        }, threads.scheduler(), threads.work());
     }
 
     /** As much of a start as ports need. */
@@ -80,6 +91,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         threads = new ServerThreads(context);
         adapters = new DelegateAdapters(context);
         explanation = ExplanationRegistration.open();
+        lifecycle.start();
     }
 
     /** Closes the ports that are still open, with the deliveries in flight. The next adapter finds their beans. */
@@ -87,27 +99,15 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     public void stop() {
         ServerThreads ending = threads;
         threads = null;
-        int open = activations.size();
-        List<LeftEndpoint> leaving = left.stop(activations.stream().map(LeftEndpoint::of).toList());
-        activations.forEach(EndpointActivation::close);
-        activations.clear();
-        leaving.stream().filter(LeftEndpoint::isAlive).forEach(BackstopResourceAdapter::leave);
+        int open = lifecycle.stop();
         if (ending != null) {
-            restoration.end();
             explanation.close();
             adapters.close();
             ending.close();
         }
         BranchCompleter.shared().stop(this);
+        RepeatedWarnings.SHARED.flush();
         AdapterMessage.ADAPTER_STOPPED.log(open);
-    }
-
-    private static void leave(LeftEndpoint endpoint) {
-        MessageEndpointFactory factory = endpoint.factory().get();
-        if (factory != null) {
-            AdapterMessage.LEFT.log(endpoint.port(), Redeployment.of(factory));
-            LeftEndpoints.waits(endpoint, Restoration.LEFT);
-        }
     }
 
     /**
@@ -130,24 +130,6 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         }
     }
 
-    /** Does what the server has forgotten. */
-    void restore(MessageEndpointFactory factory, BackstopActivationSpec spec, LeftState state)
-            throws ResourceException {
-        activate(factory, spec, Optional.of(state));
-    }
-
-    /** Of what was restored. @return whether something is left */
-    boolean closeRestored(Predicate<MessageEndpointFactory> ended) {
-        List<EndpointActivation> restored = activations.stream().filter(EndpointActivation::isRestored).toList();
-        List<EndpointActivation> closing = restored.stream().filter(one -> ended.test(one.factory())).toList();
-        closing.forEach(activation -> {
-            activation.close();
-            activations.remove(activation);
-            AdapterMessage.RESTORED_ENDED.log(activation.portName());
-        });
-        return closing.size() < restored.size();
-    }
-
     private void activate(MessageEndpointFactory factory, ActivationSpec spec, Optional<LeftState> left)
             throws ResourceException {
         if (!(spec instanceof BackstopActivationSpec backstop)) {
@@ -158,8 +140,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             throw new jakarta.resource.spi.IllegalStateException("the resource adapter is not started");
         }
         if (left.isEmpty()) {
-            LeftEndpoints.activated(factory);
-            closeRestored(other -> other.equals(factory) || !LeftEndpoint.isAlive(other));
+            lifecycle.activating(factory);
         }
         if (backstop.built() == null) { // a built adapter has its provider's properties too
             ConfigurationWarnings.logMisspellings(BeanName.of(factory), factory.getEndpointClass(), backstop);
@@ -183,9 +164,9 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             throw new jakarta.resource.spi.IllegalStateException("port " + activation.portName()
                     + " is closing, as its other bean ends; deploy the application again");
         }
+        lifecycle.add(activation);
         if (threads != running) { // it was stopped meanwhile, and has not seen this one
-            activation.close();
-            activations.remove(activation);
+            lifecycle.close(activation);
             throw new jakarta.resource.spi.IllegalStateException("the resource adapter has stopped");
         }
     }
@@ -194,9 +175,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     public void endpointDeactivation(MessageEndpointFactory factory, ActivationSpec spec) {
         for (EndpointActivation activation : activations) {
             if (activation.isFor(factory, spec)) {
-                left.deactivated(LeftEndpoint.of(activation));
-                activation.close();
-                activations.remove(activation);
+                lifecycle.deactivate(activation);
             }
         }
     }

@@ -31,6 +31,10 @@ import io.github.backstop.ra.inbound.InboundEngine;
 import io.github.backstop.ra.inbound.MessageSource;
 import io.github.backstop.ra.inbound.PortDestination;
 import io.github.backstop.ra.inbound.Succession;
+import io.github.backstop.ra.internal.lifecycle.ActiveBean;
+import io.github.backstop.ra.internal.lifecycle.StalledConsumer;
+import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.nonasf.NonAsfConsumer;
@@ -54,7 +58,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A message-driven bean with its listener port, from activation to deactivation. */
-final class EndpointActivation implements AutoCloseable {
+final class EndpointActivation implements ActiveBean {
     private final MessageEndpointFactory factory;
     private final BackstopActivationSpec spec;
     private final ActivationConfig config;
@@ -66,6 +70,8 @@ final class EndpointActivation implements AutoCloseable {
     private final SourceQueue origin;
     private final boolean restored;
     private final ServerThreads threads;
+    private final Collection<EndpointActivation> all;
+    private final String redeployment;
     private final AtomicBoolean closed = new AtomicBoolean();
     // does nothing on a topic of IBM MQ, or where the port was there before
     private Runnable startWatch = () -> { };
@@ -85,6 +91,8 @@ final class EndpointActivation implements AutoCloseable {
         this.config = config;
         this.restored = restored;
         this.threads = threads;
+        this.all = all;
+        redeployment = Redeployment.of(factory);
         config.portSettings(Map.of()); // refuses what is wrong in the specification now, not at the first start
         String application = BeanName.of(factory);
         String name = PortNames.of(factory, config, all.stream().map(EndpointActivation::portName).toList());
@@ -123,7 +131,8 @@ final class EndpointActivation implements AutoCloseable {
             builder.ledger(ledger).messages(messages);
         } else {
             builder.cluster(new ClusterMember(MemberName.get(), new ControlTopic(identity.name(),
-                    new MqConnections(config.connection().withoutClientId()), threads.work(), threads.scheduler()),
+                    new MqConnections(config.connection().withoutClientId()),
+                    task -> OwnThreads.start("cluster", identity.name(), task), threads.scheduler()),
                     Clock.systemUTC()));
         }
         if (config.delegate().isEmpty() && config.subscription().isEmpty()) {
@@ -133,14 +142,17 @@ final class EndpointActivation implements AutoCloseable {
             builder.messages(queueMessages);
         }
         PortNames.stateFile(factory, config, identity.name()).ifPresent(builder::memory);
+        // a start waits for the network and a stop for deliveries, so neither runs on a thread of the server
         return builder.settings(this::settings).configuration(config.inForce())
                 .surroundings(new PortSurroundings(factory, config, identity.name())::of)
-                .work(threads.work()).scheduler(threads.scheduler()).listener(sameQueue).build();
+                .work(task -> OwnThreads.start("port", identity.name(), task))
+                .scheduler(threads.scheduler()).listener(sameQueue).build();
     }
 
     private PortWatch watch(String name, QueueProbe probe, Object connection) {
         PortWatch watch = new PortWatch(name, probe);
-        startWatch = () -> port().onClose(threads.queueWatches().start(watch, connection, config.queueWatch()));
+        startWatch = () -> port().onClose(threads.queueWatches(config.delegate().isPresent())
+                .start(watch, connection, config.queueWatch()));
         return watch;
     }
 
@@ -159,9 +171,11 @@ final class EndpointActivation implements AutoCloseable {
 
     private Delegate wrapped(String name, String application, DelegateAdapters adapters, GatedEndpointFactory gated) {
         DelegateSource source = delegateSource();
-        Delegate adapter = new WrappedAdapter(name, application, source, adapters, gated, threads.work());
-        return threads.brokerWatches().watching(new TimeLimitedDelegate(name, adapter, threads.work()), source,
-                () -> port().snapshot().committed());
+        WrappedAdapter adapter = new WrappedAdapter(name, application, source, adapters, gated, threads.work());
+        StalledConsumer consumer = new StalledConsumer(name, application,
+                new TimeLimitedDelegate(name, adapter, threads.work()), factory, threads.work());
+        adapter.reportStallsTo(consumer);
+        return threads.brokerWatches().watching(consumer, source, () -> port().snapshot().committed());
     }
 
     private Delegate engine(MessageSource source, GatedEndpointFactory gated) {
@@ -207,7 +221,9 @@ final class EndpointActivation implements AutoCloseable {
     /** Asked at each start of the port. */
     private PortSettings settings() {
         String jndi = config.listenerPortJndi();
-        Map<String, String> administered = jndi.isBlank() ? Map.of() : AdministeredObjects.settings(jndi).given();
+        Map<String, String> administered = jndi.isBlank() ? Map.of()
+                : threads.call(() -> AdministeredObjects.settings(jndi).given(),
+                        new QueuedWork(port().health(), config.startTimeout()), closed::get);
         config.requireSameBinding(administered);
         PortSettings settings = config.portSettings(administered);
         if (settings.maximumMessages() > 1 && !batches) {
@@ -227,7 +243,7 @@ final class EndpointActivation implements AutoCloseable {
         port().open(left);
         startWatch.run();
         if (config.delegate().isEmpty()) {
-            PortDeadLetters.register(port(), config.connection(), origin, threads);
+            PortDeadLetters.register(port(), config.connection(), origin);
             QueueAccess.register(port(), new MqConnections(config.connection()), origin,
                     hasQueue() ? config.destination() : "");
         }
@@ -239,34 +255,73 @@ final class EndpointActivation implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        if (!closed.getAndSet(true)) {
-            shared.leave(bean);
+    public void closeGate() {
+        port().closeGate(bean.entering());
+    }
+
+    @Override
+    public void suspend() {
+        port().suspend(bean.delegate(), bean.entering());
+    }
+
+    @Override
+    public void resume() {
+        port().resume(bean.delegate(), bean.entering());
+    }
+
+    @Override
+    public void close(String reason) {
+        closed.set(true);
+        try {
+            shared.leave(bean, reason);
+        } finally {
+            all.remove(this);
         }
     }
 
-    boolean isRestored() {
+    @Override
+    public boolean isDeliveringOnThisThread() {
+        return port().isDeliveringOnThisThread();
+    }
+
+    @Override
+    public boolean isRestored() {
         return restored;
     }
 
-    MessageEndpointFactory factory() {
+    @Override
+    public MessageEndpointFactory factory() {
         return factory;
     }
 
-    BackstopActivationSpec spec() {
+    @Override
+    public BackstopActivationSpec spec() {
         return spec;
     }
 
-    /** The port as it is now, for the time when it is not any more. */
-    LeftPort seen() {
+    /** The first part of the bean's name. Liberty separates the parts with '#'. */
+    @Override
+    public String application() {
+        return bean.name().split("[/#]", 2)[0];
+    }
+
+    @Override
+    public String redeployment() {
+        return redeployment;
+    }
+
+    @Override
+    public LeftPort seen() {
         return LeftPort.of(port());
     }
 
-    LeftState state() {
+    @Override
+    public LeftState state() {
         return LeftState.of(port().state());
     }
 
-    String portName() {
+    @Override
+    public String portName() {
         return port().identity().name();
     }
 

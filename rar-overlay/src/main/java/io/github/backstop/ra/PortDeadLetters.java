@@ -7,6 +7,7 @@ import io.github.backstop.dlq.management.RulesSchedule;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.SourceQueue;
 
@@ -20,10 +21,11 @@ final class PortDeadLetters {
     }
 
     /** Until the port closes. */
-    static void register(ListenerPort port, ConnectionSettings connection, SourceQueue origin, ServerThreads threads) {
+    static void register(ListenerPort port, ConnectionSettings connection, SourceQueue origin) {
         MqConnections connections = new MqConnections(connection);
         ManagedDeadLetters letters = new ManagedDeadLetters(port.identity().name(), () -> origin.connect(connections),
-                threads.work()::execute, () -> schedule(port.snapshot().settings()), port.messages()::audit);
+                task -> OwnThreads.start("dead-letters", port.identity().name(), task),
+                () -> schedule(port.snapshot().settings()), port.messages()::audit);
         port.onClose(DeadLetterRegistration.register(port.identity().name(), letters)::close);
     }
 

@@ -4,6 +4,9 @@ package io.github.backstop.ra;
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
 import io.github.backstop.ra.delegate.BrokerWatches;
+import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.internal.threads.QueuedWork;
+import io.github.backstop.ra.overlay.TimeLimits;
 import io.github.backstop.ra.watch.QueueWatches;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.work.Work;
@@ -11,14 +14,20 @@ import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The server's work manager, and one thread of our own that only waits. */
 final class ServerThreads implements AutoCloseable {
     private final BootstrapContext context;
     private final WorkManager workManager;
     private final QueueWatches queueWatches;
+    private final QueueWatches wrappedQueueWatches;
     private final BrokerWatches brokerWatches;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "backstop-timer");
@@ -31,7 +40,9 @@ final class ServerThreads implements AutoCloseable {
         this.context = context;
         workManager = context.getWorkManager();
         timer.setRemoveOnCancelPolicy(true);
-        queueWatches = new QueueWatches(Clock.systemUTC(), work(), scheduler());
+        queueWatches = new QueueWatches(Clock.systemUTC(), task -> OwnThreads.start("poll", "queues", task),
+                scheduler());
+        wrappedQueueWatches = new QueueWatches(Clock.systemUTC(), work(), scheduler());
         brokerWatches = new BrokerWatches(work(), scheduler());
     }
 
@@ -39,9 +50,9 @@ final class ServerThreads implements AutoCloseable {
         return brokerWatches;
     }
 
-    /** The polls that all ports share on these threads. */
-    QueueWatches queueWatches() {
-        return queueWatches;
+    /** The polls that all ports share. A wrapped adapter's use a factory of the server, and so its threads. */
+    QueueWatches queueWatches(boolean wrapped) {
+        return wrapped ? wrappedQueueWatches : queueWatches;
     }
 
     WorkManager workManager() {
@@ -73,6 +84,36 @@ final class ServerThreads implements AutoCloseable {
                 throw new RejectedExecutionException(e);
             }
         };
+    }
+
+    /**
+     * Calls on a thread of the server, which has its naming context, and waits for the result. If the server refuses,
+     * or has given no thread when the port ends, the call is made on this thread.
+     */
+    <T> T call(Supplier<T> call, QueuedWork queued, BooleanSupplier ended) {
+        QueuedWork.Ticket ticket = queued.add();
+        FutureTask<T> once = new FutureTask<>(() -> {
+            ticket.served();
+            return call.get();
+        });
+        try {
+            work().execute(once);
+        } catch (RuntimeException refused) {
+            once.run();
+        }
+        try {
+            while (!TimeLimits.completes(once, Duration.ofSeconds(1))) {
+                if (ended.getAsBoolean()) {
+                    once.run();
+                }
+            }
+            return once.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
     }
 
     PortScheduler scheduler() {

@@ -38,13 +38,13 @@ final class SharedPort {
     }
 
     /** The last one closes the port. Waits for the bean's deliveries in flight. */
-    void leave(Bean bean) {
+    void leave(Bean bean, String reason) {
         boolean last;
         synchronized (this) {
             last = --beans == 0;
         }
         if (last) {
-            port.close();
+            port.close(reason);
         } else {
             port.leave(bean.name(), bean.delegate(), bean.entering());
             port.forget(bean.neighbours());

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.text.SafeText;
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -32,6 +33,7 @@ enum DelegateMessage {
     }
 
     void log(Object... arguments) {
-        LOG.log(Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
+        RepeatedWarnings.SHARED.log(LOG, Level.WARNING,
+                id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
     }
 }

@@ -37,6 +37,7 @@ public final class WrappedAdapter implements Delegate {
 
     // the port calls from one thread at a time, but not always from the same one
     private volatile Active active;
+    private volatile TransactedBegin.Listener stalls = new TransactedBegin.Listener() { };
 
     private record Active(ResourceAdapter adapter, ActivationEndpoints endpoints, ActivationSpec spec) { }
 
@@ -60,6 +61,16 @@ public final class WrappedAdapter implements Delegate {
         this.work = work;
     }
 
+    /**
+     * From the next activation on, tells whoever may close a stalled consumer. Not if the port relies on the provider's
+     * delivery count, which the closing would raise.
+     */
+    public void reportStallsTo(TransactedBegin.Listener listener) {
+        if (!source.provider().countsExactly()) {
+            stalls = listener;
+        }
+    }
+
     @Override
     public void activate(Activation activation) throws Exception {
         ResourceAdapter adapter = source.adapter(adapters);
@@ -70,8 +81,8 @@ public final class WrappedAdapter implements Delegate {
         if (!transacted && source.acknowledgesFailures()) {
             factory.runOwnBranches();
         }
-        ActivationEndpoints endpoints = new ActivationEndpoints(factory, new TransactedBegin(activation, beanName),
-                transacted || source.acknowledgesFailures());
+        ActivationEndpoints endpoints = new ActivationEndpoints(factory,
+                new TransactedBegin(activation, beanName, stalls), transacted || source.acknowledgesFailures());
         synchronized (source.activationLock(adapters, adapter)) {
             ContextLoader.callAs(adapter.getClass(), () -> {
                 adapter.endpointActivation(endpoints, spec);

@@ -10,7 +10,6 @@ import io.github.backstop.ra.overlay.GatedEndpoint;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.resource.ResourceException;
-import java.time.Duration;
 
 /**
  * One unit of work on one session: begin the transaction, get the message, call the bean, end the transaction.
@@ -18,9 +17,6 @@ import java.time.Duration;
  * <p>The client may move a message during the get and return none. That unit of work must be committed too.
  */
 final class DeliveryAttempt {
-
-    private static final long FIRST_RETRY_MILLIS = 250;
-    private static final long LONGEST_RETRY_MILLIS = 10_000;
 
     private final DeliveryLoop loop;
     private final PooledSession session;
@@ -43,17 +39,7 @@ final class DeliveryAttempt {
         guard = new PoisonGuard(loop.requeue());
     }
 
-    /** While the server cannot begin, this keeps trying, so the message keeps its turn. */
-    void runUntilBegun() {
-        long wait = FIRST_RETRY_MILLIS;
-        while (!spoiled && !run() && loop.isAdmitting()) {
-            loop.pause(Duration.ofMillis(wait));
-            wait = Math.min(2 * wait, LONGEST_RETRY_MILLIS);
-        }
-    }
-
-    /** Returns false if no delivery began. The queue was not touched then, and this may be called again. */
-    private boolean run() {
+    void run() {
         try {
             if (loop.isOpen()) {
                 deliver();
@@ -64,7 +50,14 @@ final class DeliveryAttempt {
                 loop.activation.beanUnavailable(loop.source().bean(), e);
             }
         }
-        return fetched;
+        if (!fetched) {
+            loop.dispatcher.notBegun();
+        }
+    }
+
+    /** Whether no delivery began, so that the queue is untouched and the session can try the same fetch again. */
+    boolean isRepeatable() {
+        return !fetched && !spoiled && loop.isAdmitting();
     }
 
     private void deliver() throws ResourceException, NoSuchMethodException {
@@ -146,6 +139,7 @@ final class DeliveryAttempt {
 
     private void get() {
         loop.activation.beanAvailable(loop.source().bean());
+        loop.dispatcher.begun();
         fetched = true;
         ClientLog.listen(loop, loop.backlog());
         try {

@@ -4,6 +4,8 @@ package io.github.backstop.ra.inbound;
 import com.ibm.mq.MQException;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
@@ -35,6 +37,7 @@ public final class DeliveryLoop {
     final GatedEndpointFactory factory;
     final Activation activation;
     final ProviderReports reports;
+    final Dispatcher dispatcher;
     private final MessageSource source;
     private final Requeue requeue;
     private final PortConnection connection;
@@ -58,6 +61,7 @@ public final class DeliveryLoop {
         reports = new ProviderReports(source, activation);
         connection = new PortConnection(source, type, reports);
         pool = new SessionPool(factory::isOpen);
+        dispatcher = new Dispatcher(source, new QueuedWork(factory.health(), source.startTimeout()));
         ClientLog.SHARED.retain();
         unreadable = new UnreadableMessages(this);
         direct = new DirectReceiver(this, connection);
@@ -98,6 +102,7 @@ public final class DeliveryLoop {
 
     /** Call it once, after {@link #stopDelivering}. */
     synchronized void close() {
+        dispatcher.close();
         for (Finder finder : started) {
             reports.closeQuietly("the consumer", () -> {
                 finder.close();
@@ -160,7 +165,7 @@ public final class DeliveryLoop {
         return isOpen() && factory.isOpen();
     }
 
-    /** Waits for that long, or until the loop closes. */
+    /** Waits for that long, or until the loop closes. On a thread of the server, only for a moment. */
     public void pause(Duration time) {
         try {
             closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
@@ -170,10 +175,10 @@ public final class DeliveryLoop {
         }
     }
 
-    /** Repeats a search on a thread of the server until the loop closes or the search fails, then cleans up. */
+    /** Repeats a search until the loop closes or the search fails, then cleans up. It waits on its own thread. */
     public void repeat(Search search, Runnable cleanUp) {
         pool.retain();
-        source.schedule(() -> ContextLoader.callAsAdapter(() -> {
+        OwnThreads.start("finder", source.port(), () -> {
             try {
                 while (isAdmitting()) {
                     search.once();
@@ -183,14 +188,54 @@ public final class DeliveryLoop {
             } finally {
                 endSearch(cleanUp);
             }
-            return null;
-        }), cause -> {
-            if (isOpen()) { // without its finder the port would look started and deliver nothing
+        });
+    }
+
+    /** Has one session deliver again and again, with a fetch that waits for its message inside the transaction. */
+    public void receive(Fetch fetch) {
+        pool.retain();
+        dispatcher.submit(new Receiving(fetch));
+    }
+
+    private final class Receiving implements Dispatcher.Job {
+        private final Fetch fetch;
+
+        Receiving(Fetch fetch) {
+            this.fetch = fetch;
+        }
+
+        @Override
+        public boolean run() {
+            try {
+                while (isAdmitting()) {
+                    PooledSession session = takeSession();
+                    if (!deliver(session, fetch)) {
+                        giveBack(session);
+                        return false;
+                    } else if (dispatcher.isStalled()) {
+                        return false;
+                    }
+                }
+            } catch (JMSException | RuntimeException | Error e) {
+                reports.sessionFailed(e);
+            }
+            abandoned();
+            return true;
+        }
+
+        @Override
+        public void rejected(Throwable cause) {
+            if (isOpen()) { // without its sessions the port would look started and deliver nothing
                 AdapterMessage.NO_LISTENER_THREAD.log(source.port(), settings().maximumSessions(), cause);
                 reports.connectionLost(cause);
             }
-            endSearch(cleanUp);
-        });
+            abandoned();
+        }
+
+        @Override
+        public void abandoned() {
+            closeIf(pool.drop());
+        }
     }
 
     private void endSearch(Runnable cleanUp) {
@@ -210,7 +255,7 @@ public final class DeliveryLoop {
         pool.awaitIdle();
     }
 
-    /** As {@link #awaitSession}. Pass the session to {@link #deliver}, {@link #dispatch} or {@link #giveBack}. */
+    /** As {@link #awaitSession}. Pass the session to {@link #dispatch} or {@link #giveBack}. */
     public PooledSession takeSession() throws JMSException {
         return pool.take();
     }
@@ -219,12 +264,27 @@ public final class DeliveryLoop {
         closeIf(pool.giveBack(session));
     }
 
-    /** Delivers on another thread of the server. */
+    /** Delivers on a thread of the server. */
     public void dispatch(PooledSession session, Fetch fetch) {
-        source.schedule(() -> ContextLoader.callAsAdapter(() -> {
-            deliver(session, fetch);
-            return null;
-        }), cause -> {
+        dispatcher.submit(new Delivering(session, fetch));
+    }
+
+    private final class Delivering implements Dispatcher.Job {
+        private final PooledSession session;
+        private final Fetch fetch;
+
+        Delivering(PooledSession session, Fetch fetch) {
+            this.session = session;
+            this.fetch = fetch;
+        }
+
+        @Override
+        public boolean run() {
+            return deliver(session, fetch);
+        }
+
+        @Override
+        public void rejected(Throwable cause) {
             if (isOpen()) {
                 AdapterMessage.NO_THREAD.log(source.port(), cause);
                 activation.noThread(cause);
@@ -233,29 +293,57 @@ public final class DeliveryLoop {
                 fetch.finished();
                 return !type.loadsSessions();
             });
-        });
+        }
+
+        @Override
+        public void abandoned() {
+            use(session, () -> {
+                fetch.finished();
+                return true; // nobody takes it again, and it closes with the connection
+            });
+        }
     }
 
-    /** Delivers on this thread, and goes on with the backlog if there is one. */
-    public void deliver(PooledSession session, Fetch fetch) {
+    /**
+     * Delivers on this thread, and goes on with the backlog if there is one.
+     *
+     * @return false if no delivery could begin; the session and the fetch are then still the caller's
+     */
+    private boolean deliver(PooledSession session, Fetch fetch) {
+        Backlog.Turn turn = backlog.beginTurn();
+        DeliveryAttempt attempt = run(session, fetch);
+        if (attempt.isRepeatable()) {
+            return false;
+        }
         use(session, () -> {
-            Backlog.Turn turn = backlog.beginTurn();
-            DeliveryAttempt attempt = attempt(session, fetch);
+            finish(attempt, fetch);
             return attempt.isSessionReusable() && (attempt.needsFinder() || backlog.drain(session, turn));
         });
+        return true;
     }
 
     DeliveryAttempt attempt(PooledSession session, Fetch fetch) {
+        DeliveryAttempt attempt = run(session, fetch);
+        finish(attempt, fetch);
+        return attempt;
+    }
+
+    private DeliveryAttempt run(PooledSession session, Fetch fetch) {
         DeliveryAttempt attempt = new DeliveryAttempt(this, session, fetch);
         try {
-            attempt.runUntilBegun();
-            attempt.movePoison();
+            attempt.run();
+            if (!attempt.isRepeatable()) {
+                attempt.movePoison();
+            }
         } catch (JMSException | MQException | RuntimeException | Error e) {
             reports.sessionFailed(e);
         }
+        return attempt;
+    }
+
+    private void finish(DeliveryAttempt attempt, Fetch fetch) {
         backouts.addAndGet(attempt.wentBack() ? 1 : 0);
         fetch.finished();
-        return attempt;
     }
 
     /** The work returns whether the session is reusable. An Error is reported too: a server may swallow it. */

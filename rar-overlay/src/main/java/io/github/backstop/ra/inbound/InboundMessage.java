@@ -2,6 +2,7 @@
 package io.github.backstop.ra.inbound;
 
 import io.github.backstop.port.text.SafeText;
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.util.Locale;
 
 /** The warnings of the delivery loop. The ids are stable. */
@@ -35,7 +36,7 @@ public enum InboundMessage {
 
     /** A cause may quote a damaged message, which must not write log lines of its own. */
     public void log(String port, Object... facts) {
-        LOG.log(System.Logger.Level.WARNING, id + " port " + SafeText.line(port) + ": "
+        RepeatedWarnings.SHARED.log(LOG, System.Logger.Level.WARNING, id + " port " + SafeText.line(port) + ": "
                 + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.log;
 
 import io.github.backstop.port.text.SafeText;
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -93,7 +94,7 @@ public enum AdapterMessage {
     }
 
     public void log(Object... facts) {
-        LOG.log(level(), text(facts));
+        RepeatedWarnings.SHARED.log(LOG, level(), text(facts));
     }
 
     /** For what may repeat without end. */

@@ -20,7 +20,7 @@ record ReceivingFinder(DeliveryLoop loop, Duration timeout, boolean rollbackEnab
 
     @Override
     public void start() {
-        loop.repeat(() -> loop.deliver(loop.takeSession(), this::receive), () -> { });
+        loop.receive(this::receive);
     }
 
     /** A local transaction takes a batch; a failing message takes the others back with it. */

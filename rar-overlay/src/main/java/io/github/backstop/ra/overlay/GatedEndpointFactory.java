@@ -3,6 +3,7 @@ package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.DeliveryTarget;
 import io.github.backstop.port.ListenerPort;
+import io.github.backstop.port.PortHealth;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;
@@ -101,6 +102,11 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
 
     TransactionSynchronizationRegistry registry() {
         return registry;
+    }
+
+    /** Where the port's problems are reported. */
+    public PortHealth health() {
+        return port.get().health();
     }
 
     /** Whether the port lets messages in now, for this bean. */

@@ -2,10 +2,13 @@
 package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.Activation;
+import io.github.backstop.ra.internal.threads.Backoff;
 import jakarta.resource.ResourceException;
 import java.lang.reflect.Method;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Lets {@code beforeDelivery} return only with the wrapped adapter's session open and in a transaction. Otherwise
@@ -16,20 +19,34 @@ import java.util.concurrent.TimeUnit;
  * <li>A deactivation closes a session at once unless its branch has started.
  * </ul>
  *
- * <p>While the server begins no transaction, this waits and tries again. An exception would make ActiveMQ hold the
- * message until its consumer closes, and other adapters count a delivery. One serves all endpoints of an activation.
+ * <p>While the server begins no transaction, one session probes and the others wait behind it. An exception would make
+ * ActiveMQ hold the message until its consumer closes, and other adapters count a delivery. So only closing the
+ * consumer gives their threads back, which is up to the {@link Listener}. One serves all endpoints of an activation.
  */
 public final class TransactedBegin {
-    private static final long FIRST_PAUSE_MILLIS = 250;
-    private static final long LONGEST_PAUSE_MILLIS = 10_000;
+
+    /** Told on the adapter's threads, so it must not wait. */
+    public interface Listener {
+        /** The server did not begin a delivery. */
+        default void notBegun() { }
+
+        default void begun() { }
+    }
 
     private final Activation activation;
     private final String bean;
+    private final Listener listener;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final Lock probing = new ReentrantLock(true);
 
     public TransactedBegin(Activation activation, String bean) {
+        this(activation, bean, new Listener() { });
+    }
+
+    public TransactedBegin(Activation activation, String bean, Listener listener) {
         this.activation = activation;
         this.bean = bean;
+        this.listener = listener;
     }
 
     /** Must precede the adapter's deactivation. */
@@ -43,22 +60,44 @@ public final class TransactedBegin {
     }
 
     void begin(ObservedEndpoint endpoint, Method method) throws NoSuchMethodException, ResourceException {
-        for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
-            try {
-                attempt(endpoint, method);
-                activation.beanAvailable(bean);
+        if (begins(endpoint, method)) {
+            return;
+        }
+        boolean first = probing.tryLock();
+        if (!first) {
+            probing.lock();
+        }
+        try {
+            if (!first && !isClosed() && begins(endpoint, method)) {
                 return;
-            } catch (ResourceException | RuntimeException e) {
-                if (e instanceof GateClosedException || isClosed() || endpoint.hasResourceFailed()) {
-                    throw e;
-                }
-                activation.beanUnavailable(bean, e);
-                endpoint.releaseServersEndpoint(); // the server may have given up on it
-                if (isClosedWithin(pause)) {
-                    activation.beanLeft(bean);
-                    throw e;
-                }
             }
+            Backoff backoff = new Backoff();
+            do {
+                listener.notBegun();
+                if (isClosedWithin(backoff.next().toMillis())) {
+                    activation.beanLeft(bean);
+                    throw new ResourceException("the port has stopped before the server could begin a delivery");
+                }
+            } while (!begins(endpoint, method));
+        } finally {
+            probing.unlock();
+        }
+    }
+
+    /** Returns false if trying again may help. */
+    private boolean begins(ObservedEndpoint endpoint, Method method) throws NoSuchMethodException, ResourceException {
+        try {
+            attempt(endpoint, method);
+            activation.beanAvailable(bean);
+            listener.begun();
+            return true;
+        } catch (ResourceException | RuntimeException e) {
+            if (e instanceof GateClosedException || isClosed() || endpoint.hasResourceFailed()) {
+                throw e;
+            }
+            activation.beanUnavailable(bean, e);
+            endpoint.releaseServersEndpoint(); // the server may have given up on it
+            return false;
         }
     }
 

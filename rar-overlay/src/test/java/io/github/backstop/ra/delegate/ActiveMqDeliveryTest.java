@@ -66,6 +66,27 @@ class ActiveMqDeliveryTest extends ActiveMqFixture {
     }
 
     @Test
+    void aLastingStallClosesTheConsumerSoThatItsSessionsHoldNoThreadOfTheServer() throws Exception {
+        bean.refuseToBegin(true);
+        activate("port", bean, spec -> {
+            spec.setMaximumSessions("3");
+            spec.setBackoutThreshold("1");
+            spec.setDiscardMessage("true");
+        });
+        ListenerPortMXBean port = Ports.awaitState("port", "STARTED");
+        awaitConsumers("port", 1);
+        send("port", List.of("one", "two", "three"));
+
+        awaitConsumers("port", 0);
+        await().until(port::isStalled);
+        bean.refuseToBegin(false);
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> depth("port") == 0);
+        assertThat(bean.bodies()).containsExactlyInAnyOrder("one", "two", "three");
+        assertThat(port.getProblem()).isEmpty();
+    }
+
+    @Test
     void aPrefetchedMessageHasNotFailed() throws Exception {
         bean.refuseToBegin(true);
         activate("port", bean, spec -> {

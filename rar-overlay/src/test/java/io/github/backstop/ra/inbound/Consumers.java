@@ -21,9 +21,13 @@ enum Consumers {
     }
 
     static void put(Site site, Original... messages) throws MQException {
+        put(site, "Q1", messages);
+    }
+
+    static void put(Site site, String queue, Original... messages) throws MQException {
         MQQueueManager sender = new MqConnections(ConnectionSettings.of(site.adapter(), null)).baseConnection();
         for (Original message : messages) {
-            message.put(sender, "Q1");
+            message.put(sender, queue);
         }
         sender.disconnect();
     }

@@ -37,7 +37,9 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
         }
         bean.beginning();
         TestTransaction fresh = new TestTransaction();
-        fresh.enlist(resource);
+        if (resource != null) {
+            fresh.enlist(resource);
+        }
         transaction = fresh;
         bean.began(fresh);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.server;
 
-import io.github.backstop.ra.LeftBehind;
+import io.github.backstop.ra.internal.lifecycle.LeftBehind;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.XATerminator;
 import jakarta.resource.spi.work.ExecutionContext;
@@ -16,6 +16,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Timer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 
@@ -24,6 +25,25 @@ public final class TestServer implements BootstrapContext, WorkManager, AutoClos
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger rejections = new AtomicInteger();
     private volatile Runnable beforeWorkManager = () -> { };
+    private volatile Semaphore free = new Semaphore(Integer.MAX_VALUE);
+
+    /** From now on work is queued while so many threads are busy. The result counts the free ones. */
+    public Semaphore limitThreads(int count) {
+        free = new Semaphore(count, true);
+        return free;
+    }
+
+    private void execute(Work work) {
+        Semaphore pool = free;
+        threads.execute(() -> {
+            pool.acquireUninterruptibly();
+            try {
+                work.run();
+            } finally {
+                pool.release();
+            }
+        });
+    }
 
     /** Runs on each thread that asks for the work manager. */
     public void beforeWorkManager(Runnable action) {
@@ -41,7 +61,7 @@ public final class TestServer implements BootstrapContext, WorkManager, AutoClos
 
     @Override
     public void scheduleWork(Work work) throws WorkException {
-        threads.execute(work);
+        execute(work);
     }
 
     @Override
@@ -53,7 +73,7 @@ public final class TestServer implements BootstrapContext, WorkManager, AutoClos
             listener.workRejected(new WorkEvent(this, WorkEvent.WORK_REJECTED, work, rejection));
             throw rejection;
         }
-        threads.execute(work);
+        execute(work);
     }
 
     @Override

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra;
+package io.github.backstop.ra.internal.lifecycle;
 
 import io.github.backstop.port.management.LeftPort;
 import io.github.backstop.port.retention.LeftState;
+import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.ref.WeakReference;
@@ -13,14 +14,15 @@ import java.lang.ref.WeakReference;
  * @param factory its server holds it for as long as the application is there
  * @param state   of its port
  * @param seen    its port as it was at last
+ * @param remedy  what an administrator does to have it activated again
  * @param thread  that has taken it away
  */
-record LeftEndpoint(WeakReference<MessageEndpointFactory> factory, BackstopActivationSpec spec, String port,
-                    LeftState state, LeftPort seen, Thread thread) {
+record LeftEndpoint(WeakReference<MessageEndpointFactory> factory, ActivationSpec spec, String port,
+                    LeftState state, LeftPort seen, String remedy, Thread thread) {
 
-    static LeftEndpoint of(EndpointActivation activation) {
-        return new LeftEndpoint(new WeakReference<>(activation.factory()), activation.spec(), activation.portName(),
-                activation.state(), activation.seen(), Thread.currentThread());
+    static LeftEndpoint of(ActiveBean bean) {
+        return new LeftEndpoint(new WeakReference<>(bean.factory()), bean.spec(), bean.portName(), bean.state(),
+                bean.seen(), bean.redeployment(), Thread.currentThread());
     }
 
     /** Whether its application is there. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra;
+package io.github.backstop.ra.internal.lifecycle;
 
 /** For tests that are over: no adapter of a later test is to find their beans. */
 public final class LeftBehind {

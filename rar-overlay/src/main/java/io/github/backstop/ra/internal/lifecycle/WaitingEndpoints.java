@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra;
+package io.github.backstop.ra.internal.lifecycle;
 
 import io.github.backstop.port.management.LeftPort;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -47,12 +47,11 @@ final class WaitingEndpoints {
 
     /** @param reason why it has none */
     synchronized void add(LeftEndpoint endpoint, String reason) {
-        MessageEndpointFactory factory = endpoint.factory().get();
-        if (factory == null) {
+        if (endpoint.factory().refersTo(null)) {
             return;
         }
         remove(endpoint);
-        waiting.put(endpoint, new Waiting(endpoint.seen().show(reason, Redeployment.of(factory))));
+        waiting.put(endpoint, new Waiting(endpoint.seen().show(reason, endpoint.remedy())));
         watch();
     }
 

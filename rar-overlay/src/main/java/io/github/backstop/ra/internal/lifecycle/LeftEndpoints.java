@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra;
+package io.github.backstop.ra.internal.lifecycle;
 
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra;
+package io.github.backstop.ra.internal.lifecycle;
 
+import io.github.backstop.port.PortScheduler;
+import io.github.backstop.port.PortWork;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -8,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
 
 /**
  * Puts the ports of beans back that the server has left without an adapter, as they were, and closes them when their
@@ -22,17 +23,17 @@ final class Restoration {
     /** Then a port is put back without its administered object, which it will name as the reason of its stop. */
     private static final int MOST_WAITS = 10;
 
-    private final BackstopResourceAdapter adapter;
-    private final ServerThreads threads;
-    private final Function<BackstopActivationSpec, BackstopActivationSpec> rebound;
+    private final PortLifecycle lifecycle;
+    private final Restorer adapter;
+    private final PortScheduler scheduler;
+    private final PortWork work;
     private final List<LeftEndpoint> left = LeftEndpoints.take();
 
-    /** @param rebound makes a specification of a former adapter one of this */
-    Restoration(BackstopResourceAdapter adapter, ServerThreads threads,
-                Function<BackstopActivationSpec, BackstopActivationSpec> rebound) {
+    Restoration(PortLifecycle lifecycle, Restorer adapter, PortScheduler scheduler, PortWork work) {
+        this.lifecycle = lifecycle;
         this.adapter = adapter;
-        this.threads = threads;
-        this.rebound = rebound;
+        this.scheduler = scheduler;
+        this.work = work;
     }
 
     void begin() {
@@ -48,7 +49,7 @@ final class Restoration {
 
     private void later(Runnable step) {
         try {
-            threads.scheduler().schedule(PAUSE, () -> threads.work().execute(step));
+            scheduler.schedule(PAUSE, () -> work.execute(step));
         } catch (RejectedExecutionException e) {
             // this adapter has stopped as well
         }
@@ -60,7 +61,7 @@ final class Restoration {
             MessageEndpointFactory factory = endpoint.factory().get();
             if (factory == null || !LeftEndpoint.isAlive(factory)) {
                 LeftEndpoints.forget(endpoint);
-            } else if (attempt < MOST_WAITS && !AdministeredObjects.areThere(endpoint.spec())) {
+            } else if (attempt < MOST_WAITS && !adapter.hasObjectsOf(endpoint.spec())) {
                 waiting.add(endpoint);
             } else {
                 restore(factory, endpoint);
@@ -78,16 +79,16 @@ final class Restoration {
             return; // the server has activated it meanwhile
         }
         try {
-            adapter.restore(factory, rebound.apply(endpoint.spec()), endpoint.state());
+            adapter.restore(factory, endpoint.spec(), endpoint.state());
             AdapterMessage.RESTORED.log(endpoint.port());
         } catch (ResourceException | RuntimeException e) {
-            AdapterMessage.NOT_RESTORED.log(endpoint.port(), e.getMessage(), Redeployment.of(factory));
+            AdapterMessage.NOT_RESTORED.log(endpoint.port(), e.getMessage(), endpoint.remedy());
             LeftEndpoints.waits(endpoint, LEFT + "; the port could not be put back: " + e.getMessage());
         }
     }
 
     private void watch() {
-        if (adapter.closeRestored(factory -> !LeftEndpoint.isAlive(factory))) {
+        if (lifecycle.closeRestored(factory -> !LeftEndpoint.isAlive(factory))) {
             later(this::watch);
         }
     }

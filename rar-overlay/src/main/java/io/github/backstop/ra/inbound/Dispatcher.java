@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import io.github.backstop.port.PortScheduler;
+import io.github.backstop.ra.internal.threads.Backoff;
+import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.internal.threads.QueuedWork;
+import io.github.backstop.ra.loader.ContextLoader;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Runs the jobs of a delivery loop on the server's threads. While the server cannot begin a delivery, the jobs are
+ * parked without a thread, and a timer sends one of them as a probe. Thread safe.
+ */
+final class Dispatcher {
+
+    /** What one session does on a thread of the server. */
+    interface Job {
+        /** Returns false if no delivery could begin, and the job is to run again. */
+        boolean run();
+
+        /** The server had no thread in time. The job does not run. */
+        void rejected(Throwable cause);
+
+        /** The loop closed while the job was parked. */
+        void abandoned();
+    }
+
+    private final MessageSource source;
+    private final QueuedWork queued;
+    private volatile boolean stalled; // changed under the lock; read without it for each delivery
+
+    // guarded by this
+    private final Deque<Job> parked = new ArrayDeque<>();
+    private final Backoff backoff = new Backoff();
+    private PortScheduler.Timer timer;
+    private Job probe;
+    private boolean closed;
+
+    Dispatcher(MessageSource source, QueuedWork queued) {
+        this.source = source;
+        this.queued = queued;
+    }
+
+    void submit(Job job) {
+        if (!stalled || !park(job)) {
+            schedule(job);
+        }
+    }
+
+    private synchronized boolean park(Job job) {
+        if (!stalled || closed) {
+            return false;
+        }
+        parked.add(job);
+        planProbe();
+        return true;
+    }
+
+    private void schedule(Job job) {
+        QueuedWork.Ticket ticket = queued.add();
+        source.schedule(() -> {
+            ticket.served();
+            boolean done = true;
+            try {
+                done = ContextLoader.callAsAdapter(job::run);
+            } finally {
+                ended(job, done);
+            }
+        }, cause -> {
+            ticket.served();
+            try {
+                job.rejected(cause);
+            } finally {
+                ended(job, true);
+            }
+        });
+    }
+
+    private void ended(Job job, boolean done) {
+        if (done && !stalled) {
+            return;
+        }
+        synchronized (this) {
+            boolean probed = job == probe;
+            probe = probed ? null : probe;
+            if (!closed) {
+                if (!done) {
+                    stalled = true;
+                    if (probed) {
+                        parked.addFirst(job); // its message keeps its turn
+                    } else {
+                        parked.addLast(job);
+                    }
+                }
+                planProbe();
+                return;
+            }
+        }
+        if (!done) {
+            job.abandoned();
+        }
+    }
+
+    private void planProbe() {
+        if (timer == null && probe == null && !parked.isEmpty()) {
+            // a work manager with a full queue may block its caller
+            timer = OwnThreads.TIMER.schedule(backoff.next(),
+                    () -> OwnThreads.start("probe", source.port(), this::sendProbe));
+        }
+    }
+
+    private void sendProbe() {
+        Job next;
+        synchronized (this) {
+            timer = null;
+            if (probe != null || parked.isEmpty()) {
+                return;
+            }
+            next = parked.remove();
+            probe = next;
+        }
+        schedule(next);
+    }
+
+    boolean isStalled() {
+        return stalled;
+    }
+
+    /** The server did not begin a delivery. */
+    synchronized void notBegun() {
+        stalled = true;
+    }
+
+    /** The server has begun a delivery, so all jobs may run. */
+    void begun() {
+        if (stalled) {
+            unpark().forEach(this::schedule);
+        }
+    }
+
+    void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        queued.clear();
+        unpark().forEach(Job::abandoned);
+    }
+
+    private synchronized List<Job> unpark() {
+        List<Job> jobs = List.copyOf(parked);
+        parked.clear();
+        stalled = false;
+        probe = null;
+        backoff.reset();
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+        return jobs;
+    }
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.lifecycle;
+
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Which beans a server is about to deactivate. The Connectors specification gives no reason for a deactivation, so it is
+ * read from the caller's stack. A wrong guess only suspends ports for a few seconds, or lets them drain in turn.
+ */
+enum DeactivationScope {
+    BEAN, APPLICATION, ADAPTER;
+
+    /** By top-level class, without its package, and method. The outermost frame decides. */
+    private static final Map<String, DeactivationScope> CALLERS = Map.of(
+            "ActiveInboundResourceAdapterImpl.destroy", ADAPTER, // Payara stops the adapter
+            "PauseableComponentQuiesceListener.serverStopping", ADAPTER, // Liberty stops
+            "MessageEndpointFactoryImpl.pause", BEAN, // Liberty's "server pause"
+            "MessageDrivenComponent.preSuspend", ADAPTER); // WildFly suspends
+
+    static DeactivationScope ofCaller() {
+        return StackWalker.getInstance().walk(frames -> frames
+                .map(frame -> CALLERS.get(topLevel(frame.getClassName()) + "." + frame.getMethodName()))
+                .filter(Objects::nonNull).reduce((inner, outer) -> outer)).orElse(APPLICATION);
+    }
+
+    private static String topLevel(String className) {
+        return className.substring(className.lastIndexOf('.') + 1).replaceFirst("\\$.*", "");
+    }
+}

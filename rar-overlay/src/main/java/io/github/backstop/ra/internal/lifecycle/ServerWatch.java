@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.lifecycle;
+
+import io.github.backstop.ra.internal.threads.OwnThreads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/**
+ * Tells the adapters of this class loader of a stop before the server acts on it. By the time of endpointDeactivation a
+ * server has unbound factories, rolled transactions back or closed its log. It watches while an adapter runs.
+ */
+final class ServerWatch {
+    private static final List<PortLifecycle> ADAPTERS = new CopyOnWriteArrayList<>();
+    // guarded by the class
+    private static final List<Runnable> REMOVALS = new ArrayList<>();
+
+    /** Starts to watch, and returns what ends that. */
+    @FunctionalInterface
+    private interface Source {
+        Runnable watch() throws ReflectiveOperationException;
+    }
+
+    private ServerWatch() { }
+
+    static synchronized void add(PortLifecycle adapter) {
+        if (ADAPTERS.isEmpty()) {
+            watch("the end of the JVM", ServerWatch::shutdownHook);
+            watch("SIGTERM", () -> Signals.before("TERM", ServerWatch::serverStops));
+            watch("SIGINT", () -> Signals.before("INT", ServerWatch::serverStops));
+            if (PayaraEvents.exist()) {
+                watch("Payara's shutdown and undeployments", () -> PayaraEvents.onStop(ServerWatch::serverStops,
+                        ServerWatch::undeploys));
+                watch("changes of the adapter's configuration", () -> PayaraEvents.onReconfiguration(
+                        () -> ADAPTERS.forEach(PortLifecycle::adapterWillStop)));
+            }
+        }
+        if (!ADAPTERS.contains(adapter)) {
+            ADAPTERS.add(adapter);
+        }
+    }
+
+    static synchronized void remove(PortLifecycle adapter) {
+        if (ADAPTERS.remove(adapter) && ADAPTERS.isEmpty()) {
+            REMOVALS.forEach(Runnable::run);
+            REMOVALS.clear();
+        }
+    }
+
+    private static void watch(String what, Source source) {
+        try {
+            REMOVALS.add(source.watch());
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            LifecycleMessage.NOT_WATCHED.log(what, e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    /** For an exit without a signal. It runs beside the server's own hook. */
+    private static Runnable shutdownHook() {
+        Thread hook = OwnThreads.create("stop", "all", ServerWatch::serverStops);
+        Runtime.getRuntime().addShutdownHook(hook);
+        return () -> {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException shuttingDown) {
+                // it runs, or has run
+            }
+        };
+    }
+
+    private static void serverStops() {
+        await(PortLifecycle::serverStops);
+    }
+
+    private static void undeploys(String name) {
+        await(adapter -> name.equals(PayaraEvents.adapterName()) ? adapter.adapterWillStop()
+                : adapter.applicationWillEnd(name));
+    }
+
+    private static void await(Function<PortLifecycle, CompletableFuture<Void>> begin) {
+        ADAPTERS.stream().map(begin).toList().forEach(CoordinatedStop::await);
+    }
+}
