@@ -19,6 +19,7 @@
     <accessors.generator>${project.build.directory}/accessor-generator</accessors.generator>
     <accessors.sources>${project.build.directory}/generated-sources/accessors</accessors.sources>
     <docs.phase>none</docs.phase>
+    <spring.version>6.2.11</spring.version>
   </properties>
 
   <dependencies>
@@ -93,6 +94,18 @@
       <groupId>org.apache.activemq</groupId>
       <artifactId>activemq-ra</artifactId>
       <version>${activemq.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

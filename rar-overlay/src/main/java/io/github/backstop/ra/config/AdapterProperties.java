@@ -36,7 +36,13 @@ public final class AdapterProperties {
             .withAllowed(AllowedValues.range(0, 100))
             .withInteraction("The queues stay open, so a cluster queue with DEFBIND(OPEN) is not balanced again.");
 
-    public static final PropertyTable FACTORY_ONLY = PropertyTable.of(PRODUCER_CACHE_SIZE);
+    public static final PropertyDefinition<ApplicationSessions> APPLICATION_SESSIONS = PropertyDefinition
+            .of("applicationSessions", ApplicationSessions.class, ApplicationSessions.STRICT, "With WEBSPHERE, a "
+                    + "transacted session outside a global transaction is a local transaction, and a connection may "
+                    + "have several sessions. STRICT follows Jakarta EE, which allows neither.")
+            .withAllowed(AllowedValues.oneOf(ApplicationSessions.class));
+
+    public static final PropertyTable FACTORY_ONLY = PropertyTable.of(PRODUCER_CACHE_SIZE, APPLICATION_SESSIONS);
 
     public static final PropertyDefinition<String> DESTINATION = PropertyDefinition
             .of("destination", String.class, "", "Queue or topic to consume from: a queue name, a topic string "

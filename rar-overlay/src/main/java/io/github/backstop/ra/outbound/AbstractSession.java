@@ -61,16 +61,6 @@ abstract class AbstractSession implements Session {
     // ---- the server's business
 
     @Override
-    public void commit() throws JMSException {
-        throw Forbidden.method("Session.commit");
-    }
-
-    @Override
-    public void rollback() throws JMSException {
-        throw Forbidden.method("Session.rollback");
-    }
-
-    @Override
     public MessageListener getMessageListener() throws JMSException {
         throw Forbidden.method("Session.getMessageListener");
     }

@@ -88,8 +88,7 @@ public class BackstopConnectionFactory
 
     @Override
     public JMSContext createContext(String userName, String password, int sessionMode) {
-        ConnectionHandle connection = new ConnectionHandle(this, new UserRequest(userName, password));
-        return Unchecked.call(() -> new ContextHandle(connection, sessionMode));
+        return Unchecked.call(() -> new ContextHandle(handle(new UserRequest(userName, password)), sessionMode));
     }
 
     /**
@@ -101,7 +100,15 @@ public class BackstopConnectionFactory
         if (!user.equals(lastAccepted) || !transaction().exists()) {
             allocate(user).close();
         }
-        return new ConnectionHandle(this, user);
+        return handle(user);
+    }
+
+    private ConnectionHandle handle(UserRequest user) throws JMSException {
+        try {
+            return new ConnectionHandle(this, user, factory.sessionRules());
+        } catch (ResourceException e) {
+            throw AllocationFailure.of(e);
+        }
     }
 
     Lease allocate(UserRequest user) throws JMSException {

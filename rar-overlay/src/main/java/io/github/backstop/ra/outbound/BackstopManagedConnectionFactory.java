@@ -5,6 +5,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyValues;
 import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.config.ApplicationSessions;
 import io.github.backstop.ra.config.ConnectionBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
@@ -144,6 +145,23 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
 
     public void setProducerCacheSize(String value) {
         set(AdapterProperties.PRODUCER_CACHE_SIZE, value);
+    }
+
+    public String getApplicationSessions() {
+        return get(AdapterProperties.APPLICATION_SESSIONS);
+    }
+
+    public void setApplicationSessions(String value) {
+        set(AdapterProperties.APPLICATION_SESSIONS, value);
+    }
+
+    ApplicationSessions sessionRules() throws ResourceException {
+        String given = getApplicationSessions();
+        try {
+            return given == null ? ApplicationSessions.STRICT : AdapterProperties.APPLICATION_SESSIONS.parse(given);
+        } catch (InvalidPropertyException e) {
+            throw new jakarta.resource.spi.InvalidPropertyException(e.getMessage(), e);
+        }
     }
 
     ProducerCache newProducerCache() throws ResourceException {

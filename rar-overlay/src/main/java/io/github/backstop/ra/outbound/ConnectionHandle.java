@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.config.ApplicationSessions;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.ConnectionMetaData;
@@ -16,6 +17,9 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -29,15 +33,17 @@ import java.util.concurrent.TimeUnit;
 final class ConnectionHandle implements QueueConnection, TopicConnection {
     private final BackstopConnectionFactory factory;
     private final UserRequest user;
+    private final ApplicationSessions rules;
     private final TemporaryDestinations temporaries = new TemporaryDestinations();
     private final CountDownLatch started = new CountDownLatch(1);
     // written under this
-    private volatile SessionHandle session;
+    private final List<SessionBinding> sessions = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
-    ConnectionHandle(BackstopConnectionFactory factory, UserRequest user) {
+    ConnectionHandle(BackstopConnectionFactory factory, UserRequest user, ApplicationSessions rules) {
         this.factory = factory;
         this.user = user;
+        this.rules = rules;
     }
 
     TemporaryDestinations temporaries() {
@@ -53,7 +59,10 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
             started.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new JMSException("interrupted while waiting for Connection.start", null, e);
+            JMSException failure = new JMSException("interrupted while waiting for Connection.start");
+            failure.setLinkedException(e);
+            failure.initCause(e);
+            throw failure;
         }
     }
 
@@ -63,29 +72,44 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
         }
     }
 
-    synchronized SessionHandle openSession(SessionHandle.Api api, int acknowledgeMode) throws JMSException {
-        checkOpen();
-        if (session != null && !session.binding().isClosed()) {
-            throw new IllegalStateException("only one session at a time may be open on a connection here: close the "
-                    + "other one, or make another connection");
+    SessionHandle openSession(SessionHandle.Api api, boolean transacted, int acknowledgeMode) throws JMSException {
+        checkRoom();
+        // not under the lock: a full pool would make the connection's other users wait
+        SessionBinding binding = new SessionBinding(factory, user, LocalWork.of(transacted, rules));
+        try {
+            synchronized (this) {
+                checkRoom();
+                sessions.add(binding);
+            }
+        } catch (IllegalStateException e) {
+            binding.close();
+            throw e;
         }
-        session = new SessionHandle(this, new SessionBinding(factory, user), api, acknowledgeMode);
-        return session;
+        return new SessionHandle(this, binding, api, acknowledgeMode);
+    }
+
+    private synchronized void checkRoom() throws IllegalStateException {
+        checkOpen();
+        sessions.removeIf(SessionBinding::isClosed);
+        if (rules == ApplicationSessions.STRICT && !sessions.isEmpty()) {
+            throw new IllegalStateException("only one session at a time may be open on a connection here: close the "
+                    + "other one, make another connection, or set applicationSessions=WEBSPHERE on the factory");
+        }
     }
 
     @Override
     public Session createSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return openSession(SessionHandle.Api.CLASSIC, acknowledgeMode);
+        return openSession(SessionHandle.Api.CLASSIC, transacted, acknowledgeMode);
     }
 
     @Override
     public QueueSession createQueueSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return openSession(SessionHandle.Api.QUEUE, acknowledgeMode);
+        return openSession(SessionHandle.Api.QUEUE, transacted, acknowledgeMode);
     }
 
     @Override
     public TopicSession createTopicSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return openSession(SessionHandle.Api.TOPIC, acknowledgeMode);
+        return openSession(SessionHandle.Api.TOPIC, transacted, acknowledgeMode);
     }
 
     @Override
@@ -108,12 +132,14 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
         return inquire(lease -> lease.physical().client().get().getMetaData());
     }
 
-    /** Uses the session's lease if there is one: asking for a second could wait for ever on a full pool. */
+    /** Uses a session's lease if there is one: asking for a second could wait for ever on a full pool. */
     private <T> T inquire(SessionBinding.Operation<T> inquiry) throws JMSException {
         checkOpen();
-        SessionHandle open = session;
-        if (open != null && !open.binding().isClosed()) {
-            return open.binding().inquire(inquiry);
+        for (SessionBinding session : sessions) {
+            Optional<Lease> held = session.usableLease();
+            if (held.isPresent()) {
+                return inquiry.run(held.get());
+            }
         }
         try (Lease lease = factory.allocate(user)) {
             return inquiry.run(lease);
@@ -130,9 +156,7 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
     public synchronized void close() {
         closed = true;
         try {
-            if (session != null) {
-                session.close();
-            }
+            sessions.forEach(SessionBinding::close);
         } finally {
             temporaries.deleteAll();
         }

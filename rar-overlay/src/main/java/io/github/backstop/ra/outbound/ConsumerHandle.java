@@ -124,6 +124,9 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
             if (message == null) {
                 message = wait == NO_WAIT ? consumer.receiveNoWait() : consumer.receive(wait);
             }
+            if (message != null) {
+                binding.noteWork();
+            }
             T result = message == null ? null : reader.read(message);
             if (unsettled) {
                 client.commit();
@@ -145,11 +148,12 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
 
     /** receiveBody must keep a message that it cannot convert, which an auto-acknowledging session cannot do. */
     private boolean commitsEachReceive(Lease lease) {
-        return session.api() == SessionHandle.Api.SIMPLIFIED && lease.physical().mode() == Mode.NONE;
+        return session.api() == SessionHandle.Api.SIMPLIFIED && lease.physical().mode() == Mode.NONE
+                && !binding.isLocallyTransacted();
     }
 
     private Session clientSession(Lease lease) throws JMSException {
-        return commitsEachReceive(lease) ? lease.physical().session(Mode.LOCAL) : lease.physical().session();
+        return commitsEachReceive(lease) ? lease.physical().session(Mode.LOCAL) : lease.session();
     }
 
     private static IllegalStateException subscriptionCannotMove() {

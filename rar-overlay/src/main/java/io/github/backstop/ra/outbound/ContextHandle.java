@@ -29,7 +29,7 @@ final class ContextHandle implements JMSContext {
 
     ContextHandle(ConnectionHandle connection, int sessionMode) throws JMSException {
         this.connection = connection;
-        session = connection.openSession(SessionHandle.Api.SIMPLIFIED, sessionMode);
+        session = connection.openSession(SessionHandle.Api.SIMPLIFIED, sessionMode == SESSION_TRANSACTED, sessionMode);
     }
 
     @Override
@@ -207,6 +207,16 @@ final class ContextHandle implements JMSContext {
     }
 
     @Override
+    public void commit() {
+        Unchecked.run(() -> session.binding().commit("JMSContext.commit"));
+    }
+
+    @Override
+    public void rollback() {
+        Unchecked.run(() -> session.binding().rollback("JMSContext.rollback"));
+    }
+
+    @Override
     public void recover() {
         Unchecked.run(session::recover);
     }
@@ -241,15 +251,5 @@ final class ContextHandle implements JMSContext {
     @Override
     public void stop() {
         throw Forbidden.methodOfContext("JMSContext.stop");
-    }
-
-    @Override
-    public void commit() {
-        throw Forbidden.methodOfContext("JMSContext.commit");
-    }
-
-    @Override
-    public void rollback() {
-        throw Forbidden.methodOfContext("JMSContext.rollback");
     }
 }

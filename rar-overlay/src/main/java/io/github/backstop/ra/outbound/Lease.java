@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -17,6 +20,8 @@ final class Lease implements AutoCloseable {
     private final Runnable afterClose;
     private volatile ManagedMqConnection managed;
     private volatile boolean valid = true;
+    private volatile BorrowedSession borrowed;
+    private volatile boolean transacted;
 
     Lease(ManagedMqConnection managed, Runnable afterClose) {
         this.managed = managed;
@@ -25,6 +30,24 @@ final class Lease implements AutoCloseable {
 
     PhysicalConnection physical() {
         return managed.physical();
+    }
+
+    /** From now on, calls outside the server's transactions use a transacted session that no other lease has. */
+    void useLocalTransactions() {
+        transacted = true;
+    }
+
+    /** The client's session for the application's calls. Use it only under the connection's lock. */
+    Session session() throws JMSException {
+        return transacted && physical().mode() == Mode.NONE ? borrowedSession().session() : physical().session();
+    }
+
+    BorrowedSession borrowedSession() throws JMSException {
+        if (!holds(borrowed)) {
+            borrowed = physical().borrowTransacted();
+            add(borrowed);
+        }
+        return borrowed;
     }
 
     ProducerCache producers() {

@@ -11,7 +11,12 @@ enum OutboundMessage {
     RETIRING("BSTP0330W", "connection factory: the connection to %s is ending: %s; it leaves the pool when its "
             + "transaction has completed; if the queue manager was not stopped on purpose, check it and the network"),
     NO_REGISTRY("BSTP0331W", "connection factory: the server's transaction registry is not available: %s; create "
-            + "each session inside the transaction that uses it");
+            + "each session inside the transaction that uses it"),
+    TRANSACTION_IGNORED("BSTP2501W", "application %s: it uses a transacted session outside a global transaction, but "
+            + "each send and receive takes effect at once and cannot be rolled back; set "
+            + "applicationSessions=WEBSPHERE on its connection factory, or use a container transaction"),
+    NOT_COMMITTED("BSTP2502W", "application %s: it closed a transacted session without a commit, so what it had sent "
+            + "and received was rolled back; call commit, or create the session with transacted=false");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

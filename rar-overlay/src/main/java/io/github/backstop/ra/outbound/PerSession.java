@@ -20,7 +20,7 @@ final class PerSession<T extends AutoCloseable> {
 
     /** The one of the present transaction. */
     T get(Lease lease) throws JMSException {
-        return get(lease, lease.physical().session());
+        return get(lease, lease.session());
     }
 
     T get(Lease lease, Session session) throws JMSException {

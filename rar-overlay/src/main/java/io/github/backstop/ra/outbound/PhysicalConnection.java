@@ -11,8 +11,12 @@ import jakarta.jms.Session;
 import jakarta.jms.XASession;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.LocalTransactionException;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -32,6 +36,8 @@ final class PhysicalConnection {
     private final Supplier<ThreadTransaction> transactions;
     private final BranchGuard branches;
     private final Map<Mode, Session> sessions = new ConcurrentHashMap<>();
+    private final Deque<Session> idleTransacted = new ConcurrentLinkedDeque<>();
+    private final List<Session> lendable = new CopyOnWriteArrayList<>();
     private final HeldMessage held = new HeldMessage();
     // fair, so that a timeout thread gets its turn between two waits of a receive
     private final ReentrantLock lock = new ReentrantLock(true);
@@ -96,9 +102,7 @@ final class PhysicalConnection {
 
     Session session(Mode wanted) throws JMSException {
         return exclusively(() -> {
-            if (closed) {
-                throw new IllegalStateException("the connection to the queue manager is closed");
-            }
+            checkOpen();
             if (!sessions.containsKey(wanted)) {
                 sessions.put(wanted, ContextLoader.callAsAdapter(() -> switch (wanted) {
                     case GLOBAL -> client.get().createXASession();
@@ -108,6 +112,23 @@ final class PhysicalConnection {
             }
             return sessions.get(wanted);
         });
+    }
+
+    /** Lends a session for an application's own transactions. Use it only inside {@link #exclusively}. */
+    BorrowedSession borrowTransacted() throws JMSException {
+        checkOpen();
+        Session session = idleTransacted.pollFirst();
+        if (session == null) {
+            session = ContextLoader.callAsAdapter(() -> client.get().createSession(true, Session.SESSION_TRANSACTED));
+            lendable.add(session);
+        }
+        return new BorrowedSession(session, idleTransacted);
+    }
+
+    private void checkOpen() throws IllegalStateException {
+        if (closed) {
+            throw new IllegalStateException("the connection to the queue manager is closed");
+        }
     }
 
     XAResource xaResource() throws JMSException {
@@ -180,6 +201,7 @@ final class PhysicalConnection {
         branches.closeWhenIdle(() -> {
             closed = true;
             sessions.values().forEach(Quietly::close);
+            lendable.forEach(Quietly::close);
             client.release(listener);
         });
     }

@@ -48,6 +48,7 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
             ProducerCache.Entry entry = producers.get(lease);
             try {
                 call.run(ready(entry.producer()));
+                binding.noteWork();
             } catch (JMSException e) {
                 entry.failed();
                 throw e;

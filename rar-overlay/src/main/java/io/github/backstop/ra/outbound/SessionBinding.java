@@ -5,6 +5,7 @@ import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
+import java.util.Optional;
 
 /**
  * Keeps an application's session on a pooled connection that is enlisted in the calling thread's transaction.
@@ -15,15 +16,17 @@ import jakarta.jms.TransactionRolledBackException;
 final class SessionBinding {
     private final BackstopConnectionFactory factory;
     private final UserRequest user;
+    private final LocalWork local;
     private volatile Lease lease;
     private volatile boolean closed;
     // used by one thread at a time, as sessions are
     private ThreadTransaction leasedIn;
     private boolean everEnlisted;
 
-    SessionBinding(BackstopConnectionFactory factory, UserRequest user) throws JMSException {
+    SessionBinding(BackstopConnectionFactory factory, UserRequest user, LocalWork local) throws JMSException {
         this.factory = factory;
         this.user = user;
+        this.local = local;
         allocate(factory.transaction());
     }
 
@@ -35,14 +38,25 @@ final class SessionBinding {
                 && (everEnlisted || !transaction.isSameAs(leasedIn))) {
             throw rolledBack();
         }
-        if (!fits(transaction)) {
+        boolean fits = fits(transaction);
+        if (local.isPending() && (!fits || lease.physical().mode() != Mode.NONE)) {
+            throw new IllegalStateException("the session cannot join this thread's transaction while its local "
+                    + "transaction is open: commit or roll back the session first");
+        }
+        if (!fits) {
             renew(transaction);
         }
+        return locked(held -> {
+            checkEnlistment(transaction, held.physical());
+            return operation.run(held);
+        });
+    }
+
+    private <T> T locked(Operation<T> operation) throws JMSException {
         PhysicalConnection physical = lease.physical();
         try {
             return physical.exclusively(() -> {
                 checkOpen();
-                checkEnlistment(transaction, physical);
                 return operation.run(lease);
             });
         } catch (JMSException e) {
@@ -51,10 +65,52 @@ final class SessionBinding {
         }
     }
 
-    /** Runs a call that belongs to no transaction. */
-    <T> T inquire(Operation<T> inquiry) throws JMSException {
-        Lease present = lease;
-        return present.isUsable() ? inquiry.run(present) : call(inquiry);
+    /** For calls that belong to no transaction. Any thread may ask. */
+    Optional<Lease> usableLease() {
+        return Optional.of(lease).filter(Lease::isUsable);
+    }
+
+    /** Whether the session has transactions of its own while it is in none of the server's. */
+    boolean isLocallyTransacted() {
+        return local.isTransacted();
+    }
+
+    /** A message was sent or received. Use it only inside {@link #call}. */
+    void noteWork() throws JMSException {
+        if (lease.physical().mode() == Mode.NONE) {
+            local.add(lease);
+        }
+    }
+
+    void commit(String method) throws JMSException {
+        checkLocal(method);
+        locked(held -> {
+            local.commit(held);
+            return null;
+        });
+    }
+
+    void rollback(String method) throws JMSException {
+        checkLocal(method);
+        locked(held -> {
+            local.rollback(held);
+            return null;
+        });
+    }
+
+    private void checkLocal(String method) throws JMSException {
+        if (local.isPending()) {
+            return;
+        }
+        // only a transaction makes it worth taking a new lease to learn whether this pool joins it
+        boolean global = factory.transaction().exists() ? call(held -> held.physical().mode() != Mode.NONE)
+                : lease.isUsable() && lease.physical().mode() != Mode.NONE;
+        if (!global) {
+            local.reportIfIgnored();
+        }
+        if (global || !local.isTransacted()) {
+            throw Forbidden.method(method);
+        }
     }
 
     /** Use it only inside {@link #call}. */
@@ -114,6 +170,9 @@ final class SessionBinding {
 
     private void allocate(ThreadTransaction transaction) throws JMSException {
         lease = factory.allocate(user);
+        if (local.isTransacted()) {
+            lease.useLocalTransactions();
+        }
         leasedIn = transaction;
         everEnlisted |= lease.physical().mode() != Mode.NONE;
     }
@@ -136,6 +195,7 @@ final class SessionBinding {
     void close() {
         closed = true;
         lease.close();
+        local.abandon();
     }
 
     /** Work on a leased connection. */

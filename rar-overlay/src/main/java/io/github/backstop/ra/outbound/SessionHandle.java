@@ -22,8 +22,8 @@ import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
 
 /**
- * A session as the application holds it: part of the global transaction where there is one, else acknowledging by
- * itself, whatever was asked for. Jakarta Messaging 3.1, {@code Connection.createSession} in an application server.
+ * A session as the application holds it: part of the global transaction where there is one. Otherwise its
+ * {@link LocalWork} decides whether it is transacted or acknowledges by itself.
  */
 final class SessionHandle extends AbstractSession implements QueueSession, TopicSession {
     /** The API through which the session was created. */
@@ -57,7 +57,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
 
     @Override
     <T> T onSession(PerSession.Factory<T> use) throws JMSException {
-        return binding.call(lease -> use.create(lease.physical().session()));
+        return binding.call(lease -> use.create(lease.session()));
     }
 
     private void refuseOn(Api domain, String method) throws IllegalStateException {
@@ -226,13 +226,23 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
 
     @Override
     public boolean getTransacted() throws JMSException {
-        return binding.call(lease -> lease.physical().mode() != Mode.NONE);
+        return binding.call(lease -> lease.physical().mode() != Mode.NONE || binding.isLocallyTransacted());
     }
 
     /** 0 inside a transaction, as {@link Session#getAcknowledgeMode} says for transacted sessions. */
     @Override
     public int getAcknowledgeMode() throws JMSException {
         return getTransacted() ? SESSION_TRANSACTED : acknowledgeMode;
+    }
+
+    @Override
+    public void commit() throws JMSException {
+        binding.commit("Session.commit");
+    }
+
+    @Override
+    public void rollback() throws JMSException {
+        binding.rollback("Session.rollback");
     }
 
     /** Outside a transaction each receive is acknowledged before it returns, so there is nothing to redeliver. */

@@ -52,7 +52,7 @@ final class TemporaryDestinations {
         if (!owners.contains(owner) && owner.client().retain(owner)) {
             owners.add(owner);
         }
-        return lease.physical().session();
+        return lease.session();
     }
 
     /** Opens a consumer or browser. The client refuses another connection's temporary destination, but not its name. */

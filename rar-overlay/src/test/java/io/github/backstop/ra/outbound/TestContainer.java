@@ -130,7 +130,7 @@ final class TestContainer implements ConnectionManager, ConnectionEventListener,
     }
 
     @Override
-    public Object allocateConnection(ManagedConnectionFactory factory, ConnectionRequestInfo request)
+    public synchronized Object allocateConnection(ManagedConnectionFactory factory, ConnectionRequestInfo request)
             throws ResourceException {
         if (request == null) {
             throw new ResourceException("Payara wants a request for application sign-on");

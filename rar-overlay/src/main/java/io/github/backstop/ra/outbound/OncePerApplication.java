@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.outbound;
+
+import java.util.Map;
+import java.util.WeakHashMap;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
+/** A warning about an application's code, which would otherwise repeat with each message. */
+final class OncePerApplication {
+    static final OncePerApplication IGNORED_TRANSACTION = new OncePerApplication(OutboundMessage.TRANSACTION_IGNORED);
+    static final OncePerApplication UNCOMMITTED_WORK = new OncePerApplication(OutboundMessage.NOT_COMMITTED);
+
+    private final OutboundMessage message;
+    // weak, so that an application can be undeployed; guarded by this
+    private final Map<ClassLoader, String> warned = new WeakHashMap<>();
+
+    private OncePerApplication(OutboundMessage message) {
+        this.message = message;
+    }
+
+    /** Logs the warning, unless the calling thread's application has had it. */
+    synchronized void log() {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        if (!warned.containsKey(loader)) {
+            String application = applicationName(loader);
+            if (!warned.containsValue(application)) { // each module of an EAR has a loader of its own
+                message.log(application);
+            }
+            warned.put(loader, application);
+        }
+    }
+
+    /** Threads that the application has started itself may have no naming context. */
+    private static String applicationName(ClassLoader loader) {
+        try {
+            return String.valueOf(InitialContext.<Object>doLookup("java:app/AppName"));
+        } catch (NamingException | RuntimeException e) {
+            return loader == null || loader.getName() == null ? String.valueOf(loader) : loader.getName();
+        }
+    }
+}
