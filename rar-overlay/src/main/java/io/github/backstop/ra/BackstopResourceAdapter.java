@@ -119,6 +119,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     public void endpointActivation(MessageEndpointFactory factory, ActivationSpec spec) throws ResourceException {
         String bean = BeanName.of(factory);
         try {
+            UnsupportedHosts.refuse(factory);
             activate(factory, spec, Optional.empty());
         } catch (InvalidPropertyException e) {
             // some servers swallow the exception, so it is logged as well

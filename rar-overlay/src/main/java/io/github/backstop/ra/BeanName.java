@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortProperties;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
 
@@ -14,7 +12,7 @@ final class BeanName {
     private BeanName() {
     }
 
-    /** The server's name for the activation, else, as not every server has one, the class of the bean. */
+    /** The server's name for the activation, else the class of the bean, else the identity of the factory. */
     static String of(MessageEndpointFactory factory) {
         String name = factory.getActivationName();
         Class<?> bean = factory.getEndpointClass();
@@ -25,11 +23,14 @@ final class BeanName {
             String instance = System.getProperty(PAYARA_INSTANCE);
             return bean == null || instance == null ? name : readable(name, bean.getName(), instance);
         }
-        if (bean == null) {
-            throw new InvalidPropertyException(PortProperties.LISTENER_PORT.name(), "",
-                    "a name is required, as the server names neither activation nor bean");
-        }
-        return bean.getName();
+        return bean != null ? bean.getName()
+                : factory.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(factory));
+    }
+
+    /** Whether the host names neither the activation nor the bean, so that no name outlasts a restart. */
+    static boolean isAnonymous(MessageEndpointFactory factory) {
+        String name = factory.getActivationName();
+        return factory.getEndpointClass() == null && (name == null || name.isBlank());
     }
 
     /** WildFly gives every activation the same name: that of the adapter, followed by the listener interface. */

@@ -2,6 +2,8 @@
 package io.github.backstop.ra;
 
 import io.github.backstop.port.retention.StateFile;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.ra.config.ActivationConfig;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.List;
@@ -14,6 +16,10 @@ final class PortNames {
     static String of(MessageEndpointFactory factory, ActivationConfig config, List<String> taken) {
         if (!config.listenerPort().isBlank()) {
             return config.listenerPort();
+        }
+        if (BeanName.isAnonymous(factory)) {
+            throw new InvalidPropertyException(PortProperties.LISTENER_PORT.name(), "",
+                    "a name is required, as the server names neither activation nor bean");
         }
         String bean = BeanName.of(factory);
         String name = bean;
