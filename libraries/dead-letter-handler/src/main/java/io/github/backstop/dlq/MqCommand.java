@@ -3,7 +3,6 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.rules.InvalidRulesException;
@@ -59,8 +58,7 @@ abstract class MqCommand implements Callable<Integer> {
                 disconnect(manager);
             }
         } catch (MQException e) {
-            terminal.err().println(HandlerMessage.FAILED.line(connector, e.getCompCode(),
-                    Reasons.describe(e.getReason()) + (e instanceof ConnectFailure ? ": " + e.getMessage() : "")));
+            terminal.err().println(HandlerMessage.FAILED.line(connector, e.getCompCode(), Reasons.explain(e)));
             return CommandResult.of(e);
         }
     }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
+import com.ibm.mq.MQException;
+import io.github.backstop.connector.ConnectFailure;
+import io.github.backstop.connector.internal.LinkedCauses;
 import io.github.backstop.formats.Feedback;
 import io.github.backstop.formats.ReasonCode;
 import java.util.Map;
@@ -60,6 +63,13 @@ public final class Reasons {
     /** {@code MQRC_Q_FULL 2053}. */
     public static String describe(int reason) {
         return name(reason) + ' ' + reason;
+    }
+
+    /** Returns the reason code of a failed call, and its cause if the connector or IBM's client has named one. */
+    public static String explain(MQException failure) {
+        String reason = describe(failure.getReason());
+        return failure instanceof ConnectFailure ? reason + ": " + failure.getMessage()
+                : LinkedCauses.appendTo(reason, failure);
     }
 
     /** MQ's name of a reason code or a feedback. */

@@ -10,6 +10,7 @@ import io.github.backstop.port.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Refuses a channel table that would ignore the TLS properties and send the password in clear text.
@@ -37,14 +38,28 @@ final class ChannelTableCheck {
         }
     }
 
+    /** Returns the quoted names of the table's queue managers and groups, unless it cannot be read. */
+    static Optional<List<String>> queueManagers(Route.Table table) {
+        try {
+            return Optional.of(parse(table).stream().map(entry -> "'" + text(entry.getQMgrName()) + "'").distinct()
+                    .sorted().toList());
+        } catch (JmqiException | RuntimeException | LinkageError e) {
+            return Optional.empty();
+        }
+    }
+
     private static List<MQCD> entries(Route.Table table) throws ConnectFailure {
         try {
-            List<MQCD> entries = new ArrayList<>();
-            new CCDT(MQCommonServices.jmqiEnv, table.url()).getChannelDefinitions().forEachRemaining(entries::add);
-            return entries;
+            return parse(table);
         } catch (JmqiException | RuntimeException | LinkageError e) {
             throw ConnectFailure.ofTable(CMQC.MQRC_CLIENT_CONN_ERROR, table, e);
         }
+    }
+
+    private static List<MQCD> parse(Route.Table table) throws JmqiException {
+        List<MQCD> entries = new ArrayList<>();
+        new CCDT(MQCommonServices.jmqiEnv, table.url()).getChannelDefinitions().forEachRemaining(entries::add);
+        return entries;
     }
 
     private static String text(String padded) {

@@ -4,17 +4,15 @@ package io.github.backstop.connector;
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.constants.MQConstants;
+import io.github.backstop.connector.internal.LinkedCauses;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** A failure to connect whose message, unlike that of a plain MQException, says what is wrong. It has no secrets. */
 public final class ConnectFailure extends MQException {
     private static final long serialVersionUID = 1L;
-    private static final int MAXIMUM_CAUSES = 30;
     private static final Set<Integer> UNREACHABLE = Set.of(CMQC.MQRC_HOST_NOT_AVAILABLE,
             CMQC.MQRC_Q_MGR_NOT_AVAILABLE, CMQC.MQRC_STANDBY_Q_MGR, CMQC.MQRC_MODULE_NOT_FOUND);
 
@@ -36,7 +34,7 @@ public final class ConnectFailure extends MQException {
 
     /** Returns a replacement for an exception of the client that hides its cause or may quote a secret. */
     static Optional<ConnectFailure> explain(Exception thrown, Route route) {
-        List<Throwable> causes = causes(thrown);
+        List<Throwable> causes = LinkedCauses.chain(thrown);
         int reason = reason(thrown);
         if (route instanceof Route.Bindings && (reason == CMQC.MQRC_MODULE_NOT_FOUND
                 || causes.stream().anyMatch(UnsatisfiedLinkError.class::isInstance))) {
@@ -46,7 +44,7 @@ public final class ConnectFailure extends MQException {
         }
         if (route instanceof Route.Table table) {
             String url = table.url().toString();
-            if (!ConnectionProperties.CCDT_URL.show(url).equals(url)) {
+            if (TableFault.isReason(reason) || !ConnectionProperties.CCDT_URL.show(url).equals(url)) {
                 return Optional.of(ofTable(reason, table, thrown));
             }
         }
@@ -58,12 +56,13 @@ public final class ConnectFailure extends MQException {
     static ConnectFailure ofTable(int reason, Route.Table table, Throwable thrown) {
         String url = table.url().toString();
         String masked = ConnectionProperties.CCDT_URL.show(url);
-        return new ConnectFailure(reason, "cannot connect with channel table " + masked + ": "
-                + hide(hide(root(thrown).replace(url, masked), table.url().getUserInfo()), table.url().getQuery()));
+        String fault = TableFault.describe(reason, table, thrown);
+        return new ConnectFailure(reason, "cannot connect with channel table " + masked + " (reason " + reason + "): "
+                + hide(hide(fault.replace(url, masked), table.url().getUserInfo()), table.url().getQuery()));
     }
 
-    private static String root(Throwable thrown) {
-        List<Throwable> causes = causes(thrown);
+    static String root(Throwable thrown) {
+        List<Throwable> causes = LinkedCauses.chain(thrown);
         return causes.get(causes.size() - 1).toString().lines().findFirst().orElse("");
     }
 
@@ -78,12 +77,8 @@ public final class ConnectFailure extends MQException {
     }
 
     private static int reason(Exception thrown) {
-        return causes(thrown).stream().filter(MQException.class::isInstance)
+        return LinkedCauses.chain(thrown).stream().filter(MQException.class::isInstance)
                 .map(cause -> ((MQException) cause).getReason()).findFirst().orElse(CMQC.MQRC_UNEXPECTED_ERROR);
-    }
-
-    private static List<Throwable> causes(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAXIMUM_CAUSES).toList();
     }
 
     @Override

@@ -63,7 +63,7 @@ final class QueueSessions {
         try {
             return ContextLoader.callAsAdapter(call);
         } catch (MQException e) {
-            throw new IllegalStateException(Reasons.describe(e.getReason()) + switch (e.getReason()) {
+            throw new IllegalStateException(Reasons.explain(e) + switch (e.getReason()) {
                 case CMQC.MQRC_NOT_AUTHORIZED -> "; " + ifNotAuthorized;
                 case CMQC.MQRC_OPTION_NOT_VALID_FOR_TYPE -> "; only a local queue can be read";
                 default -> "";

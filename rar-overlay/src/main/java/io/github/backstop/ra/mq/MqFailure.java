@@ -4,6 +4,7 @@ package io.github.backstop.ra.mq;
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.MQConstants;
 import io.github.backstop.connector.ConnectFailure;
+import io.github.backstop.connector.internal.LinkedCauses;
 import jakarta.jms.JMSException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -26,8 +27,6 @@ public record MqFailure(Kind kind, int reason, String text) {
      * backout queue nor dead-letter queue took it.
      */
     private static final Set<String> NOT_MOVED = Set.of("JMSWMQ0032", "JMSWMQ1079", "JMSWMQ1080");
-    /** A chain of causes can be a ring. */
-    private static final int DEEPEST = 30;
 
     /** What to do. */
     public enum Kind {
@@ -44,8 +43,7 @@ public record MqFailure(Kind kind, int reason, String text) {
     public static MqFailure of(Throwable thrown) {
         int reason = 0;
         Set<String> codes = new HashSet<>();
-        Throwable cause = thrown;
-        for (int depth = 0; cause != null && depth < DEEPEST; depth++, cause = next(cause)) {
+        for (Throwable cause : LinkedCauses.chain(thrown)) {
             if (cause instanceof MQException mq && mq.getReason() != 0) {
                 reason = mq.getReason();
             }
@@ -53,7 +51,8 @@ public record MqFailure(Kind kind, int reason, String text) {
                 codes.add(jms.getErrorCode());
             }
         }
-        return new MqFailure(kind(reason, codes), reason, text(thrown, reason) + remedy(reason));
+        return new MqFailure(kind(reason, codes), reason, LinkedCauses.appendTo(text(thrown, reason), thrown)
+                + remedy(reason));
     }
 
     private static String remedy(int reason) {
@@ -83,13 +82,6 @@ public record MqFailure(Kind kind, int reason, String text) {
             return Kind.HARMLESS;
         }
         return Collections.disjoint(codes, NOT_MOVED) ? Kind.CONSUMER_FAILED : Kind.NO_PLACE_FOR_MESSAGE;
-    }
-
-    private static Throwable next(Throwable thrown) {
-        if (thrown.getCause() == null && thrown instanceof JMSException jms) {
-            return jms.getLinkedException();
-        }
-        return thrown.getCause();
     }
 
     /** The client's messages go on for a page; the first line says what happened. */

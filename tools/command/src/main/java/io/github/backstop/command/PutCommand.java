@@ -7,7 +7,6 @@ import com.ibm.mq.MQPutMessageOptions;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.cli.ExitCode;
-import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.MqConnectionOptions;
 import io.github.backstop.dlq.Reasons;
@@ -66,8 +65,7 @@ final class PutCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         } catch (MQException failure) {
             spec.commandLine().getErr().println(SafeText.line("cannot put to " + queue + " (" + connector + "): "
-                    + (failure instanceof ConnectFailure ? failure.getMessage()
-                    : Reasons.describe(failure.getReason()))));
+                    + Reasons.explain(failure)));
             return MqConnectionOptions.exitCode(failure);
         }
     }

@@ -178,7 +178,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         try {
             OperatorMessage.REDRIVE_ENDS.log(port, queue, begun.run().text(false));
         } catch (MQException e) {
-            OperatorMessage.REDRIVE_FAILED.log(port, queue, Reasons.describe(e.getReason()),
+            OperatorMessage.REDRIVE_FAILED.log(port, queue, Reasons.explain(e),
                     begun.progress().text(false));
         } finally {
             disconnect(manager);
@@ -329,7 +329,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     private static IllegalStateException refused(MQException e) {
-        return new IllegalStateException("completion code " + e.getCompCode() + ", " + Reasons.describe(e.getReason()));
+        return new IllegalStateException("completion code " + e.getCompCode() + ", " + Reasons.explain(e));
     }
 
     private static void disconnect(MQQueueManager manager) {

@@ -3,7 +3,6 @@ package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.dlq.Reasons;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +30,7 @@ final class ConnectionChecks {
     }
 
     static Finding failure(String address, MQException failure, Mqsc mqsc) {
-        String text = address + ": " + Reasons.describe(failure.getReason())
-                + (failure instanceof ConnectFailure ? "; " + failure.getMessage() : "");
+        String text = address + ": " + Reasons.explain(failure);
         List<String> commands = switch (failure.getReason()) {
             case CMQC.MQRC_NOT_AUTHORIZED -> {
                 text += "; check the password and the channel rules before you grant authority";
@@ -42,6 +40,8 @@ final class ConnectionChecks {
             case CMQC.MQRC_CHANNEL_NOT_AVAILABLE -> List.of(mqsc.onChannel("START", ""));
             case CMQC.MQRC_HOST_NOT_AVAILABLE -> List.of("DISPLAY LSSTATUS(*) PORT");
             case CMQC.MQRC_Q_MGR_NAME_ERROR -> List.of("DISPLAY QMGR QMNAME");
+            // the fault is in the channel table, which no command on the queue manager shows
+            case CMQC.MQRC_CLIENT_CONN_ERROR, CMQC.MQRC_CERT_LABEL_NOT_ALLOWED -> List.of();
             default -> List.of(mqsc.onChannel("DISPLAY", "ALL"));
         };
         return new Finding(Finding.Status.ERROR, "connection", text, commands);
