@@ -10,8 +10,8 @@ enum ConfigurationMessage {
     MISSPELT("BSTP0300W", "%s: the activation property %s does not exist and has no effect; did you mean %s?"),
     NOT_IN_JNDI("BSTP0301W", "port %s: useJNDI=true, but no destination is bound to %s, so it is used as the queue "
             + "name or topic string; create the administered object, or set useJNDI=false"),
-    GROUP("BSTP0302W", "port %s: queueManager=%s is a group, so transaction recovery and message moves may not reach "
-            + "the member that delivered a message; define one port for each queue manager to avoid this"),
+    GROUP("BSTP0302W", "port %s: queueManager=%s is a group, of which the port reads only the member that it "
+            + "reaches; messages on the others wait"),
     LIBERTY_OBJECT_ID("BSTP0303W", "port %s: the bean's destination=%s is used as the queue name or topic string, "
             + "because Liberty has not bound the bean to a queue or topic of this adapter; give the jmsQueue or "
             + "jmsTopic a properties.backstop element, or set useJNDI=false if the name is correct");

@@ -35,6 +35,7 @@ public final class BranchCompleter {
     private static final long FIRST_ATTEMPT_SECONDS = 3;
 
     private final HostServer server;
+    private final CrashRecoveryGate gate;
     private final DecisionStore store;
     private final CompleterStatus status;
     private final Routes routes = new Routes();
@@ -50,6 +51,11 @@ public final class BranchCompleter {
     private boolean retrying;
 
     BranchCompleter(HostServer server) {
+        this(server, CrashRecoveryGate.shared());
+    }
+
+    BranchCompleter(HostServer server, CrashRecoveryGate gate) {
+        this.gate = gate;
         this.server = server;
         store = new DecisionStore(server.directory());
         status = new CompleterStatus(store);
@@ -104,7 +110,7 @@ public final class BranchCompleter {
             adapters.remove(adapter).ifPresent(store::withdraw);
             if (adapters.isEmpty()) {
                 status.unregister();
-                CrashRecoveryGate.shared().stop();
+                gate.stop();
                 wakeUp.release();
             }
         }
@@ -113,6 +119,10 @@ public final class BranchCompleter {
     /** Makes settings available for decisions saved before a restart. They are used only if one needs them. */
     public void offer(ConnectionSettings settings) {
         routes.reached(settings, "");
+    }
+
+    CrashRecoveryGate gate() {
+        return gate;
     }
 
     Routes routes() {

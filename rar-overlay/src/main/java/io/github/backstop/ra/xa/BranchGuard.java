@@ -73,6 +73,10 @@ public final class BranchGuard {
     }
 
     Decision decision(BranchId branch, Decision.Outcome outcome) {
-        return new Decision(branch, outcome, qmid, settings.toString(), owner, Instant.now());
+        return decision(branch, outcome, qmid);
+    }
+
+    Decision decision(BranchId branch, Decision.Outcome outcome, String holder) {
+        return new Decision(branch, outcome, holder, settings.toString(), owner, Instant.now());
     }
 }

@@ -21,6 +21,7 @@ public final class CompletingXaResource implements XAResource {
     private final XAResource resource;
     private final BranchGuard guard;
     private final BranchCompleter completer;
+    private final OtherMembers others;
     private final OpenBranches open = new OpenBranches();
     private final Set<BranchId> prepared = ConcurrentHashMap.newKeySet();
     /** The manager completes a joined branch through the resource that began it, so here it is over at its end. */
@@ -34,6 +35,7 @@ public final class CompletingXaResource implements XAResource {
         this.resource = resource;
         this.guard = guard;
         this.completer = completer;
+        others = new OtherMembers(guard, completer);
     }
 
     /** Returns whether no branch of this session is running or prepared. */
@@ -120,7 +122,7 @@ public final class CompletingXaResource implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         BranchId branch = BranchId.of(xid);
-        CrashRecoveryGate.shared().mark(guard.qmid());
+        completer.gate().mark(guard.qmid(), guard.settings());
         try {
             int vote = resource.prepare(xid);
             if (vote == XA_RDONLY) {
@@ -148,6 +150,9 @@ public final class CompletingXaResource implements XAResource {
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
+        if (others.complete(xid, Outcome.COMMIT)) {
+            return;
+        }
         BranchId branch = BranchId.of(xid);
         try {
             if (onePhase || !completer.acknowledge(branch)) {
@@ -168,6 +173,9 @@ public final class CompletingXaResource implements XAResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
+        if (others.complete(xid, Outcome.ROLLBACK)) {
+            return;
+        }
         BranchId branch = BranchId.of(xid);
         boolean recovered = !open.contains(branch) && !branch.equals(failed);
         if (recovered && completer.overrulesRollback(branch)) {
@@ -240,17 +248,29 @@ public final class CompletingXaResource implements XAResource {
 
     @Override
     public void forget(Xid xid) throws XAException {
-        resource.forget(xid);
+        if (!others.forward(xid, holder -> holder.forget(xid))) {
+            resource.forget(xid);
+        }
     }
 
     @Override
     public Xid[] recover(int flag) throws XAException {
-        Xid[] found = (flag & TMSTARTRSCAN) == 0 ? resource.recover(flag)
-                : CrashRecoveryGate.shared().scan(guard.settings(), guard.qmid(), () -> resource.recover(flag));
-        List<BranchId> completed = (flag & TMSTARTRSCAN) == 0 ? List.of() : completer.unacknowledged(guard.qmid());
-        return completed.isEmpty() ? found
-                : Stream.concat(Stream.ofNullable(found).flatMap(Arrays::stream), completed.stream())
-                        .toArray(Xid[]::new);
+        if ((flag & TMSTARTRSCAN) == 0) {
+            return resource.recover(flag);
+        }
+        return Stream.concat(recoverOwn(flag).stream(), others.scan().stream()).toArray(Xid[]::new);
+    }
+
+    /** Lists the branches of this connection's queue manager. */
+    List<Xid> recoverOwn(int flag) throws XAException {
+        Xid[] found = completer.gate().scan(guard.settings(), guard.qmid(), () -> resource.recover(flag));
+        return Stream.<Xid>concat(Stream.ofNullable(found).flatMap(Arrays::stream),
+                completer.unacknowledged(guard.qmid()).stream()).toList();
+    }
+
+    /** Returns the QMID at which the last scan found the branch. */
+    String holder(Xid xid) {
+        return others.holder(xid).orElse(guard.qmid());
     }
 
     @Override

@@ -6,67 +6,81 @@ import io.github.backstop.ra.loader.ContextLoader.Call;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
-import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /**
- * Holds Payara's recovery after a crash until the queue manager is reachable. Payara asks each pool once, forgets its
- * decisions if that fails, and rolls the branches back at the following start.
- *
- * <p>A marker file per queue manager, written before the first prepare and deleted when the adapter stops, tells a
- * crash from an orderly shutdown.
+ * Keeps a server's recovery after a crash from concluding without a queue manager that may hold its branches. Payara
+ * asks each pool once, forgets its decisions if that fails, and rolls the branches back at the following start, so
+ * there the gate waits. Other servers ask again, so they get an error while a member of a group is missing.
  */
 public final class CrashRecoveryGate {
     private static final String RECOVERY = "com.sun.enterprise.resource.recovery.ConnectorsRecoveryResourceHandler";
-    private static final String SUFFIX = ".active";
-    /** A QMID has room for this much of the name. */
-    private static final int NAME_LENGTH = 28;
     private static final int ATTEMPTS_PER_WARNING = 60;
-    private static final CrashRecoveryGate SHARED = new CrashRecoveryGate(Optional
-            .ofNullable(System.getProperty("com.sun.aas.instanceRoot")).map(root -> Path.of(root, "backstop")));
+    private static final CrashRecoveryGate SHARED = of(System.getProperties());
 
-    /** Empty on other servers. */
-    private final Optional<Path> directory;
-    /** The markers of this run, by QMID. */
-    private final Map<String, Path> own = new ConcurrentHashMap<>();
+    /** Empty on a server that is not known. */
+    private final Optional<CrashMarkers> markers;
+    private final boolean waits;
     /** The markers that a crash left, until recovery has connected to their queue manager. */
     private final Set<Path> unreached = ConcurrentHashMap.newKeySet();
-    /** The same, until recovery has its list of branches. */
+    /** The same, until recovery has no more need of its list of branches. */
     private final Set<Path> unscanned = ConcurrentHashMap.newKeySet();
 
+    /** The gate of Payara. */
     CrashRecoveryGate(Optional<Path> directory) {
-        this.directory = directory;
-        directory.ifPresent(this::findMarkers);
+        this(directory, true);
     }
 
-    private void findMarkers(Path root) {
-        try (Stream<Path> files = Files.list(root)) {
-            files.filter(file -> file.toString().endsWith(SUFFIX)).forEach(unreached::add);
-            unscanned.addAll(unreached);
-        } catch (IOException ignored) {
-            // no run has prepared a branch yet
+    CrashRecoveryGate(Optional<Path> directory, boolean waits) {
+        this.waits = waits;
+        markers = directory.map(CrashMarkers::new);
+        markers.ifPresent(found -> unscanned.addAll(found.left()));
+        unreached.addAll(waits ? unscanned : Set.of());
+    }
+
+    private static CrashRecoveryGate of(Properties system) {
+        String payara = system.getProperty("com.sun.aas.instanceRoot");
+        if (payara != null) {
+            return new CrashRecoveryGate(Optional.of(Path.of(payara, "backstop")));
         }
+        HostServer server = HostServer.of(system);
+        return new CrashRecoveryGate(Optional.of(server).filter(HostServer::retriesCommits)
+                .map(known -> known.directory().getParent()), false);
     }
 
     /** Returns the gate of this copy of the adapter. */
     public static CrashRecoveryGate shared() {
         return SHARED;
+    }
+
+    /** Whether connections with these settings may reach queue managers that do not know each other's branches. */
+    static boolean mayHaveMembers(ConnectionSettings settings) {
+        return settings.isGroup() || (settings.queueManager().isBlank() && settings.addresses().size() > 1);
+    }
+
+    /** What a port and a pool for the same queue managers have in common. */
+    private static String name(ConnectionSettings settings) {
+        if (!settings.queueManager().matches("\\*?")) {
+            return settings.queueManager();
+        }
+        return settings.table().isPresent() ? settings.toString() : settings.addresses().stream()
+                .map(address -> address.host() + '(' + address.port() + ')').sorted().collect(Collectors.joining(","));
     }
 
     /** Returns whether the caller is Payara's recovery after a crash. */
@@ -79,35 +93,77 @@ public final class CrashRecoveryGate {
     /** Repeats an attempt to connect for as long as the queue manager may hold branches of the crashed server. */
     public <T, E extends Exception> T connect(ConnectionSettings settings, Call<T, E> attempt, Function<T, String> qmid)
             throws E {
-        String name = settings.queueManager();
-        boolean any = name.isBlank() || name.startsWith("*");
         T connection = repeat(settings, attempt,
-                () -> unreached.stream().filter(file -> any || file.equals(marker(name))));
-        mark(qmid.apply(connection));
-        unreached.remove(markerOf(qmid.apply(connection)));
+                () -> unreached.stream().filter(file -> !isOneName(settings) || hasName(file, settings)));
+        mark(qmid.apply(connection), settings);
+        answeredBy(settings, qmid.apply(connection)).forEach(unreached::remove);
         return connection;
     }
 
-    /** Lists the prepared branches. The first scan after a crash is repeated on new connections until it succeeds. */
+    /** Lists the prepared branches. Payara's first scan after a crash is repeated until it succeeds. */
     Xid[] scan(ConnectionSettings settings, String qmid, Call<Xid[], XAException> first) throws XAException {
-        if (unscanned.isEmpty() || !unscanned.contains(markerOf(qmid))) {
+        List<Path> answered = answeredBy(settings, qmid);
+        if (answered.isEmpty()) {
             return first.call();
         }
         Xid[] found;
         try {
             found = first.call();
         } catch (XAException broken) {
-            found = repeat(settings, () -> rescan(settings, qmid), () -> Stream.of(markerOf(qmid)));
+            if (!waits) {
+                throw broken;
+            }
+            found = repeat(settings, () -> rescan(settings, qmid), answered::stream);
         }
-        unscanned.remove(markerOf(qmid));
+        // the other servers take several scans to finish a branch
+        if (waits || found == null || found.length == 0) {
+            answered.forEach(markers.orElseThrow()::adopt);
+            answered.forEach(unscanned::remove);
+            answered.forEach(unreached::remove);
+        }
         return found;
     }
 
-    private static Xid[] rescan(ConnectionSettings settings, String qmid) throws XAException {
-        try (XAConnection connection = new MqConnections(settings.withoutClientId()).xaConnection()) {
-            if (!qmid.equals(MqConnections.queueManagerId(connection))) {
-                throw new JMSException("the queue manager that answers is not " + qmid);
+    /**
+     * Runs a scan of a group, which returns the QMIDs that it has listed so far. From a list that lacks a member, the
+     * server would conclude that its branches there are finished.
+     */
+    void scanMembers(ConnectionSettings settings, Supplier<Set<String>> scan) throws XAException {
+        List<Path> missing = new ArrayList<>();
+        repeat(settings, () -> {
+            Set<String> scanned = scan.get();
+            missing.clear();
+            markers.ifPresent(known -> unscanned.stream().filter(file -> known.wasReachedBy(file, name(settings)))
+                    .filter(file -> scanned.stream().map(known::of).noneMatch(file::equals) && Files.exists(file))
+                    .forEach(missing::add));
+            if (missing.isEmpty()) {
+                return null;
             }
+            XAException failure = XaErrors.unavailable(new JMSException("a member does not answer"));
+            if (!waits) {
+                XaMessage.RECOVERY_WAITS.log(settings, XaErrors.describe(failure), missing);
+            }
+            throw failure;
+        }, () -> waits ? missing.stream() : Stream.empty());
+    }
+
+    private static boolean isOneName(ConnectionSettings settings) {
+        return !settings.queueManager().isBlank() && !settings.isGroup();
+    }
+
+    private boolean hasName(Path marker, ConnectionSettings settings) {
+        CrashMarkers known = markers.orElseThrow();
+        return marker.equals(known.named(settings.queueManager())) || known.wasReachedBy(marker, name(settings));
+    }
+
+    /** Whoever accepts a name speaks for all that did: the members of a queue-sharing group share their branches. */
+    private List<Path> answeredBy(ConnectionSettings settings, String qmid) {
+        return unscanned.stream().filter(file -> file.equals(markers.orElseThrow().of(qmid))
+                || (isOneName(settings) && hasName(file, settings))).toList();
+    }
+
+    private static Xid[] rescan(ConnectionSettings settings, String qmid) throws XAException {
+        try (XAConnection connection = new MqConnections(settings.withoutClientId()).xaConnection(qmid)) {
             return connection.createXASession().getXAResource()
                     .recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
         } catch (JMSException e) {
@@ -116,12 +172,12 @@ public final class CrashRecoveryGate {
     }
 
     private static <T, E extends Exception> T repeat(ConnectionSettings settings, Call<T, E> call,
-                                                     Supplier<Stream<Path>> markers) throws E {
+                                                     Supplier<Stream<Path>> awaited) throws E {
         for (int attempt = 0;; attempt++) {
             try {
                 return call.call();
             } catch (Exception e) {
-                List<Path> left = markers.get().filter(Files::exists).toList();
+                List<Path> left = awaited.get().filter(Files::exists).toList();
                 if (left.isEmpty() || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
@@ -134,42 +190,13 @@ public final class CrashRecoveryGate {
     }
 
     /** Notes that this queue manager may hold prepared branches from now on. */
-    void mark(String qmid) {
-        if (directory.isPresent() && !own.containsKey(qmid)) {
-            own.computeIfAbsent(qmid, this::createMarker);
+    void mark(String qmid, ConnectionSettings settings) {
+        if (markers.isPresent() && (waits || mayHaveMembers(settings))) {
+            markers.get().mark(qmid, name(settings));
         }
-    }
-
-    private Path createMarker(String qmid) {
-        Path marker = markerOf(qmid);
-        try {
-            DecisionFile.create(marker.getParent());
-            if (marker.toFile().createNewFile()) {
-                DecisionFile.sync(marker.getParent());
-            }
-        } catch (IOException e) {
-            XaMessage.MARKER_FAILED.log(marker, e);
-        }
-        return marker;
-    }
-
-    private Path markerOf(String qmid) {
-        return marker(Routes.nameIn(qmid));
-    }
-
-    private Path marker(String name) {
-        String start = name.substring(0, Math.min(name.length(), NAME_LENGTH));
-        return directory.orElseThrow().resolve(URLEncoder.encode(start, StandardCharsets.UTF_8) + SUFFIX);
     }
 
     void stop() {
-        for (Path marker : own.values()) {
-            try {
-                Files.deleteIfExists(marker);
-            } catch (IOException e) {
-                XaMessage.MARKER_FAILED.log(marker, e);
-            }
-        }
-        own.clear();
+        markers.ifPresent(CrashMarkers::deleteOwn);
     }
 }

@@ -2,18 +2,10 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.log.AdapterMessage;
-import io.github.backstop.ra.mq.MqConnections;
-import io.github.backstop.ra.mq.MqFailure;
-import jakarta.jms.JMSException;
-import jakarta.jms.XAConnection;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -24,14 +16,18 @@ import javax.transaction.xa.Xid;
  */
 public final class RecoveryResource implements XAResource {
     private final ConnectionSettings settings;
-    private final MqConnections connections;
+    private final BranchCompleter completer;
     /** The QMID at which the last scan found each branch. Another would deny knowing it, as if it were done. */
     private volatile Map<BranchId, String> holders = Map.of();
 
     public RecoveryResource(ConnectionSettings settings) {
+        this(BranchCompleter.shared(), settings);
+    }
+
+    RecoveryResource(BranchCompleter completer, ConnectionSettings settings) {
         this.settings = settings;
-        connections = new MqConnections(settings);
-        BranchCompleter.shared().offer(settings);
+        this.completer = completer;
+        completer.offer(settings);
     }
 
     /** Whole list at the start of the scan, nothing after it. */
@@ -40,31 +36,29 @@ public final class RecoveryResource implements XAResource {
         if ((flag & TMSTARTRSCAN) == 0) {
             return new Xid[0];
         }
-        Set<String> alternatives = connections.alternativeQueueManagerIds();
         List<Xid> found = new ArrayList<>();
         Map<BranchId, String> foundAt = new HashMap<>();
-        for (String qmid : alternatives.isEmpty() ? Set.of("") : alternatives) {
-            call(qmid, (resource, reached) -> Stream.ofNullable(resource.recover(TMSTARTRSCAN | TMENDRSCAN))
-                    .flatMap(Arrays::stream).filter(xid -> foundAt.putIfAbsent(BranchId.of(xid), reached) == null)
-                    .forEach(found::add));
-        }
+        call("", resource -> {
+            found.addAll(List.of(resource.recover(TMSTARTRSCAN | TMENDRSCAN)));
+            found.forEach(xid -> foundAt.put(BranchId.of(xid), resource.holder(xid)));
+        });
         holders = foundAt;
         return found.toArray(Xid[]::new);
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
-        call(holder(xid), (resource, reached) -> resource.commit(xid, onePhase));
+        call(holder(xid), resource -> resource.commit(xid, onePhase));
     }
 
     @Override
     public void rollback(Xid xid) throws XAException {
-        call(holder(xid), (resource, reached) -> resource.rollback(xid));
+        call(holder(xid), resource -> resource.rollback(xid));
     }
 
     @Override
     public void forget(Xid xid) throws XAException {
-        call(holder(xid), (resource, reached) -> resource.forget(xid));
+        call(holder(xid), resource -> resource.forget(xid));
     }
 
     @Override
@@ -105,34 +99,7 @@ public final class RecoveryResource implements XAResource {
         return holders.getOrDefault(BranchId.of(xid), "");
     }
 
-    private void call(String qmid, Call call) throws XAException {
-        XAConnection connection = null;
-        try {
-            connection = connections.xaConnection(qmid);
-            BranchGuard guard = new BranchGuard(settings, connection, "transaction recovery");
-            call.on(guard.wrap(connection.createXASession().getXAResource()), guard.qmid());
-        } catch (JMSException e) {
-            AdapterMessage.RECOVERY_RESOURCE.log(settings, MqFailure.of(e).text());
-            XAException failure = new XAException(XAException.XAER_RMFAIL);
-            failure.initCause(e);
-            throw failure;
-        } finally {
-            close(connection);
-        }
-    }
-
-    private void close(XAConnection connection) {
-        if (connection == null) {
-            return;
-        }
-        try {
-            connection.close();
-        } catch (JMSException e) {
-            AdapterMessage.RECOVERY_RESOURCE.debug(settings, MqFailure.of(e).text());
-        }
-    }
-
-    private interface Call {
-        void on(XAResource resource, String qmid) throws XAException;
+    private void call(String qmid, MemberCall call) throws XAException {
+        MemberCall.run(completer, settings, qmid, call);
     }
 }

@@ -24,7 +24,7 @@ final class Routes {
         if (!qmid.isEmpty() && reached.add(qmid)) {
             // By name, because a queue manager that is created again has a new QMID.
             List<String> names = reached.stream().map(Routes::nameIn).distinct().sorted().toList();
-            if (names.size() > 1) {
+            if (names.size() > 1 && settings.queueManager().isBlank()) {
                 XaMessage.SEVERAL_QUEUE_MANAGERS.log(settings, String.join(", ", names));
             }
         }

@@ -40,9 +40,9 @@ enum XaMessage {
     RECOVERY_OFF("BSTP0443W", "Payara's automatic transaction recovery is off, so a crash can leave messages locked; "
             + "run asadmin set configs.config.server-config.transaction-service.automatic-recovery=true, with the "
             + "name of this instance's configuration"),
-    SEVERAL_QUEUE_MANAGERS("BSTP0444W", "XA connections to %s have reached different queue managers: %s; after a "
-            + "crash the server's recovery may ask only one of them and leave branches in doubt; use a separate port "
-            + "and connection factory for each");
+    SEVERAL_QUEUE_MANAGERS("BSTP0444W", "XA connections to %s have reached different queue managers: %s; a port "
+            + "reads only one of them, and recovery after a crash waits for each; set queueManager if only one is "
+            + "meant");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 /** The network between a client and a queue manager, which can be cut: whoever connects again gets through. */
 public final class Wire implements AutoCloseable {
     private final ServerSocket listener;
-    private final int target;
+    private volatile int target;
     private volatile boolean silent;
     private volatile UnaryOperator<byte[]> rewrite = UnaryOperator.identity();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -35,6 +35,11 @@ public final class Wire implements AutoCloseable {
 
     public int port() {
         return listener.getLocalPort();
+    }
+
+    /** Leads new connections to another port, as a load balancer does. */
+    public void redirect(int port) {
+        target = port;
     }
 
     /** Ends all connections, as both ends see it at once. */

@@ -39,7 +39,7 @@ class CrashRecoveryGateTest {
     @BeforeEach
     void theLastRunPreparedABranchAndTheChannelIsDown() {
         lastRun = new CrashRecoveryGate(Optional.of(directory));
-        lastRun.mark("QM1_2026-01-02_03.04.05");
+        lastRun.mark("QM1_2026-01-02_03.04.05", settings("QM1"));
         queueManager.mqsc("STOP CHANNEL(SYSTEM.DEF.SVRCONN)");
     }
 
