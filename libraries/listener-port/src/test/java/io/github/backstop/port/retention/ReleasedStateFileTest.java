@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.state.StoppedBy;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each release wrote the files in its directory. They must never be edited. */
+class ReleasedStateFileTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"acf054e", "1ec70a2e"})
+    void aReleasedFileIsFoundByThePortsNameAndReadWhole(String release) {
+        Path directory = Path.of("src/test/resources/released", release);
+        Instant since = Instant.parse("2026-01-02T03:04:05.678Z");
+
+        assertThat(new StateFile(directory, "shop/Order Bean").recall())
+                .contains(new LeftState(StoppedBy.POISON, since, "3 failed deliveries: Größe=0\n\tat shop.Work"));
+        assertThat(new StateFile(directory, "LP.ORDERS").recall()).contains(new LeftState(null, since, ""));
+    }
+}
