@@ -38,8 +38,8 @@ tests:
   - name: two servers raise one alert for a queue, and a steady or shrinking queue raises none
     interval: 1m
     input_series:
-      - {series: 'backstop_queue_depth_messages{instance="a",place="backout",queue="B"}', values: 9 2 2 50+0x30}
-      - {series: 'backstop_queue_depth_messages{instance="b",place="backout",queue="B"}', values: 9 2 2 50+0x30}
+      - {series: 'backstop_distinct_queue_depth_messages{instance="a",place="backout",queue="B"}', values: 9 2 2 50+0x30}
+      - {series: 'backstop_distinct_queue_depth_messages{instance="b",place="backout",queue="B"}', values: 9 2 2 50+0x30}
     alert_rule_test:
       - {alertname: BackstopBackoutQueueGrowing, eval_time: 2m}
       - alertname: BackstopBackoutQueueGrowing

@@ -51,8 +51,8 @@ groups:
       - alert: BackstopBackoutQueueGrowing
         expr: |
           max by (job, queue_manager, queue) (
-            backstop_queue_depth_messages{place="backout"}
-            - min_over_time(backstop_queue_depth_messages{place="backout"}[15m])
+            backstop_distinct_queue_depth_messages{place="backout"}
+            - min_over_time(backstop_distinct_queue_depth_messages{place="backout"}[15m])
           ) > 0
         labels:
           severity: warning
@@ -63,8 +63,8 @@ groups:
       - alert: BackstopDeadLetterQueueGrowing
         expr: |
           max by (job, queue_manager, queue) (
-            backstop_queue_depth_messages{place="dead_letter"}
-            - min_over_time(backstop_queue_depth_messages{place="dead_letter"}[15m])
+            backstop_distinct_queue_depth_messages{place="dead_letter"}
+            - min_over_time(backstop_distinct_queue_depth_messages{place="dead_letter"}[15m])
           ) > 0
         labels:
           severity: warning

@@ -2,6 +2,7 @@
 package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.AnswerWriter;
+import io.github.backstop.console.api.http.ErrorMapper;
 import io.github.backstop.console.api.http.JsonStringOutput;
 import io.github.backstop.console.api.http.MarkedStream;
 import io.github.backstop.console.api.http.ParameterCheck;
@@ -14,6 +15,7 @@ import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.QueueWorkWish;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.QueueRange;
+import io.github.backstop.console.jmx.NoSuchPortException;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.web.ApiAnswer;
 import io.github.backstop.port.text.SafeText;
@@ -60,7 +62,7 @@ public class QueueWorkResource {
     @Path(ConsoleApi.PORT + "/queue-work")
     @Operation(summary = "Browse, export, import, copy, move or delete messages of any queue.",
             description = "An export is streamed. With format=json, browse answers with messages (an array of "
-                    + "BrowsedMessage), queue and count.")
+                    + "BrowsedMessage), queue and count, beside the text in message.")
     @RequestBody(description = "For import, an exported file.", required = false,
             content = @Content(mediaType = MediaType.TEXT_PLAIN, schema = @Schema(type = SchemaType.STRING)))
     @APIResponseSchema(value = Message.class, responseCode = "200", responseDescription = "OK")
@@ -73,7 +75,7 @@ public class QueueWorkResource {
             return Response.ok(audit.runConfidential(
                     operator -> letters.workOn(port, parameters.withInput(input), operator))).build();
         }
-        StreamingOutput answer = out -> audit.run(operator -> stream(port, parameters, out) + " messages");
+        StreamingOutput answer = out -> audit.run(operator -> stream(port, parameters, operator, out) + " messages");
         return Response.ok(new MarkedStream(answer),
                 parameters.verb().equals("export") ? AnswerWriter.type(request) : AnswerWriter.JSON).build();
     }
@@ -87,12 +89,12 @@ public class QueueWorkResource {
                 StandardCharsets.UTF_8);
     }
 
-    private int stream(String port, QueueWorkParameters parameters, OutputStream out) {
+    private int stream(String port, QueueWorkParameters parameters, String operator, OutputStream out) {
         QueueWorkWish work = parameters.withInput("");
         try {
             QueueRange range = new QueueRange(port, work.queue(), work.messageId(), work.most());
             return work.verb().equals("export") ? export(range, parameters.format(), out)
-                    : browse(range, work.body(), out);
+                    : browse(range, work, operator, out);
         } catch (IllegalArgumentException | IOException refused) {
             throw new PortRefusedException(refused);
         }
@@ -112,11 +114,22 @@ public class QueueWorkResource {
         return count;
     }
 
-    private int browse(QueueRange range, int bodyBytes, OutputStream out) {
+    private int browse(QueueRange range, QueueWorkWish work, String operator, OutputStream out) {
         PrefixedOutput answer = new PrefixedOutput(out, "{\"messages\":[");
-        int count = contents.browseQueue(range, bodyBytes, message -> answer.print((answer.isStarted() ? "," : "")
+        int count = contents.browseQueue(range, work.body(), message -> answer.print((answer.isStarted() ? "," : "")
                 + SafeText.line(RecordJson.object(BrowsedMessage.of(message)))), ConsoleApi.requester(request));
-        answer.print("],\"queue\":" + RecordJson.JSON.createValue(range.queue()) + ",\"count\":" + count + "}\n");
+        answer.print("],\"queue\":" + RecordJson.JSON.createValue(range.queue()) + ",\"count\":" + count
+                + ",\"message\":" + SafeText.line(RecordJson.JSON.createValue(listing(range.port(), work, operator)))
+                + "}\n");
         return count;
+    }
+
+    /** The text has a size limit and the objects have none, so a refusal of the text must not spoil the answer. */
+    private String listing(String port, QueueWorkWish work, String operator) {
+        try {
+            return letters.workOn(port, work, operator);
+        } catch (PortRefusedException | NoSuchPortException refused) {
+            return ErrorMapper.describe(refused);
+        }
     }
 }

@@ -11,16 +11,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Queue depths and ages. A queue that several ports share has one series, so that sums are right. */
+/** Queue depths and ages. Each port has its own series, and each queue has one more that can be summed. */
 final class QueueMetrics {
 
     private record Use(String port, QueueSignal queue) {
 
         boolean isInput() {
             return queue.place().equals("INPUT");
+        }
+
+        boolean hasAge() {
+            return queue.oldest() != null || queue.depth() == 0;
         }
 
         /** An adapter that does not name the queue manager gives no evidence that two queues are the same. */
@@ -53,24 +56,38 @@ final class QueueMetrics {
     }
 
     void write() {
+        List<Use> failed = uses.stream().filter(use -> !use.isInput()).toList();
+        List<Use> inputs = uses.stream().filter(Use::isInput).toList();
         write("backstop_queue_depth_messages", "backstop_queue_oldest_message_age_seconds",
-                "a backout or dead-letter queue", use -> !use.isInput());
+                "a port's backout or dead-letter queue", failed, failed);
+        write("backstop_distinct_queue_depth_messages", "backstop_distinct_queue_oldest_message_age_seconds",
+                "a backout or dead-letter queue, however many ports share it", distinct(failed), failed);
         write("backstop_input_queue_depth_messages", "backstop_input_queue_oldest_message_age_seconds",
-                "an input queue", Use::isInput);
+                "an input queue", distinct(inputs), inputs);
         metrics.gauge("backstop_port_queue", "", "1 for each watched queue that the port uses, shared or not.");
         uses.forEach(use -> metrics.sample(use.labels(), 1));
     }
 
-    private void write(String depthName, String ageName, String kind, Predicate<Use> wanted) {
-        Collection<List<Use>> queues = uses.stream().filter(wanted)
-                .collect(Collectors.groupingBy(Use::identity, LinkedHashMap::new, Collectors.toList())).values();
-        metrics.gauge(depthName, "messages", "Depth of " + kind + " at the last poll.");
-        queues.forEach(same -> metrics.sample(same.get(0).labels(), same.get(0).queue().depth()));
+    /** The first use of each queue. */
+    private static Collection<Use> distinct(List<Use> all) {
+        return all.stream().collect(Collectors.toMap(Use::identity, use -> use, (first, later) -> first,
+                LinkedHashMap::new)).values();
+    }
+
+    /** A port that may not browse its queue gets the age from one of {@code all} that shares the queue and may. */
+    private void write(String depthName, String ageName, String kind, Collection<Use> written, List<Use> all) {
+        metrics.gauge(depthName, "messages", "Depth of " + kind + ", at the last poll.");
+        written.forEach(use -> metrics.sample(use.labels(), use.queue().depth()));
         metrics.gauge(ageName, "seconds", "Age of the oldest message seen on " + kind
                 + "; 0 if it is empty. Absent without browse authority.");
-        queues.forEach(same -> same.stream().map(Use::queue)
-                .filter(queue -> queue.oldest() != null || queue.depth() == 0).findFirst()
-                .ifPresent(queue -> metrics.sample(same.get(0).labels(), age(queue))));
+        Map<List<String>, Use> browsed = all.stream().filter(Use::hasAge)
+                .collect(Collectors.toMap(Use::identity, use -> use, (first, later) -> first));
+        for (Use use : written) {
+            Use source = use.hasAge() ? use : browsed.get(use.identity());
+            if (source != null) {
+                metrics.sample(use.labels(), age(source.queue()));
+            }
+        }
     }
 
     private long age(QueueSignal queue) {

@@ -10,30 +10,17 @@ import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.JerseyApi;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.servlet.http.HttpServletRequest;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
-import java.lang.reflect.Proxy;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
-import org.glassfish.jersey.internal.MapPropertiesDelegate;
 import org.glassfish.jersey.internal.inject.AbstractBinder;
-import org.glassfish.jersey.server.ApplicationHandler;
-import org.glassfish.jersey.server.ContainerRequest;
-import org.glassfish.jersey.server.ContainerResponse;
-import org.glassfish.jersey.server.ResourceConfig;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -46,15 +33,12 @@ final class ApiRuntime implements BeforeAllCallback, BeforeEachCallback, AfterAl
     MBeanServer server;
     FakeFailures failures;
     Journal journal;
-    private ApplicationHandler jersey;
-    private HttpServletRequest current;
+    private JerseyApi jersey;
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
         journal = Journal.inDirectory(Files.createTempDirectory(Path.of("target"), "journal"), journalServer);
-        ConsoleApi api = new ConsoleApi();
-        jersey = new ApplicationHandler(new ResourceConfig(api.getClasses()).addProperties(api.getProperties())
-                .register(new Services()));
+        jersey = new JerseyApi(new Services());
         await().atMost(Duration.ofMinutes(1)).until(() -> journal.status().available());
     }
 
@@ -79,26 +63,7 @@ final class ApiRuntime implements BeforeAllCallback, BeforeEachCallback, AfterAl
     }
 
     Http send(Http http) {
-        current = http.request();
-        String path = Objects.toString(current.getPathInfo(), "/");
-        String query = current.getQueryString() == null ? ""
-                : (path.contains("?") ? "&" : "?") + current.getQueryString();
-        ContainerRequest request = new ContainerRequest(URI.create("/api/"), URI.create("/api" + path + query),
-                current.getMethod(), null, new MapPropertiesDelegate(), jersey.getConfiguration());
-        Stream.of("Accept", "Content-Type").filter(name -> current.getHeader(name) != null)
-                .forEach(name -> request.header(name, current.getHeader(name)));
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        try {
-            request.setEntityStream(current.getInputStream());
-            ContainerResponse response = jersey.apply(request, body).get();
-            http.status = response.getStatus();
-            response.getHeaders().keySet().forEach(name -> http.answered.put(name,
-                    URLDecoder.decode(response.getHeaderString(name), StandardCharsets.UTF_8)));
-        } catch (IOException | InterruptedException | ExecutionException failure) {
-            throw new AssertionError(failure);
-        }
-        http.body.write(body.toString(StandardCharsets.UTF_8));
-        return http;
+        return jersey.send(http);
     }
 
     static JsonObject json(Http http) {
@@ -114,11 +79,6 @@ final class ApiRuntime implements BeforeAllCallback, BeforeEachCallback, AfterAl
             bindFactory(() -> failures.as(FailedMessages.class)).to(FailedMessages.class);
             bindFactory(() -> failures.as(MessageContents.class)).to(MessageContents.class);
             bindFactory(() -> failures.as(BulkJobs.class)).to(BulkJobs.class);
-            bind((HttpServletRequest) Proxy.newProxyInstance(getClass().getClassLoader(),
-                    new Class<?>[] {HttpServletRequest.class},
-                    (self, method, arguments) -> method.getDeclaringClass() == Object.class
-                            ? method.invoke(this, arguments) : method.invoke(current, arguments)))
-                    .to(HttpServletRequest.class);
         }
     }
 }

@@ -72,11 +72,25 @@ class DeadLetterApiTest {
     }
 
     @Test
-    void browseGivesObjectsOnRequest() {
+    void browseGivesObjectsOnRequest() throws Exception {
+        new FakeDeadLetters().in(API.server, "LP");
+
         JsonObject listing = ApiRuntime.json(API.send("POST /ports/LP/queue-work?verb=browse&queue=Q&format=json"));
 
         assertThat(listing.getJsonArray("messages").getValuesAs(JsonObject.class))
                 .extracting(message -> message.getString("body")).containsExactly("Hi", "Hi");
+        assertThat(listing.getString("message")).isEqualTo("x".repeat(5000));
+    }
+
+    @Test
+    void theObjectsOfABrowseArriveEvenIfItsTextIsRefused() throws Exception {
+        new FakeDeadLetters().in(API.server, "LP").refusal =
+                new IllegalStateException("there is more than can be shown here");
+
+        JsonObject listing = ApiRuntime.json(API.send("POST /ports/LP/queue-work?verb=browse&queue=Q&format=json"));
+
+        assertThat(listing.getJsonArray("messages")).hasSize(2);
+        assertThat(listing.getString("message")).isEqualTo("there is more than can be shown here");
     }
 
     @ParameterizedTest

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertRulesTest {
 
     private static final Path RULES = Path.of("../tools/distribution/src/dist/setup/prometheus/backstop-rules.yml");
+    private static final Path RELEASED_RULES = Path.of("src/test/resources/prometheus/rules-1ec70a2e.yml");
     private static final Set<String> REQUESTED = Set.of("OPERATOR", "INITIAL_STATE", "CLOSED");
     private static final List<String> CAUSES =
             Stream.concat(Stream.of(StoppedBy.values()).map(StoppedBy::name), Stream.of("ADAPTER_STOPPED")).toList();
@@ -71,6 +72,24 @@ class AlertRulesTest {
                 Stream.of("PortReconnecting", "PortPaused", "PortStalled", "BackoutQueueGrowing",
                         "DeadLetterQueueGrowing", "TransactionInDoubt", "JournalLosingEntries", "JournalUnavailable"))
                 .forEach(alert -> test.append("    - {labels: '{alertname=\"Backstop" + alert + "\"}', value: 1}\n"));
+
+        promtool("", "test", "rules", Files.writeString(directory.resolve("test.yml"), test).toString());
+    }
+
+    /** The rules of 1ec70a2e read the series of each port, and expect one alert for a queue. */
+    @Test
+    void theReleasedRulesFireOnceForASharedQueue() throws Exception {
+        Map<String, String> before = samples(scrape(false));
+        StringBuilder test = new StringBuilder("rule_files: ['" + RELEASED_RULES.toAbsolutePath() + "']\n"
+                + "tests:\n- interval: 1m\n  input_series:\n");
+        samples(scrape(true)).forEach((series, value) -> test.append(
+                "  - {series: '%s', values: %s %s}\n".formatted(series, before.getOrDefault(series, "_"), value)));
+        test.append("""
+                  promql_expr_test:
+                  - expr: count by (queue) (ALERTS{alertname=~".*QueueGrowing"})
+                    eval_time: 1m
+                    exp_samples: [{labels: '{queue="B"}', value: 1}, {labels: '{queue="D"}', value: 1}]
+                """);
 
         promtool("", "test", "rules", Files.writeString(directory.resolve("test.yml"), test).toString());
     }

@@ -33,10 +33,23 @@ class IncidentSignalsTest {
         WatchedPort.register(server, "a", sample("DEAD_LETTER", "D", 500));
         WatchedPort.register(server, "c", new WatchedPort.Sample("DEAD_LETTER", "D", "D", "QM1", "QM1_b", 7, ""));
 
-        assertThat(series("backstop_queue_depth_messages")).containsExactly(
+        assertThat(series("backstop_distinct_queue_depth_messages")).containsExactly(
                 "{port=a,place=dead_letter,queue=D,queue_manager=QM1} 500",
                 "{port=c,place=dead_letter,queue=D,queue_manager=QM1} 7");
         assertThat(series("backstop_port_queue")).hasSize(3);
+    }
+
+    @Test
+    void eachPortHasItsOwnSeriesOfASharedQueueWithAnAgeIfAnyOfThemMayBrowse() throws Exception {
+        WatchedPort.register(server, "a", new WatchedPort.Sample("DEAD_LETTER", "D", "D", "QM1", "QM1_a", 4, ""));
+        WatchedPort.register(server, "b", sample("DEAD_LETTER", "D", 4));
+
+        assertThat(series("backstop_queue_depth_messages")).containsExactly(
+                "{port=a,place=dead_letter,queue=D,queue_manager=QM1} 4",
+                "{port=b,place=dead_letter,queue=D,queue_manager=QM1} 4");
+        assertThat(series("backstop_queue_oldest_message_age_seconds")).hasSize(2).allMatch(age -> age.endsWith(" 90"));
+        assertThat(series("backstop_distinct_queue_oldest_message_age_seconds"))
+                .containsExactly("{port=a,place=dead_letter,queue=D,queue_manager=QM1} 90");
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 
 /** Metrics as a scraper gets them. */
-final class Scrapes {
+public final class Scrapes {
 
     static final JournalStatus HEALTHY_JOURNAL = new JournalStatus(true, true, "file", "", 0, 0);
 
@@ -20,7 +20,7 @@ final class Scrapes {
         return metrics.toString();
     }
 
-    static String accepting(String accept, Ports ports, JournalStatus journal) throws IOException {
+    public static String accepting(String accept, Ports ports, JournalStatus journal) throws IOException {
         Http http = Http.get("/metrics", null).header("Accept", accept);
         new MetricsServlet(ports, () -> journal).doGet(http.request(), http.response());
         return http.body.toString();

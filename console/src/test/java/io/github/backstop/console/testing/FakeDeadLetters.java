@@ -91,6 +91,9 @@ public final class FakeDeadLetters implements DeadLetterQueueMXBean {
     public String workOn(String verb, String queue, String target, String messageId, int most, int body, String input,
             String operator) {
         asked.add(String.join(",", verb, queue, target, messageId, "" + most, "" + body, input));
+        if (refusal != null) {
+            throw refusal;
+        }
         return "x".repeat(5000);
     }
 

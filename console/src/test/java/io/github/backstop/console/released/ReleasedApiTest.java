@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replays what each release was asked and answered. The README beside the recordings describes them. */
+class ReleasedApiTest {
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"acf054e", "1ec70a2e"})
+    void aReleasedProgramGetsTheAnswersThatItGotFromItsOwnConsole(String release) throws Exception {
+        List<String> differences = new ArrayList<>();
+        try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);
+                Operator operator = new Operator(console, directory)) {
+            for (Step step : recording(release)) {
+                for (Exchange exchange : step.exchanges()) {
+                    lost(exchange.answer(), operator.send(exchange.request()))
+                            .forEach(lost -> differences.add(step.line() + ": " + lost));
+                }
+            }
+        }
+        assertThat(differences).containsExactlyElementsOf(conflicts(release, "request"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"acf054e", "1ec70a2e"})
+    void aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(String release) throws Exception {
+        List<String> differences = new ArrayList<>();
+        try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);
+                Operator operator = new Operator(console, directory)) {
+            for (Step step : recording(release)) {
+                Step now = operator.take(step.line());
+                (now.exit() == step.exit() ? Shape.lost(step.output(), now.output())
+                        : List.of("exit code " + step.exit() + " is now " + now.exit()))
+                        .forEach(lost -> differences.add(step.line() + ": " + lost));
+            }
+        }
+        assertThat(differences).containsExactlyElementsOf(conflicts(release, "command"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"a":[{"b":1}]}       | {"a":[{"b":2,"c":3}]}         | {"a":[{"b":"1"}]}     | field .a[].b [NUMBER]
+            id  size              | id  size  origin              | id  origin  size      | column 2 size
+            state: STARTED        | state: STOPPED                | status: STARTED       | line state
+            backstop_x{p="a"} 1   | backstop_x{p="a",q="b"} 2     | backstop_x{p="b"} 1   | series backstop_x [p="a"]
+            """)
+    void anAdditionPassesAndALossIsNamed(String recorded, String extended, String broken, String lost) {
+        assertThat(Shape.lost(recorded, extended)).isEmpty();
+        assertThat(Shape.lost(recorded, broken)).containsExactly(lost);
+    }
+
+    private static List<String> lost(Exchange.Answer recorded, Exchange.Answer now) {
+        if (now.status() != recorded.status()) {
+            return List.of("status " + recorded.status() + " is now " + now.status());
+        }
+        return Stream.concat(recorded.headers().keySet().stream().filter(name -> !now.headers().containsKey(name))
+                .map(name -> "header " + name), Shape.lost(recorded.body(), now.body()).stream()).toList();
+    }
+
+    private static List<Step> recording(String release) throws IOException {
+        List<Step> steps = lines(release + ".jsonl")
+                .map(line -> Step.of(Json.createReader(new StringReader(line)).readObject())).toList();
+        assertThat(steps).isNotEmpty();
+        return steps;
+    }
+
+    private static List<String> conflicts(String release, String kind) throws IOException {
+        String prefix = release + " " + kind + " ";
+        return lines("conflicts.txt").filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length())).toList();
+    }
+
+    private static Stream<String> lines(String resource) throws IOException {
+        try (InputStream in = ReleasedApiTest.class.getResourceAsStream(resource)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines();
+        }
+    }
+}
