@@ -69,7 +69,8 @@ class DoctorTest {
 
             assertThat(run.exitCode()).as(run.toString()).isZero();
             assertThat(run.out().lines().filter(line -> line.contains("after 2 XA rollbacks"))).hasSize(6);
-            assertThat(run.out()).contains("OK      direct receive");
+            assertThat(run.out()).contains("OK      direct receive", "rolls back with its connection", "PASS    Cut")
+                    .doesNotContain("FAIL", "UNTRIED");
             assertThat(List.of("IN", "BOQ", "DLQ")).allMatch(name -> mq.queue(name).depth() == 0);
         }
     }

@@ -6,14 +6,14 @@ import com.ibm.mq.MQQueueManager;
 import io.github.backstop.cli.ExitCode;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.MqConnectionOptions;
+import io.github.backstop.port.text.SafeText;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.json.JSONObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,9 +45,8 @@ public final class DoctorCommand implements Callable<Integer> {
             description = "The maximumRetries of those ports, to compare with BOTHRESH. Default: 0.")
     private Integer maximumRetries;
 
-    @Option(names = "--scratch", split = ",", paramLabel = "INPUT,BACKOUT", hideParamSyntax = true,
-            description = "Two empty queues that no application uses. Plays the poison scenarios on them.")
-    private List<String> scratch;
+    @Mixin
+    private ScratchOptions scratch;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -59,12 +58,18 @@ public final class DoctorCommand implements Callable<Integer> {
         Mqsc mqsc = new Mqsc(features.grantee(properties.getOrDefault("userName", "")),
                 properties.containsKey("ccdtURL") ? "<channel in the table>"
                         : properties.getOrDefault("channel", "SYSTEM.DEF.SVRCONN"));
+        Acceptance acceptance = new Acceptance(scratch, this::report);
+        SupportReport support = new SupportReport(properties);
         int exitCode;
         try {
             MQQueueManager manager = connector.baseConnection();
             try {
                 report(Finding.ok("connection", connector.toString()));
-                check(manager, properties, mqsc);
+                AuthorityChecks authorities = check(manager, properties, mqsc);
+                if (scratch.isRequested()) {
+                    support.describe(manager);
+                    acceptance.run(manager, properties, authorities);
+                }
             } finally {
                 manager.disconnect();
             }
@@ -73,24 +78,41 @@ public final class DoctorCommand implements Callable<Integer> {
             report(ConnectionChecks.failure(connector.toString(), failure, mqsc));
             exitCode = MqConnectionOptions.exitCode(failure);
         }
-        if (!json && findings.stream().flatMap(finding -> finding.mqsc().stream())
-                .anyMatch(command -> command.startsWith("SET AUTHREC"))) {
-            AuthorityChecks.ADVICE.lines().forEach(spec.commandLine().getOut()::println);
+        List<Verdict> verdicts = acceptance.results().isEmpty() ? List.of() : Verdict.of(acceptance.results());
+        if (scratch.report().isPresent()) {
+            support.write(scratch.report().get(), acceptance.results());
         }
-        spec.commandLine().getOut().println(json
-                ? new JSONObject().put("findings", findings.stream().map(Finding::toJson).toList()).toString()
-                : "Errors: " + count(Finding.Status.ERROR) + ", warnings: " + count(Finding.Status.WARNING));
+        if (json) {
+            spec.commandLine().getOut().println(new JSONObject()
+                    .put("findings", findings.stream().map(Finding::toJson).toList())
+                    .put("verdicts", verdicts.stream().map(Verdict::toJson).toList()));
+        } else {
+            summarize(spec.commandLine().getOut(), verdicts);
+        }
         return exitCode;
     }
 
-    private Map<String, String> validated() {
-        if (scratch != null && (scratch.size() != 2 || scratch.get(0).equals(scratch.get(1)))) {
-            throw new ParameterException(spec.commandLine(), "--scratch needs two different queues: INPUT,BACKOUT");
+    private void summarize(PrintWriter out, List<Verdict> verdicts) {
+        if (findings.stream().flatMap(finding -> finding.mqsc().stream())
+                .anyMatch(command -> command.startsWith("SET AUTHREC"))) {
+            AuthorityChecks.ADVICE.lines().forEach(out::println);
         }
+        if (!verdicts.isEmpty()) {
+            out.println();
+            out.println("Verdict by feature. Topics and the dead-letter queue are not tried.");
+            verdicts.forEach(verdict -> verdict.print(out));
+            out.println(scratch.report().map(file -> SafeText.line("The report is in " + file + "."))
+                    .orElse("Add --report FILE for a report without secrets that you can send us."));
+        }
+        out.println("Errors: " + count(Finding.Status.ERROR) + ", warnings: " + count(Finding.Status.WARNING));
+    }
+
+    private Map<String, String> validated() {
         if (maximumRetries != null && (queues.isEmpty() || maximumRetries < -1)) {
             throw new ParameterException(spec.commandLine(), "--maximum-retries needs a QUEUE, and -1 or more");
         }
         try {
+            scratch.validate();
             features.validate(!queues.isEmpty());
             return connection.properties(System.getenv());
         } catch (IllegalArgumentException invalid) {
@@ -98,23 +120,13 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private void check(MQQueueManager manager, Map<String, String> properties, Mqsc mqsc)
-            throws MQException, IOException, InterruptedException {
+    private AuthorityChecks check(MQQueueManager manager, Map<String, String> properties, Mqsc mqsc)
+            throws MQException {
         report(ConnectionChecks.tls(properties, mqsc));
         AuthorityChecks authorities = new AuthorityChecks(manager, mqsc.grantee(), features, this::report);
         new QueueChecks(manager, mqsc, authorities, this::report).run(queues, Optional.ofNullable(maximumRetries));
         authorities.checkNamedObjects();
-        if (scratch != null) {
-            // the port logs each staged failure, which would bury the findings
-            Logger log = Logger.getLogger("io.github.backstop");
-            Level level = log.getLevel();
-            log.setLevel(Level.SEVERE);
-            try {
-                new PoisonScenarios(manager, properties, scratch.get(0), scratch.get(1)).run(authorities, this::report);
-            } finally {
-                log.setLevel(level);
-            }
-        }
+        return authorities;
     }
 
     private void report(Finding finding) {

@@ -11,31 +11,36 @@ import com.ibm.mq.constants.CMQC;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.UUID;
 
-/** The messages of one scenario. They share a random correlation id, and only they are ever removed. */
+/** Doctor's own messages. They share a correlation id, and only they are ever removed. */
 final class ScratchMessages {
     /** Ten minutes, in tenths of a second: an interrupted run leaves nothing behind for long. */
     private static final int EXPIRY = 6000;
+    private static final int INPUT = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_NO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING;
+    private static final String TAG = "backstop doctor --scratch".substring(0, CMQC.MQ_CORREL_ID_LENGTH);
+
+    static final String POISON = "backstop doctor poison";
+    static final String GOOD = "backstop doctor good";
+    /** Selects doctor's messages. */
+    static final String SELECTOR = "JMSCorrelationID = 'ID:"
+            + HexFormat.of().formatHex(TAG.getBytes(StandardCharsets.US_ASCII)) + "'";
 
     private final MQQueueManager manager;
-    private final String tag = UUID.randomUUID().toString().substring(0, CMQC.MQ_CORREL_ID_LENGTH);
 
     ScratchMessages(MQQueueManager manager) {
         this.manager = manager;
     }
 
-    String poison() {
-        return "backstop doctor poison " + tag;
+    /** Returns the message as it was put, with its id and context. */
+    MQMessage put(String queue, String body) throws MQException, IOException {
+        return put(queue, body, CMQC.MQMI_NONE);
     }
 
-    String good() {
-        return "backstop doctor good " + tag;
-    }
-
-    void put(String queue, String body) throws MQException, IOException {
+    MQMessage put(String queue, String body, byte[] messageId) throws MQException, IOException {
         MQMessage message = tagged();
+        message.messageId = messageId.clone();
         message.format = CMQC.MQFMT_STRING;
         message.persistence = CMQC.MQPER_PERSISTENT;
         message.expiry = EXPIRY;
@@ -43,34 +48,63 @@ final class ScratchMessages {
         MQPutMessageOptions options = new MQPutMessageOptions();
         options.options = CMQC.MQPMO_NO_SYNCPOINT | CMQC.MQPMO_SYNC_RESPONSE | CMQC.MQPMO_FAIL_IF_QUIESCING;
         manager.put(queue, message, options);
+        return message;
+    }
+
+    /** Gets the first message and backs it out. */
+    void backOut(String name) throws MQException {
+        MQQueue queue = manager.accessQueue(name, INPUT);
+        try {
+            queue.get(tagged(), ownMessages(CMQC.MQGMO_SYNCPOINT));
+        } finally {
+            manager.backout();
+            queue.close();
+        }
+    }
+
+    /** Returns the messages that are not locked, in queue order. */
+    List<MQMessage> browse(String name) throws MQException {
+        return getAll(name, CMQC.MQOO_BROWSE | CMQC.MQOO_NO_READ_AHEAD, CMQC.MQGMO_BROWSE_NEXT);
     }
 
     /** Returns the bodies in queue order. */
     List<String> remove(String name) throws MQException, IOException {
         List<String> bodies = new ArrayList<>();
-        MQQueue queue = manager.accessQueue(name, CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_FAIL_IF_QUIESCING);
+        for (MQMessage message : getAll(name, INPUT, CMQC.MQGMO_NO_SYNCPOINT)) {
+            bodies.add(message.readStringOfByteLength(message.getDataLength()));
+        }
+        return bodies;
+    }
+
+    private List<MQMessage> getAll(String name, int openOptions, int getOptions) throws MQException {
+        List<MQMessage> messages = new ArrayList<>();
+        MQQueue queue = manager.accessQueue(name, openOptions);
         try {
             while (true) {
                 MQMessage message = tagged();
-                MQGetMessageOptions options = new MQGetMessageOptions();
-                options.options = CMQC.MQGMO_NO_SYNCPOINT | CMQC.MQGMO_NO_PROPERTIES;
-                options.matchOptions = CMQC.MQMO_MATCH_CORREL_ID;
-                queue.get(message, options);
-                bodies.add(message.readStringOfByteLength(message.getDataLength()));
+                queue.get(message, ownMessages(getOptions));
+                messages.add(message);
             }
         } catch (MQException failure) {
             if (failure.getReason() != CMQC.MQRC_NO_MSG_AVAILABLE) {
                 throw failure;
             }
-            return bodies;
+            return messages;
         } finally {
             queue.close();
         }
     }
 
-    private MQMessage tagged() {
+    private static MQGetMessageOptions ownMessages(int getOptions) {
+        MQGetMessageOptions options = new MQGetMessageOptions();
+        options.options = getOptions | CMQC.MQGMO_NO_PROPERTIES;
+        options.matchOptions = CMQC.MQMO_MATCH_CORREL_ID;
+        return options;
+    }
+
+    private static MQMessage tagged() {
         MQMessage message = new MQMessage();
-        message.correlationId = tag.getBytes(StandardCharsets.US_ASCII);
+        message.correlationId = TAG.getBytes(StandardCharsets.US_ASCII);
         return message;
     }
 }

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.ra.mq.MqFailure;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Map;
+import javax.transaction.xa.XAException;
+
+/** The behaviours that Backstop relies on and that only a real queue manager can confirm, in the order they are tried. */
+enum Probe {
+    QMID(ProbedFeature.IDENTITY, "QMID", InquiryProbes::identifier),
+    DEFAULT_STOP(ProbedFeature.IBM_CONSUMER, "default port", PoisonScenarios.stop(Map.of())),
+    DEFAULT_MOVE(ProbedFeature.IBM_CONSUMER, "default port", PoisonScenarios.move(Map.of())),
+    BACKSTOP_STOP(ProbedFeature.BACKSTOP_CONSUMER, "engine=BACKSTOP",
+            PoisonScenarios.stop(Map.of("engine", "BACKSTOP"))),
+    BACKSTOP_MOVE(ProbedFeature.BACKSTOP_CONSUMER, "engine=BACKSTOP",
+            PoisonScenarios.move(Map.of("engine", "BACKSTOP"))),
+    NON_ASF_STOP(ProbedFeature.NON_ASF_CONSUMER, "non-ASF port", PoisonScenarios.stop(Map.of("nonASFTimeout", "500"))),
+    NON_ASF_MOVE(ProbedFeature.NON_ASF_CONSUMER, "non-ASF port", PoisonScenarios.move(Map.of("nonASFTimeout", "500"))),
+    NEW_MESSAGES(ProbedFeature.DIRECT_RECEIVE, "direct receive", SelectorProbes::newMessages),
+    COUNT_SELECTOR(ProbedFeature.REDELIVERY_DELAY, "backout count selector", SelectorProbes::byCount),
+    TOKENS(ProbedFeature.BACKSTOP_CONSUMER, "message tokens", BrowseProbes::tokens),
+    MARKS(ProbedFeature.BACKSTOP_CONSUMER, "browse marks", BrowseProbes::marks),
+    UNMARK(ProbedFeature.REDELIVERY_DELAY, "unmarking", BrowseProbes::unmark),
+    INQUIRY(ProbedFeature.MOVES, "inquiry", InquiryProbes::backoutRule),
+    CONTEXT(ProbedFeature.MOVES, "message context", MoveProbes::keepsContext),
+    ATOMIC_MOVE(ProbedFeature.MOVES, "atomic move", MoveProbes::isAtomic),
+    PUT_BACK(ProbedFeature.PUT_BACK, "put back", MoveProbes::resetsCount),
+    TWO_PHASE_COMMIT(ProbedFeature.TWO_PHASE_COMMIT, "two-phase commit", TransactionProbes::twoPhaseCommit),
+    RECOVERY(ProbedFeature.TWO_PHASE_COMMIT, "recovery", TransactionProbes::recovery),
+    CUT_DURING_DELIVERY(ProbedFeature.CUT_CONNECTION, "cut during delivery", TransactionProbes::cutDuringDelivery),
+    CUT_AFTER_END(ProbedFeature.CUT_CONNECTION, "cut after xa_end", TransactionProbes::cutAfterEnd);
+
+    private final ProbedFeature feature;
+    private final String subject;
+    @SuppressWarnings("ImmutableEnumChecker") // the checks hold no state
+    private final Check check;
+
+    /** Starts on empty queues, and returns what it has confirmed. */
+    interface Check {
+        String run(Scratch scratch)
+                throws MQException, JMSException, XAException, IOException, InterruptedException, ProbeFailure;
+    }
+
+    Probe(ProbedFeature feature, String subject, Check check) {
+        this.feature = feature;
+        this.subject = subject;
+        this.check = check;
+    }
+
+    ProbedFeature feature() {
+        return feature;
+    }
+
+    /** Returns its name on the command line. */
+    String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    Finding run(Scratch scratch) throws InterruptedException {
+        try {
+            return Finding.ok(subject, check.run(scratch));
+        } catch (MQException | JMSException | XAException | IOException | ProbeFailure | RuntimeException e) {
+            String text = describe(e) + " (probe " + id() + "); " + feature.avoidance();
+            // a warning, because scripts rely on exit code 0 where only direct receive fails
+            return feature == ProbedFeature.DIRECT_RECEIVE ? Finding.warning(subject, text)
+                    : Finding.error(subject, text);
+        }
+    }
+
+    static String describe(Exception failure) {
+        if (failure instanceof ProbeFailure) {
+            return failure.getMessage();
+        }
+        String text = MqFailure.of(failure).text();
+        return failure instanceof XAException xa ? "XA error " + xa.errorCode + ": " + text : text;
+    }
+}

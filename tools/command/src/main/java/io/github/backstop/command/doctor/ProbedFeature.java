@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+/** A feature that gets a verdict, and what avoids it on a queue manager where its probes fail. */
+enum ProbedFeature {
+    IDENTITY("Finding the same queue manager again", "no setting avoids this; do not go live"),
+    IBM_CONSUMER("Ports with IBM's consumer (the default)", "set nonASFTimeout=5000, or engine=BACKSTOP"),
+    BACKSTOP_CONSUMER("Ports with Backstop's consumer", "set engine=IBM"),
+    NON_ASF_CONSUMER("Ports with the non-ASF consumer", "set nonASFTimeout=0"),
+    DIRECT_RECEIVE("Direct receive", "set directReceive=false, and use nonASFTimeout on ports that need throughput"),
+    REDELIVERY_DELAY("Redelivery delays", "set redeliveryDelay=0"),
+    MOVES("Moves by the port and by operators", "set engine=IBM, and move messages with IBM's tools"),
+    PUT_BACK("Skip, resend and outage detection", "set outageDetection=false, and do not skip or resend"),
+    TWO_PHASE_COMMIT("Two-phase commit and recovery", "set the bean's transaction attribute to NOT_SUPPORTED, and make "
+            + "it tolerate a repeated message"),
+    CUT_CONNECTION("Cut connections", "set the bean's transaction attribute to NOT_SUPPORTED if only cut-after-end "
+            + "fails; otherwise lower the channel's HBINT");
+
+    private final String label;
+    private final String avoidance;
+
+    ProbedFeature(String label, String avoidance) {
+        this.label = label;
+        this.avoidance = avoidance;
+    }
+
+    String label() {
+        return label;
+    }
+
+    String avoidance() {
+        return avoidance;
+    }
+}

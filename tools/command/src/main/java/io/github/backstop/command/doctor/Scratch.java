@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.MqConnector;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a probe works with: two empty queues, and connections to the queue manager that holds them.
+ *
+ * @param properties those of the connection; may contain secrets
+ * @param timeout    how long a probe waits for something that should happen
+ */
+record Scratch(MQQueueManager manager, String queueManagerId, Map<String, String> properties, String input,
+        String backout, Duration timeout) {
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    interface Condition {
+        boolean holds() throws MQException;
+    }
+
+    ScratchMessages messages() {
+        return new ScratchMessages(manager);
+    }
+
+    MqConnector connector() {
+        return new MqConnector(properties);
+    }
+
+    /** Returns the backout counts of the messages that can be got from the input queue. */
+    List<Integer> available() throws MQException {
+        return messages().browse(input).stream().map(message -> message.backoutCount).toList();
+    }
+
+    /** Returns whether the condition came to hold in time. */
+    static boolean await(Duration limit, Condition condition) throws MQException, InterruptedException {
+        long start = System.nanoTime();
+        while (!condition.holds()) {
+            if (System.nanoTime() - start >= limit.toNanos()) {
+                return false;
+            }
+            Thread.sleep(POLL.toMillis());
+        }
+        return true;
+    }
+
+    @Override
+    public String toString() {
+        return input + "," + backout;
+    }
+}
