@@ -2,6 +2,8 @@
 package io.github.backstop.ejb;
 
 import io.github.backstop.port.event.JournalRecorder;
+import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
@@ -13,6 +15,7 @@ import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Counts the failures of one bean's messages, for all its instances. As the port of a wrapped adapter does: a delivery
@@ -27,7 +30,7 @@ final class BackoutGuard {
 
     private final String bean;
     private final BackoutSettings settings;
-    private final RequeueRule rule;
+    private final PoisonPolicy policy;
     private final FailureHistory history = new FailureHistory();
     private final DeliveryLedger ledger = new DeliveryLedger(LEDGER_CAPACITY);
     private final DeliveryLedger ownCountOnly = DeliveryLedger.ofOwnCountOnly(LEDGER_CAPACITY);
@@ -35,7 +38,7 @@ final class BackoutGuard {
     BackoutGuard(String bean, BackoutSettings settings) {
         this.bean = bean;
         this.settings = settings;
-        rule = new RequeueRule(settings.threshold(), settings.backoutQueue());
+        policy = PoisonPolicy.moving(new RequeueRule(settings.threshold(), settings.backoutQueue()));
     }
 
     /** One delivery that has begun. @param number the first is 1 */
@@ -63,7 +66,7 @@ final class BackoutGuard {
 
     /** Whether the bean must not see the message any more (A5); the delivery then does not count. */
     boolean isPoison(Delivery delivery) {
-        if (!rule.isPoison(delivery.failures())) {
+        if (policy.beforeDelivery(delivery.number, Optional.empty()) instanceof Verdict.Deliver) {
             return false;
         }
         delivery.ledger.undone(delivery.key(), delivery.number);
@@ -109,7 +112,7 @@ final class BackoutGuard {
     }
 
     RequeueRule rule() {
-        return rule;
+        return policy.rule();
     }
 
     /** 1 if the provider has none, as the specification wants it to. */

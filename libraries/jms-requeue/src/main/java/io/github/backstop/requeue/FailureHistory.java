@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.requeue;
 
+import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.FailedMessages;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.state.ServerInstance;
@@ -10,7 +10,18 @@ import java.util.List;
 
 /** The failures of messages that are still on the queue. */
 public final class FailureHistory {
-    private final FailedMessages messages = new FailedMessages();
+    private static final FailureCause UNKNOWN = new FailureCause("unknown", "", "");
+
+    private final FailureRecord messages;
+
+    public FailureHistory() {
+        this(new FailureRecord());
+    }
+
+    /** Creates a view of a port's record. */
+    public FailureHistory(FailureRecord record) {
+        messages = record;
+    }
 
     public void failed(FailedDelivery failure) {
         messages.failed(failure);
@@ -18,13 +29,13 @@ public final class FailureHistory {
 
     /** Returns what the other methods take as the id of a message that may share its id. */
     public String key(String messageId, Fingerprint fingerprint) {
-        return messages.of(messageId, fingerprint).map(message -> message.last().key())
+        return messages.latest(messageId, fingerprint).map(message -> message.last().key())
                 .orElse(fingerprint.key(messageId));
     }
 
-    /** To be read behind what happened to the message; blank if the port has not seen it fail. */
+    /** To be read behind what happened to the message; the cause is unknown if the port has not seen it fail. */
     public String causeText(String messageId) {
-        return messages.of(messageId).map(message -> "; cause: " + message.last().cause().text()).orElse("");
+        return "; cause: " + messages.current(messageId).map(message -> message.last().cause()).orElse(UNKNOWN).text();
     }
 
     /**
@@ -35,12 +46,12 @@ public final class FailureHistory {
      */
     public FailureDetails details(String messageId, int least, String bean) {
         String server = ServerInstance.name(System.getProperties()).orElse("");
-        return messages.of(messageId).map(message -> new FailureDetails(message.last().cause(),
+        return messages.current(messageId).map(message -> new FailureDetails(message.last().cause(),
                         message.last().deliveryCount(), message.times(), bean, server))
-                .orElseGet(() -> new FailureDetails(FailureCause.NONE, least, List.of(), bean, server));
+                .orElseGet(() -> new FailureDetails(UNKNOWN, least, List.of(), bean, server));
     }
 
     public void forget(String messageId) {
-        messages.forget(messageId);
+        messages.left(messageId);
     }
 }

@@ -2,9 +2,14 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.poison.FailureRecord;
+import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortSettings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,6 +22,9 @@ public final class Activation {
     private final ListenerPort port;
     private final PortSettings settings;
     private final boolean recovery;
+    private final boolean trial;
+    /** One for each bean; guarded by the port's lock. */
+    final List<Trial> trials = new ArrayList<>();
     private volatile boolean attempted = true;
     private volatile OptionalInt queueThreshold = OptionalInt.empty();
     /** The problem of each bean that cannot be called, by its name. */
@@ -24,10 +32,35 @@ public final class Activation {
     /** Why a wrapped adapter's broker counts as lost; null while it does not. */
     final AtomicReference<String> brokerProblem = new AtomicReference<>();
 
-    Activation(ListenerPort port, PortSettings settings, boolean recovery) {
+    Activation(ListenerPort port, PortSettings settings, boolean recovery, boolean trial) {
         this.port = port;
         this.settings = settings;
         this.recovery = recovery;
+        this.trial = trial;
+    }
+
+    /** Returns true if the port is paused by an outage, and this life is one attempt to end it. */
+    public boolean isTrial() {
+        return trial;
+    }
+
+    /**
+     * For a delegate that {@linkplain Delegate#choosesMessages chooses messages}. It calls this before its activation
+     * returns, delivers what the trial asks for, and then calls {@link #trialEnded}.
+     *
+     * @return empty if the port has gone on meanwhile
+     */
+    public Optional<Trial> beginTrial() {
+        return port.outages().beginTrial(this);
+    }
+
+    public void trialEnded() {
+        port.outages().trialEnded();
+    }
+
+    /** Returns the port's record of failures, which outlasts this life. */
+    public FailureRecord failures() {
+        return port.outages().record();
     }
 
     /** Returns true if the port is retrying by itself, and false if it was started. */

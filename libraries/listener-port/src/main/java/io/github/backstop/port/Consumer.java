@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import static io.github.backstop.port.EventText.explain;
+
 import io.github.backstop.port.cluster.ClusterMember;
 import io.github.backstop.port.cluster.ClusterUnreachableException;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateMemory;
@@ -48,6 +49,7 @@ final class Consumer {
     private PortScheduler.Timer timer = () -> { };
     private boolean startedOnRequest;
     private final HalfOpenMode halfOpen = new HalfOpenMode();
+    final PortOutages outages;
 
     // touched by the serial work only
     private boolean handleOpen;
@@ -60,6 +62,7 @@ final class Consumer {
         cluster = builder.cluster;
         settingsSource = builder.settings;
         scheduler = builder.scheduler;
+        outages = new PortOutages(guarded, this);
     }
 
     Activation current() {
@@ -95,6 +98,15 @@ final class Consumer {
         return halfOpen.isProbing();
     }
 
+    boolean choosesMessages() {
+        return members.choosesMessages();
+    }
+
+    /** Whether the gate must hold back a second message, as the consumer may not keep to one session. */
+    boolean takesOneAtATime() {
+        return halfOpen.isProbing() || outages.isPaused() && !members.choosesMessages();
+    }
+
     // ---- start
 
     /** The application starts. @param left as what the port begins; null for what was kept, or the initial state */
@@ -114,7 +126,7 @@ final class Consumer {
         return beginAgain(false);
     }
 
-    private CompletableFuture<PortState> beginAgain(boolean obeys) {
+    CompletableFuture<PortState> beginAgain(boolean obeys) {
         return begin(() -> new Begin(settingsSource.get(), null, obeys));
     }
 
@@ -183,8 +195,10 @@ final class Consumer {
             stayStopped(begin.left());
             return null;
         }
-        current = new Activation(port, halfOpen.isProbing() ? begin.settings().withOneSession() : begin.settings(),
-                begin.obeys() && guarded.state().kind() == Kind.RECOVERING);
+        outages.configure(begin.settings());
+        current = new Activation(port, needsOneSession() ? begin.settings().withOneSession() : begin.settings(),
+                begin.obeys() && guarded.state().kind() == Kind.RECOVERING, outages.isPaused());
+        outages.opening(current);
         return current;
     }
 
@@ -205,17 +219,35 @@ final class Consumer {
             closeHandle();
             members.activate(activation);
             handleOpen = true;
-            EngineChoice choice = EngineChoice.of(activation.settings());
-            log.write(PortMessage.ENGINE, name(), choice.engine(), choice.reason(), members.consumer());
+            if (!activation.isTrial()) {
+                EngineChoice choice = EngineChoice.of(activation.settings());
+                log.write(PortMessage.ENGINE, name(), choice.engine(), choice.reason(), members.consumer());
+            }
+            if (activation.settings().outageDetection() && !choosesMessages() && !activation.isRecovery()) {
+                log.write(PortMessage.OUTAGE_DETECTION_LIMITED, name());
+            }
             ifCurrent(activation, () -> {
                 starting = null;
                 started();
-                if (!halfOpen.isProbing() && activation.settings().maximumSessions()
-                        != guarded.settings().maximumSessions()) {
-                    beginAgain(false); // the message that was to decide was faster than this
+                if (activation.isTrial()) {
+                    outages.review();
+                } else {
+                    restoreSessions(); // the message that was to decide may have been faster than this
                 }
             });
         });
+    }
+
+    private boolean needsOneSession() {
+        return halfOpen.isProbing() || outages.needsOneSession();
+    }
+
+    /** Opens the consumer again if it has one session for a reason that no longer holds. */
+    void restoreSessions() {
+        if (starting == null && current != null && !needsOneSession()
+                && current.settings().maximumSessions() != guarded.settings().maximumSessions()) {
+            beginAgain(false);
+        }
     }
 
     /** What delegates do to begin. */
@@ -240,7 +272,7 @@ final class Consumer {
         if (halfOpen.isProbing() && kind != Kind.HALF_OPEN) {
             guarded.transition(new PortState.HalfOpen(guarded.now(), "if one message is processed the port is started, "
                     + "if it fails the port stops again"), Optional.empty());
-        } else if (!halfOpen.isProbing() && kind != Kind.STARTED) {
+        } else if (!halfOpen.isProbing() && !outages.isPaused() && kind != Kind.STARTED) {
             guarded.transition(new PortState.Started(guarded.now()), Optional.empty());
         }
     }
@@ -273,6 +305,7 @@ final class Consumer {
 
     CompletableFuture<PortState> beginStop(StoppedBy by, String reason, Optional<FailedDelivery> failure) {
         forgetStart();
+        outages.forget();
         guarded.transition(new PortState.Stopping(guarded.now(), by, reason), failure);
         CompletableFuture<PortState> promise = new CompletableFuture<>();
         stopping = promise;
@@ -317,7 +350,7 @@ final class Consumer {
     /** The port cannot go on: through STOPPING where deliveries may run, else straight to STOPPED. */
     void end(StoppedBy by, String reason) {
         Kind kind = guarded.state().kind();
-        if (kind == Kind.STARTED || kind == Kind.HALF_OPEN) {
+        if (kind == Kind.STARTED || kind == Kind.HALF_OPEN || outages.isPaused()) {
             beginStop(by, reason, Optional.empty());
         } else {
             forgetStart();
@@ -377,20 +410,42 @@ final class Consumer {
     }
 
     private void recover(String reason) {
+        if (outages.isPaused()) {
+            outages.notConnected(reason);
+            return;
+        }
         int used = current == null || current.wasAttempted() ? 1 : 0;
         int attempt = guarded.state() instanceof PortState.Recovering last ? last.attempt() + used : 1;
         if (attempt > guarded.settings().recoveryRetries()) {
             end(StoppedBy.RECOVERY_EXHAUSTED, reason);
             return;
         }
+        PortState.Recovering waiting = new PortState.Recovering(guarded.now(), attempt, reason);
+        closeUntilRetry(waiting, guarded.settings().recoveryInterval(),
+                () -> guarded.transition(waiting, Optional.empty()));
+    }
+
+    /** Closes the consumer for the next attempt in an outage. */
+    void await(String reason, EventText text, Duration wait, Optional<FailedDelivery> failure) {
+        halfOpen.forget();
+        PortState.Recovering waiting = new PortState.Recovering(guarded.now(), 0, reason);
+        closeUntilRetry(waiting, wait, () -> guarded.transition(waiting, failure, text));
+    }
+
+    /** Replaces the consumer of an attempt with the usual one. */
+    void reopen() {
+        forgetStart();
+        beginAgain(true);
+    }
+
+    private void closeUntilRetry(PortState.Recovering waiting, Duration wait, Runnable transition) {
         forgetStart();
         guarded.work.add(this::closeHandle);
-        PortState.Recovering waiting = new PortState.Recovering(guarded.now(), attempt, reason);
-        guarded.transition(waiting, Optional.empty());
+        transition.run();
         try {
-            timer = scheduler.schedule(guarded.settings().recoveryInterval(), () -> retry(waiting));
+            timer = scheduler.schedule(wait, () -> retry(waiting));
         } catch (RejectedExecutionException e) {
-            end(StoppedBy.RECOVERY_EXHAUSTED, reason + "; and the server gave no timer: " + e);
+            end(StoppedBy.RECOVERY_EXHAUSTED, waiting.reason() + "; and the server gave no timer: " + e);
         }
     }
 
@@ -430,14 +485,6 @@ final class Consumer {
         } catch (Exception | Error e) {
             log.write(PortMessage.DEACTIVATION_FAILED, name(), e);
         }
-    }
-
-    /** With the root cause, where messaging providers put the reason code. */
-    private static String explain(Throwable thrown) {
-        FailureCause root = FailureCause.of(thrown);
-        String own = String.valueOf(thrown);
-        return thrown == null || thrown.getCause() == null ? own
-                : own + "; root cause: " + root.exceptionClass() + ": " + root.message();
     }
 
     private String name() {

@@ -23,6 +23,14 @@ public interface Delegate {
      */
     void deactivate() throws Exception;
 
+    /**
+     * Whether the consumer can fetch a given message and reset its delivery count. It then runs the trials of a paused
+     * port itself: see {@link Activation#beginTrial}.
+     */
+    default boolean choosesMessages() {
+        return false;
+    }
+
     /** Who finds messages for the bean, as operators read it; that of the last {@link #activate}, blank before. */
     default String consumer() {
         return "the provider's consumer";

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.internal.poison.FailureCount;
+import io.github.backstop.port.internal.poison.FailureRecord;
+import io.github.backstop.port.internal.poison.MessageKey;
+import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailedMessage;
-import io.github.backstop.port.policy.FailedMessages;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.FailuresInARow;
 import io.github.backstop.port.policy.Fingerprint;
@@ -35,10 +38,11 @@ final class Deliveries {
     private long rolledBack;
     private FailedDelivery lastFailure;
     private final FailuresInARow inARow = new FailuresInARow();
-    private final FailedMessages failedMessages = new FailedMessages();
     private long moved;
     private MovedMessage lastMoved;
     final PortCounts counts = new PortCounts();
+    final FailureRecord record = new FailureRecord();
+    volatile PoisonPolicy.Detection detection = PoisonPolicy.Detection.OFF;
 
     Deliveries(DeliveryLedger ledger, Clock clock) {
         this.ledger = ledger;
@@ -73,8 +77,33 @@ final class Deliveries {
 
     void started(Delivery delivery, String messageId, int providerCount) {
         delivery.messageId = messageId;
-        delivery.deliveryCount = ledger.begun(delivery.ledgerKey(messageId), providerCount);
-        delivered++;
+        delivery.providerCount = providerCount;
+        delivery.deliveryCount = recounted(delivery, messageId,
+                ledger.begun(delivery.ledgerKey(messageId), providerCount));
+        delivery.sequence = ++delivered;
+    }
+
+    long begun() {
+        return delivered;
+    }
+
+    /** The provider also counts the failures of an outage, and forgets all others at a put-back. */
+    private int recounted(Delivery delivery, String messageId, int counted) {
+        if (detection == PoisonPolicy.Detection.OFF || messageId == null) {
+            return counted;
+        }
+        // Where nothing resets the provider's count, it may stem from an outage before the server's start.
+        boolean ownOnly = detection == PoisonPolicy.Detection.BY_CAUSE;
+        if (!record.counts().hasId(messageId)) {
+            return ownOnly ? 1 : counted;
+        }
+        MessageKey message = new MessageKey(messageId, delivery.fingerprint());
+        FailureCount known = record.counts().of(message);
+        if (!ownOnly && counted == 1 && known.providerCount() > 0) {
+            record.counts().forget(message); // somebody has sent it again
+            return counted;
+        }
+        return ownOnly || known.own() ? known.failures() + 1 : counted;
     }
 
     /** The deliveries that have reached their bean. */
@@ -88,8 +117,8 @@ final class Deliveries {
     }
 
     /** The one thing here that needs no lock. */
-    int number(String messageId, int providerCount) {
-        return ledger.deliveryCount(messageId, providerCount);
+    int number(Delivery delivery, String messageId, int providerCount) {
+        return recounted(delivery, messageId, ledger.deliveryCount(delivery.ledgerKey(messageId), providerCount));
     }
 
     boolean report(String messageId, FailureCause cause) {
@@ -130,7 +159,6 @@ final class Deliveries {
 
     /** The result is the failure to judge, if it was one. */
     Optional<FailedDelivery> count(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
-        delivery.countedInARow = inARow.ended(outcome, delivery.rejection != null);
         if (outcome == DeliveryOutcome.COMMITTED) {
             committed++;
             ledger.forget(delivery.messageId);
@@ -144,7 +172,7 @@ final class Deliveries {
         rolledBack++;
         ledger.failed(delivery.ledgerKey(delivery.messageId), delivery.deliveryCount);
         lastFailure = failure(delivery, thrown, clock.instant()).withFingerprint(delivery.fingerprint());
-        failedMessages.failed(lastFailure);
+        record.failed(lastFailure);
         delivery.unrecorded = lastFailure;
         return Optional.of(lastFailure);
     }
@@ -161,7 +189,7 @@ final class Deliveries {
     }
 
     Optional<FailedMessage> failed(String messageId, Fingerprint fingerprint) {
-        return failedMessages.of(messageId, fingerprint);
+        return record.latest(messageId, fingerprint);
     }
 
     void moved(MovedMessage message) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.internal.poison.MessageKey;
+import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
@@ -30,6 +32,9 @@ public final class Delivery implements Admission {
     // guarded by the port's lock
     String messageId;
     int deliveryCount;
+    int providerCount;
+    long sequence; // the first delivery of the port is 1
+    Verdict verdict; // null unless it has failed
     FailureCause reported = FailureCause.NONE;
     volatile Rejection rejection; // null unless the bean has asked; read without the lock, by the thread that delivers
     String rejectionRefused = ""; // why it may not
@@ -39,7 +44,6 @@ public final class Delivery implements Admission {
     boolean acknowledged;
     boolean hung;
     boolean judged; // before it completes, if its transaction times out
-    boolean countedInARow;
     FailedDelivery unrecorded; // its failure, until the journal has been told
     private volatile Map<String, String> traits = Map.of();
 
@@ -68,7 +72,7 @@ public final class Delivery implements Admission {
      * port's own where the provider's is not to be relied on. The arguments are those of {@link #started}.
      */
     public int number(String id, int providerCount, boolean redelivered) {
-        return port.deliveryNumber(ledgerKey(id), counted(providerCount, redelivered));
+        return port.deliveryNumber(this, id, counted(providerCount, redelivered));
     }
 
     /** Gives the traits of a message whose id may not be unique. Call it before {@link #number} or {@link #started}. */
@@ -79,6 +83,10 @@ public final class Delivery implements Admission {
     /** Computed on demand, because only failures need it. */
     public Fingerprint fingerprint() {
         return traits.isEmpty() ? Fingerprint.NONE : Fingerprint.of(traits);
+    }
+
+    MessageKey key() {
+        return new MessageKey(messageId == null ? "" : messageId, fingerprint());
     }
 
     /** Null keeps a message out of the ledger. Only IBM MQ repeats ids, and it counts for each message itself. */

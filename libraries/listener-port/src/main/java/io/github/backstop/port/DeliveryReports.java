@@ -53,7 +53,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             release(delivery);
         }
         port.health().reportHung(delivery);
-        failure.ifPresent(failed -> logRetry(failed, delivery.activation));
+        failure.ifPresent(failed -> logRetry(failed, delivery));
     }
 
     Optional<FailedDelivery> completed(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
@@ -80,7 +80,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
                     (delivery.reported.isKnown() ? delivery.reported : FailureCause.of(thrown)).line());
         }
         if (failure.isPresent()) { // a lambda would be allocated for every delivery
-            logRetry(failure.get(), delivery.activation);
+            logRetry(failure.get(), delivery);
         }
         return failure;
     }
@@ -105,8 +105,9 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         });
     }
 
-    private void logRetry(FailedDelivery failure, Activation activation) {
-        RetryLog.write(LOG, notices.port(), failure, guarded.read(guarded::settings),
+    private void logRetry(FailedDelivery failure, Delivery delivery) {
+        Activation activation = delivery.activation;
+        RetryLog.write(LOG, notices.port(), failure, delivery.verdict, guarded.read(guarded::settings),
                 activation == null ? OptionalInt.empty() : activation.backoutThreshold());
     }
 }

@@ -3,6 +3,7 @@ package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.RetryCounting;
@@ -50,6 +51,14 @@ record EventText(PortMessage message, String line) {
                 + settings.maxSequentialDeliveryFailures() + "), " + (count == 1 ? "" : "the last ") + last;
     }
 
+    /** With the root cause, where messaging providers put the reason code. */
+    static String explain(Throwable thrown) {
+        FailureCause root = FailureCause.of(thrown);
+        String own = String.valueOf(thrown);
+        return thrown == null || thrown.getCause() == null ? own
+                : own + "; root cause: " + root.exceptionClass() + ": " + root.message();
+    }
+
     static String last(FailedDelivery failure) {
         return message(failure).strip() + "; cause: " + failure.cause().line();
     }
@@ -60,7 +69,8 @@ record EventText(PortMessage message, String line) {
 
     private static EventText started(PortIdentity port, PortState from, PortSettings settings) {
         if (from instanceof PortState.Recovering recovering) {
-            return text(port, PortMessage.RECOVERED, port.destination(), recovering.attempt());
+            return recovering.attempt() == 0 ? text(port, PortMessage.OUTAGE_ENDED, port.destination())
+                    : text(port, PortMessage.RECOVERED, port.destination(), recovering.attempt());
         }
         if (from instanceof PortState.HalfOpen) {
             return text(port, PortMessage.PROBED, port.destination());

@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
-import io.github.backstop.port.policy.DeliveryDecision;
+import io.github.backstop.port.internal.poison.Blame;
+import io.github.backstop.port.internal.poison.CauseClassifier;
+import io.github.backstop.port.internal.poison.Evidence;
+import io.github.backstop.port.internal.poison.FailureRecord;
+import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.poison.Suspect;
+import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
@@ -22,19 +28,61 @@ record Judgement(GuardedState guarded, Consumer consumer) {
         }
         delivery.judged = true;
         Optional<FailedDelivery> failure = guarded.deliveries.count(delivery, outcome, thrown);
+        // A message that is moved at once, or may be good, says nothing about the port.
+        boolean excused = failure.isPresent() && decide(delivery, failure.get(), thrown) != Blame.MESSAGE;
+        boolean countedInARow = guarded.deliveries.inARow().ended(outcome, excused);
+        if (failure.isEmpty() && guarded.deliveries.detection != PoisonPolicy.Detection.OFF) {
+            noteEnd(delivery, outcome);
+        }
         Kind kind = guarded.state().kind();
         if (delivery.probe && kind == Kind.HALF_OPEN && consumer.isProbing()) {
-            return judgeProbe(delivery, outcome, failure);
+            return judgeProbe(outcome, failure, excused);
         }
-        boolean stops = failure.isPresent() && delivery.rejection == null
-                && RetryPolicy.of(guarded.settings()).decide(delivery.deliveryCount, outcome)
-                instanceof DeliveryDecision.Stop;
+        boolean stops = delivery.verdict instanceof Verdict.Stop;
         if (stops && (kind == Kind.STARTED || kind == Kind.RECOVERING)) {
             consumer.beginStop(StoppedBy.POISON, EventText.poison(failure.get(), guarded.settings()), failure);
-        } else if (delivery.countedInARow) {
+        } else if (countedInARow) {
             stops |= stopIfTooManyInARow(failure.map(EventText::last).orElse(""), failure);
         }
         return stops ? Optional.empty() : failure;
+    }
+
+    /** Gets the verdict on a failure, records what is left to do, and returns whose fault it was. */
+    private Blame decide(Delivery delivery, FailedDelivery failure, Throwable thrown) {
+        FailureRecord record = guarded.deliveries.record;
+        PoisonPolicy policy = consumer.outages.policy();
+        boolean detects = policy.detection() != PoisonPolicy.Detection.OFF;
+        Blame cause = delivery.rejection != null ? Blame.POISON
+                : CauseClassifier.of(guarded.settings()).classify(thrown, delivery.reported);
+        Suspect suspect = Suspect.of(failure, cause, guarded.deliveries.begun());
+        Evidence evidence = detects ? consumer.outages.evidence(suspect) : Evidence.NONE;
+        boolean putBack = policy.detection() == PoisonPolicy.Detection.BY_CAUSE_AND_EVIDENCE
+                && record.counts().of(suspect.message()).own();
+        delivery.verdict = delivery.rejection != null ? new Verdict.Move(1, delivery.rejection.queue())
+                : policy.afterFailure(new PoisonPolicy.Failure(failure.deliveryCount(), cause, putBack), evidence);
+
+        // A wrapped adapter has recorded a rejection before the rollback, and may have moved the message since.
+        if (delivery.verdict instanceof Verdict.Move move && consumer.choosesMessages()) {
+            record.scheduleMove(failure.key(), delivery.providerCount, move);
+        } else if (delivery.verdict instanceof Verdict.Move move && delivery.rejection == null) {
+            record.scheduleMove(failure.key(), failure.deliveryCount(), move);
+        }
+        Blame blame = policy.blame(cause, evidence);
+        if (detects) {
+            consumer.outages.failed(delivery, failure, suspect, cause, blame);
+        }
+        return blame;
+    }
+
+    private void noteEnd(Delivery delivery, DeliveryOutcome outcome) {
+        if (!delivery.hasReachedBean()) {
+            return;
+        }
+        if (outcome == DeliveryOutcome.COMMITTED) {
+            consumer.outages.succeeded(delivery);
+        } else if (outcome == DeliveryOutcome.CONNECTION_BROKEN || outcome == DeliveryOutcome.REFUSED_BY_GATE) {
+            consumer.outages.interrupted(delivery);
+        }
     }
 
     /**
@@ -62,11 +110,11 @@ record Judgement(GuardedState guarded, Consumer consumer) {
     }
 
     /** A failure stops the port whatever its limits are; what is neither failure nor success decides nothing. */
-    private Optional<FailedDelivery> judgeProbe(Delivery delivery, DeliveryOutcome outcome,
-                                                Optional<FailedDelivery> failure) {
+    private Optional<FailedDelivery> judgeProbe(DeliveryOutcome outcome, Optional<FailedDelivery> failure,
+                                                boolean excused) {
         if (outcome == DeliveryOutcome.COMMITTED) {
             consumer.probeSucceeded();
-        } else if (failure.isPresent() && delivery.rejection == null) {
+        } else if (failure.isPresent() && !excused) {
             consumer.beginProbeFailed(failure.get());
             return Optional.empty();
         }

@@ -108,6 +108,10 @@ public final class ListenerPort implements AutoCloseable {
         return health;
     }
 
+    public PortOutages outages() {
+        return consumer.outages;
+    }
+
     public PortCounts counts() {
         return guarded.deliveries.counts;
     }
@@ -417,7 +421,7 @@ public final class ListenerPort implements AutoCloseable {
         guarded.lock();
         try {
             boolean probing = consumer.isProbing();
-            if (!isOpenFor(bean) || probing && guarded.deliveries.active() > 0) {
+            if (!isOpenFor(bean) || consumer.takesOneAtATime() && guarded.deliveries.active() > 0) {
                 return new Admission.Refused("port " + identity().name() + " is " + guarded.state().kind()
                         + " and lets no message in");
             }
@@ -478,8 +482,8 @@ public final class ListenerPort implements AutoCloseable {
         }
     }
 
-    int deliveryNumber(String messageId, int providerCount) {
-        return guarded.deliveries.number(messageId, providerCount);
+    int deliveryNumber(Delivery delivery, String messageId, int providerCount) {
+        return guarded.deliveries.number(delivery, messageId, providerCount);
     }
 
     boolean isCurrent(Activation activation) {

@@ -75,6 +75,11 @@ final class Members implements Delegate {
     }
 
     @Override
+    public boolean choosesMessages() {
+        return all.stream().allMatch(Delegate::choosesMessages);
+    }
+
+    @Override
     public String consumer() {
         return all.stream().map(Delegate::consumer).distinct().collect(Collectors.joining(", "));
     }

@@ -16,6 +16,7 @@ record PortRules(ActivationConfig config) {
     void check(PortSettings settings) {
         checkRetention(settings);
         checkOwnConsumer(settings);
+        OutageRules.check(settings, config);
         if (config.subscription().isPresent()) {
             TopicRules.check(settings, config.subscription().get(), config.nonAsfTimeout().isPresent());
         }

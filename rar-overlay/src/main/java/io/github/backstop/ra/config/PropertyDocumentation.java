@@ -25,6 +25,7 @@ public final class PropertyDocumentation {
 
     /** The second tier. A property that is in neither list is in the third. */
     static final List<String> FREQUENT = List.of(
+            "outageDetection", "poisonExceptions",
             "maxSequentialDeliveryFailures", "initialState", "recoveryRetries", "recoveryInterval", "halfOpenAfter",
             "backoutThreshold", "backoutRequeueQueue", "failureDetails", "redeliveryDelay",
             "queueName", "topicName", "destinationLookup", "connectionFactoryLookup", "destinationType",

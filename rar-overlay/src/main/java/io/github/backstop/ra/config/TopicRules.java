@@ -34,8 +34,7 @@ final class TopicRules {
         }
     }
 
-    private static InvalidPropertyException refused(PortSettings settings, PropertyDefinition<?> property,
-                                                    String allowed) {
+    static InvalidPropertyException refused(PortSettings settings, PropertyDefinition<?> property, String allowed) {
         return new InvalidPropertyException(property.name(), settings.asMap().get(property.name()), allowed);
     }
 }

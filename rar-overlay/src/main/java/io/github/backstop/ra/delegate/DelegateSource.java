@@ -3,6 +3,7 @@ package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.ra.built.BuiltDelegate;
@@ -76,6 +77,10 @@ public final class DelegateSource {
             throw new InvalidPropertyException(RA_MANAGED, "true",
                     "false, or ActiveMQ's adapter acknowledges a message on which the bean fails");
         }
+        if (portSettings.outageDetection() && isOnTopic(spec) && !isDurable(spec)) {
+            throw new InvalidPropertyException(PortProperties.OUTAGE_DETECTION.name(), "true",
+                    "false on a non-durable subscription, which a pause would end with all its messages");
+        }
         String sessions = String.valueOf(portSettings.maximumSessions());
         if (provider.sessions().isEmpty()) {
             DelegateMessage.SESSIONS_NOT_PASSED.log(port, sessions, settings.adapter().adapterClass());
@@ -92,7 +97,7 @@ public final class DelegateSource {
 
     /** Without a threshold on the port, BOTHRESH is the intended mover and there is nothing to compare. */
     private Optional<ProviderLimit> ibmLimit(String port, ActivationSpec spec, PortSettings portSettings) {
-        if (!JmsRequeue.isWanted(portSettings) || isOnTopic()) {
+        if (!(JmsRequeue.isWanted(portSettings) || portSettings.outageDetection()) || isOnTopic()) {
             return Optional.empty();
         }
         try {
@@ -189,13 +194,22 @@ public final class DelegateSource {
     /** Names what holds the port's messages. Empty for a subscription whose name may not be unique in the broker. */
     Optional<String> queueOrSubscription(ActivationSpec spec) {
         BeanProperties properties = new BeanProperties(spec, SOURCE);
-        if (!isOnTopic() && !properties.get(AdapterProperties.DESTINATION_TYPE.name()).endsWith("Topic")) {
+        if (!isOnTopic(spec)) {
             return Optional.of(destination());
         }
-        boolean durable = properties.get(AdapterProperties.SUBSCRIPTION_DURABILITY.name()).equalsIgnoreCase("Durable");
-        return properties.find("clientId").or(() -> properties.find("clientID")).filter(client -> durable)
+        return properties.find("clientId").or(() -> properties.find("clientID")).filter(client -> isDurable(spec))
                 .flatMap(client -> properties.find(AdapterProperties.SUBSCRIPTION_NAME.name())
                         .map(name -> client + "/" + name));
+    }
+
+    private boolean isOnTopic(ActivationSpec spec) {
+        return isOnTopic()
+                || new BeanProperties(spec, SOURCE).get(AdapterProperties.DESTINATION_TYPE.name()).endsWith("Topic");
+    }
+
+    private static boolean isDurable(ActivationSpec spec) {
+        return new BeanProperties(spec, SOURCE).get(AdapterProperties.SUBSCRIPTION_DURABILITY.name())
+                .equalsIgnoreCase("Durable");
     }
 
     boolean isOnTopic() {

@@ -3,9 +3,11 @@ package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.MovedMessage;
+import io.github.backstop.port.internal.poison.FailureRecord;
+import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.PendingRejections;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.requeue.Places;
@@ -44,27 +46,22 @@ final class JmsRequeue implements BackoutRequeue {
     private final Activation activation;
     private final Origin origin;
     private final RequeueConnection connection;
-    private final PendingRejections rejected;
+    private final FailureRecord record;
     private final Clock clock;
-    private final RequeueRule rule;
-    private final Places places;
-    private final FailureHistory history = new FailureHistory();
+    private final PoisonPolicy policy;
+    private final FailureHistory history;
     private final AtomicInteger rollbacks = new AtomicInteger();
 
-    /**
-     * @param connection may be null if neither queue is set
-     * @param rejected   what beans have rejected, this life of the consumer or before, and what is still to be moved
-     */
-    JmsRequeue(Activation activation, Origin origin, RequeueConnection connection, PendingRejections rejected,
-               Clock clock) {
+    /** @param connection may be null if neither queue is set */
+    JmsRequeue(Activation activation, Origin origin, RequeueConnection connection, Clock clock) {
         this.activation = activation;
         this.origin = origin;
         this.connection = connection;
-        this.rejected = rejected;
         this.clock = clock;
         PortSettings settings = activation.settings();
-        rule = new RequeueRule(settings.backoutThreshold(), settings.backoutRequeueQueue());
-        places = new Places(origin.queue, rule.backoutQueue(), settings.deadLetterQueue());
+        policy = PoisonPolicy.moving(new RequeueRule(settings.backoutThreshold(), settings.backoutRequeueQueue()));
+        record = activation.failures();
+        history = new FailureHistory(record);
     }
 
     /** Whether the port is to move messages at all. */
@@ -79,7 +76,17 @@ final class JmsRequeue implements BackoutRequeue {
 
     @Override
     public boolean isPoison(String messageId, int deliveryNumber) {
-        return rule.isPoison(deliveryNumber - 1) || rejected.of(messageId).isPresent();
+        return verdict(messageId, deliveryNumber) instanceof Verdict.Move;
+    }
+
+    private Verdict verdict(String key, int deliveryNumber) {
+        return policy.beforeDelivery(deliveryNumber, record.pendingMove(key, deliveryNumber));
+    }
+
+    /** Another session may have moved a twin of the message, and with it the reason for this move. */
+    private RequeueRule rule(String key, int failures) {
+        return (verdict(key, failures + 1) instanceof Verdict.Move move ? move : new Verdict.Move(1, ""))
+                .rule(policy.rule());
     }
 
     @Override
@@ -93,7 +100,7 @@ final class JmsRequeue implements BackoutRequeue {
 
     @Override
     public void rejected(String messageId, Rejection rejection) {
-        rejected.add(messageId, rejection);
+        record.scheduleMove(messageId, 0, new Verdict.Move(1, rejection.queue()));
     }
 
     @Override
@@ -103,7 +110,7 @@ final class JmsRequeue implements BackoutRequeue {
 
     @Override
     public void failed(FailedDelivery failure) {
-        history.failed(failure);
+        // the port has recorded it
     }
 
     // ---- what one move asks
@@ -120,14 +127,9 @@ final class JmsRequeue implements BackoutRequeue {
         PortSettings settings = activation.settings();
         FailureDetails details = settings.failureDetails() ? history.details(key, failures, origin.bean)
                 : FailureDetails.NONE;
-        return new QueueMove.Request("port " + origin.port, message, failures, places(key),
+        return new QueueMove.Request("port " + origin.port, message, failures,
+                new Places(origin.queue, rule(key, failures).backoutQueue(), settings.deadLetterQueue()),
                 settings.discardMessage(), details.values());
-    }
-
-    private Places places(String key) {
-        return rejected.of(key).map(Rejection::queue).filter(queue -> !queue.isEmpty())
-                .map(queue -> new Places(origin.queue, queue, activation.settings().deadLetterQueue()))
-                .orElse(places);
     }
 
     // ---- what one move tells, when its transaction is over
@@ -135,10 +137,8 @@ final class JmsRequeue implements BackoutRequeue {
     void moved(String messageId, String key, int failures, Step.Commit where) {
         rollbacks.set(0);
         String cause = history.causeText(key);
-        history.forget(key);
-        RequeueRule reached = failures < rule.threshold() || rejected.of(key).isPresent()
-                ? new RequeueRule(1, rule.backoutQueue()) : rule;
-        rejected.moved(key);
+        RequeueRule reached = rule(key, failures);
+        record.left(key);
         activation.moved(new MovedMessage(messageId, where.disposition(), RequeueText.of(where, reached) + cause,
                 clock.instant()));
     }

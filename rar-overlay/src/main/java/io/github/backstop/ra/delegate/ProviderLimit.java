@@ -69,6 +69,12 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
      * @throws InvalidPropertyException if the provider is certain to take messages away that the port is to move
      */
     void check(String port, PortSettings settings) {
+        if (settings.outageDetection() && source != Source.GUESS) {
+            throw new InvalidPropertyException(PortProperties.OUTAGE_DETECTION.name(), "true", "false while the "
+                    + "provider takes a message away after delivery " + deliveries + " (" + setting + "), which the "
+                    + "attempts of an outage would reach; or set " + remedy);
+        }
+        warn(port, settings.outageDetection(), "the port tries it again for as long as an outage lasts");
         if (JmsRequeue.isWanted(settings)) {
             long needed = settings.backoutThreshold() + 1L; // with the last one the port moves it
             if (needed > deliveries && source != Source.GUESS) {

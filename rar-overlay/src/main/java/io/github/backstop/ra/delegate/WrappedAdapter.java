@@ -4,7 +4,6 @@ package io.github.backstop.ra.delegate;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
 import io.github.backstop.port.PortWork;
-import io.github.backstop.port.policy.PendingRejections;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -33,7 +32,6 @@ public final class WrappedAdapter implements Delegate {
     private final DelegateAdapters adapters;
     private final GatedEndpointFactory factory;
     private final PortWork work;
-    private final PendingRejections rejected = new PendingRejections();
 
     // the port calls from one thread at a time, but not always from the same one
     private volatile Active active;
@@ -120,7 +118,7 @@ public final class WrappedAdapter implements Delegate {
                         new MessageCopy("port " + port, this::objectIn), clock);
         JmsRequeue.Origin origin = new JmsRequeue.Origin(port, beanName, source.destination(),
                 source.comesAgainWithoutTransaction(), source.queueOrSubscription(spec));
-        return new JmsRequeue(activation, origin, connection, rejected, clock);
+        return new JmsRequeue(activation, origin, connection, clock);
     }
 
     private Serializable objectIn(ObjectMessage message) throws JMSException {

@@ -38,7 +38,8 @@ public final class InboundEngine implements Delegate {
 
     @Override
     public void activate(Activation activation) throws Exception {
-        ConsumerType type = types.apply(activation.settings());
+        ConsumerType usual = types.apply(activation.settings());
+        ConsumerType type = activation.isTrial() && choosesMessages() ? new TrialConsumer(usual) : usual;
         source.forget();
         if (!activation.isRecovery()) {
             source.connections().allowLogin();
@@ -88,6 +89,11 @@ public final class InboundEngine implements Delegate {
         if (!TimeLimits.completes(closing, limit)) {
             InboundMessage.CLOSE_TIMED_OUT.log(old.source().port(), limit.toSeconds());
         }
+    }
+
+    @Override
+    public boolean choosesMessages() {
+        return source.destination() instanceof PortQueue;
     }
 
     @Override

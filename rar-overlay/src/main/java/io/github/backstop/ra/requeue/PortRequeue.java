@@ -8,15 +8,18 @@ import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.MovedMessage;
 import io.github.backstop.port.event.JournalRecorder;
+import io.github.backstop.port.internal.poison.FailureRecord;
+import io.github.backstop.port.internal.poison.MessageKey;
+import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
-import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.requeue.EngineChoice;
-import io.github.backstop.port.requeue.RequeueDecision;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.settings.RequeueAt;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -42,7 +45,11 @@ final class PortRequeue implements Requeue {
      *
      * @param keepsAll see {@link MoveOrder}
      */
-    record Origin(String port, String bean, String destination, SourceQueue queue, boolean keepsAll) { }
+    record Origin(String port, String bean, String destination, SourceQueue queue, boolean keepsAll) {
+        boolean isSubscription() {
+            return !destination.equals(queue.name());
+        }
+    }
 
     private static final RequeueRule NO_RULE = new RequeueRule(0, "");
 
@@ -51,8 +58,9 @@ final class PortRequeue implements Requeue {
     private final MoverConnection connection;
     private final Origin origin;
     private final Clock clock;
-    private final FailureHistory history = new FailureHistory();
-    private final RejectedMessages rejected = new RejectedMessages();
+    private final FailureRecord record;
+    private final FailureHistory history;
+    private final PutBacks putBacks;
     private final MessageSearch search = new MessageSearch();
     private final boolean moves;
 
@@ -65,12 +73,19 @@ final class PortRequeue implements Requeue {
         this.origin = origin;
         this.clock = clock;
         settings = activation.settings();
+        record = activation.failures();
+        history = new FailureHistory(record);
+        putBacks = new PutBacks(origin.port(), origin.queue(), connection, record.counts());
         moves = EngineChoice.of(settings).isBackstop();
     }
 
     @Override
-    public void connectedTo(Connection consumer) {
+    public void connectedTo(Connection consumer) throws MQException {
         origin.queue().consumedAt(MqConnections.queueManagerId(consumer));
+        if (settings.outageDetection() && !origin.isSubscription()) {
+            activation.queueThreshold(putBacks.check(settings, !activation.isRecovery()).threshold());
+            putBacks.run(!activation.isTrial());
+        }
     }
 
     @Override
@@ -86,18 +101,32 @@ final class PortRequeue implements Requeue {
     @Override
     public boolean holdsBack(MessageReference message) {
         // nothing is asked of the queue before a message has failed (A15)
-        return rejected.of(message).isPresent() || moves && message.backoutCount() > 0 && rule() != null
-                && RequeueDecision.beforeDelivery(rule, message.deliveryCount()) == RequeueDecision.MOVE;
+        return message.backoutCount() > 0
+                && verdict(message, message.deliveryCount(), moves) instanceof Verdict.Move;
+    }
+
+    /** @param byThreshold whether the port applies the threshold now, or leaves that to the client or to later */
+    private Verdict verdict(MessageReference message, int deliveryNumber, boolean byThreshold) {
+        // a browsed message comes without its content, so it could be any with that id
+        Optional<Verdict.Move> pending = record.hasPendingMoves() && message.token().isEmpty()
+                ? record.pendingMove(key(message).text(), deliveryNumber) : Optional.empty();
+        return PoisonPolicy.moving(pending.isEmpty() && byThreshold && rule() != null ? rule : NO_RULE)
+                .beforeDelivery(deliveryNumber, pending);
+    }
+
+    private static MessageKey key(MessageReference message) {
+        return new MessageKey(message.messageId(), Fingerprint.of(message.traits()));
     }
 
     @Override
     public MoveOutcome moveHeldBack(MessageReference message) {
-        Optional<Rejection> rejection = rejected.of(message);
-        if (rejection.isPresent()) {
-            return reject(message, rejection.get());
+        if (record.counts().isDueForPutBack(key(message))) {
+            putBacks.run(false); // an outage has taken it to the threshold
+            return MoveOutcome.NOT_DUE;
         }
         // no longer held back: it was rejected, and another session has moved it since
-        return holdsBack(message) && rule != null ? move(message, rule) : MoveOutcome.NOT_THERE;
+        return verdict(message, message.deliveryCount(), moves) instanceof Verdict.Move due ? move(message, due)
+                : MoveOutcome.NOT_THERE;
     }
 
     @Override
@@ -127,25 +156,16 @@ final class PortRequeue implements Requeue {
 
     @Override
     public MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
-        history.failed(failure);
-        if (failure.rejection().isPresent()) {
-            rejected.add(message, failure.rejection().get());
-            return reject(message, failure.rejection().get());
-        }
-        return moves && rule() != null && RequeueDecision.MOVE
-                == RequeueDecision.afterFailure(rule, settings.requeueAt(), failure.deliveryCount())
-                ? move(message, rule) : MoveOutcome.NOT_DUE;
+        // Once the port has recounted a message, it schedules the move itself.
+        boolean recounted = record.counts().of(MessageKey.of(failure)).own();
+        putBacks.run(false);
+        boolean byThreshold = !recounted && moves && settings.requeueAt() == RequeueAt.FAILURE;
+        return verdict(message, message.deliveryCount() + 1, byThreshold) instanceof Verdict.Move due
+                ? move(message, due) : MoveOutcome.NOT_DUE;
     }
 
     private String historyKey(MessageReference message) {
         return history.key(message.messageId(), Fingerprint.of(message.traits()));
-    }
-
-    /** Whatever the threshold: the bean has asked for it. */
-    private MoveOutcome reject(MessageReference message, Rejection rejection) {
-        RequeueRule asked = rejection.queue().isEmpty() ? rule() : new RequeueRule(1, rejection.queue());
-        return asked == null ? noBackoutQueue(message, "the bean rejected")
-                : move(message, new RequeueRule(1, asked.backoutQueue()));
     }
 
     private MoveOutcome noBackoutQueue(MessageReference message, String what) {
@@ -178,13 +198,21 @@ final class PortRequeue implements Requeue {
         inquiryFailure = why;
     }
 
-    private MoveOutcome move(MessageReference message, RequeueRule rule) {
+    private MoveOutcome move(MessageReference message, Verdict.Move due) {
+        RequeueRule usual = due.queue().isEmpty() ? rule() : NO_RULE;
+        if (usual == null) {
+            return noBackoutQueue(message, "must not be delivered again");
+        }
+        RequeueRule reached = due.rule(usual);
+        // After a put-back, the message's backout count is lower than the failures that decided the move.
+        RequeueRule onQueue = new RequeueRule(Math.min(reached.threshold(), message.deliveryCount()),
+                reached.backoutQueue());
         String key = historyKey(message);
         String cause = history.causeText(key);
-        FailureDetails details = settings.failureDetails() ? history.details(key, rule.threshold(), origin.bean())
+        FailureDetails details = settings.failureDetails() ? history.details(key, reached.threshold(), origin.bean())
                 : FailureDetails.NONE;
-        return move(message, MoveOrder.poison(rule, origin.keepsAll()), details,
-                where -> RequeueText.of(where, rule) + cause);
+        return move(message, MoveOrder.poison(onQueue, origin.keepsAll()), details,
+                where -> RequeueText.of(where, reached) + cause);
     }
 
     private MoveOutcome move(MessageReference message, MoveOrder order, FailureDetails details,
@@ -212,8 +240,7 @@ final class PortRequeue implements Requeue {
             return MoveOutcome.KEPT;
         }
         Step.Commit where = (Step.Commit) end.get();
-        history.forget(historyKey(message));
-        rejected.moved(message);
+        record.left(historyKey(message));
         search.moved(message, settings.maximumSessions());
         activation.moved(new MovedMessage(message.messageId(), where.disposition(), describe.apply(where),
                 clock.instant()));
@@ -251,6 +278,10 @@ final class PortRequeue implements Requeue {
 
     @Override
     public void close() {
-        connection.close();
+        try {
+            putBacks.run(false); // no session of this consumer can take the messages first any more
+        } finally {
+            connection.close();
+        }
     }
 }

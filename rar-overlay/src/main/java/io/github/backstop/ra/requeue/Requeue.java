@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.requeue;
 
+import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.Activation;
@@ -39,8 +40,11 @@ public interface Requeue extends AutoCloseable {
                 Clock.systemUTC());
     }
 
-    /** Ties moves and operator actions to the queue manager that the consumer has reached. */
-    default void connectedTo(Connection consumer) { }
+    /**
+     * Ties moves and operator actions to the queue manager that the consumer has reached. With outageDetection it also
+     * learns the threshold and puts back the messages that are due, so call it before the first delivery.
+     */
+    default void connectedTo(Connection consumer) throws MQException { }
 
     /** Identifies a received message. Call it before the bean sees the message. Never throws. */
     default MessageReference reference(Message message) {
@@ -71,7 +75,7 @@ public interface Requeue extends AutoCloseable {
         return MoveOutcome.NOT_DUE;
     }
 
-    /** Records a failed delivery after which the port goes on, and moves the message if that is due. */
+    /** Moves or puts back the message of a failed delivery after which the port goes on, if that is due. */
     default MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
         return MoveOutcome.NOT_DUE;
     }

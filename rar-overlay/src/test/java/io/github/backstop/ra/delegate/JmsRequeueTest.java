@@ -8,7 +8,6 @@ import io.github.backstop.port.Delegate;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.PendingRejections;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
@@ -38,7 +37,6 @@ class JmsRequeueTest {
     private static final long NOW = 1_000_000;
 
     private final FakeProvider provider = new FakeProvider();
-    private final PendingRejections rejected = new PendingRejections();
     private ListenerPort port;
     private Activation activation;
 
@@ -56,9 +54,13 @@ class JmsRequeueTest {
             public void deactivate() { }
         }).settings(values::build).work(Runnable::run).scheduler((delay, task) -> () -> { }).build();
         port.open().join();
+        return ofThisLife(sending);
+    }
+
+    private JmsRequeue ofThisLife(AnsweredSend sending) {
         Clock clock = Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC);
         return new JmsRequeue(activation, origin(true), new RequeueConnection(provider.factory(), sending,
-                new MessageCopy("requeued", ObjectMessage::getObject), clock), rejected, clock);
+                new MessageCopy("requeued", ObjectMessage::getObject), clock), clock);
     }
 
     private static JmsRequeue.Origin origin(boolean comesAgain) {
@@ -163,7 +165,7 @@ class JmsRequeueTest {
         assertThat(requeue.isPoison("ID:1", 2)).isFalse();
         Rejection rejection = new Rejection("", "no such customer");
         requeue.rejected("ID:1", rejection);
-        requeue.failed(FailedDelivery.rejected("ID:1", 1, rejection, Instant.EPOCH));
+        activation.failures().failed(FailedDelivery.rejected("ID:1", 1, rejection, Instant.EPOCH));
 
         assertThat(requeue.isPoison("ID:1", 2)).isTrue();
         assertThat(requeue.isPoison("ID:2", 2)).isFalse();
@@ -196,10 +198,10 @@ class JmsRequeueTest {
         first.rejected("ID:1", new Rejection("", "no such customer"));
         assertThat(move(first, message(DeliveryMode.PERSISTENT, Map.of())).isDone()).isFalse();
         assertThat(stoppedBy()).isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
-        port.close();
+        port.start().join();
 
         provider.full.clear();
-        JmsRequeue second = requeue(AnsweredSend.WAITS, Map.of("backoutRequeueQueue", "BOQ"));
+        JmsRequeue second = ofThisLife(AnsweredSend.WAITS);
         assertThat(second.isPoison("ID:1", 2)).isTrue();
         assertThat(move(second, message(DeliveryMode.PERSISTENT, Map.of())).isDone()).isTrue();
     }
@@ -207,7 +209,7 @@ class JmsRequeueTest {
     @Test
     void aRejectionThatCouldNotBeActedOnIsRefused() {
         requeue(AnsweredSend.WAITS, Map.of("discardMessage", "true"));
-        JmsRequeue nowhere = new JmsRequeue(activation, origin(true), null, rejected, Clock.systemUTC());
+        JmsRequeue nowhere = new JmsRequeue(activation, origin(true), null, Clock.systemUTC());
         assertThat(nowhere.rejectionRefused(true)).contains("backoutRequeueQueue", "deadLetterQueue");
 
         JmsRequeue somewhere = requeue(AnsweredSend.WAITS, Map.of("backoutRequeueQueue", "BOQ"));
@@ -215,7 +217,7 @@ class JmsRequeueTest {
         assertThat(somewhere.rejectionRefused(false)).isEmpty();
         JmsRequeue lost = new JmsRequeue(activation, origin(false), new RequeueConnection(provider.factory(),
                 AnsweredSend.WAITS, new MessageCopy("requeued", ObjectMessage::getObject), Clock.systemUTC()),
-                rejected, Clock.systemUTC());
+                Clock.systemUTC());
         assertThat(lost.rejectionRefused(true)).isEmpty();
         assertThat(lost.rejectionRefused(false)).contains("does not deliver the message again");
     }

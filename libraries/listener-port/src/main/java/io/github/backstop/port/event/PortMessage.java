@@ -29,6 +29,14 @@ public enum PortMessage {
             + "fix or delete the file"),
     HALF_OPEN("BSTP0031I", "half open on %s: %s; nothing to do"),
     PROBED("BSTP0032I", "started again on %s, as a message was processed (halfOpenAfter)"),
+    OUTAGE_PAUSED("BSTP1700W", "%s; messages stay on the queue, and the port resumes by itself once the cause is "
+            + "removed"),
+    OUTAGE_SUSPECTED("BSTP1701I", "%s"),
+    OUTAGE_ENDED("BSTP1702I", "resumed on %s (outageDetection)"),
+    OUTAGE_DETECTION_LIMITED("BSTP1703W", "on a topic or behind a wrapped adapter, outageDetection can neither try "
+            + "other messages nor reset a delivery count: only known exceptions pause the port, one message that "
+            + "keeps throwing one keeps it paused, and a limit of the provider's still applies; set BOTHRESH(0) on "
+            + "the subscription's queue, or read from a queue of IBM MQ"),
     STOPPED_BY_MEMBER("BSTP0033W", "stopped with its cluster (stopScope=CLUSTER), as %s; messages stay on the queue; "
             + "start it again from the console or JMX %s"),
     RECOVERING("BSTP0013W", "recovering: %s; attempt %s of %s to connect in %s s (recoveryRetries, recoveryInterval); "

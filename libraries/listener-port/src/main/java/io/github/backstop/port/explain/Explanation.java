@@ -31,7 +31,24 @@ public record Explanation(Situation situation, List<Round> rounds, List<Warning>
             }
             steps.add(round.ending().text());
         }
+        if (rounds.get(0).ending().kind() != Ending.Kind.REFUSED) {
+            exceptions(steps);
+        }
         return List.copyOf(steps);
+    }
+
+    /** The rounds describe a failure that is the message's own. */
+    private void exceptions(List<String> steps) {
+        PortSettings settings = situation.settings();
+        if (!settings.poisonExceptions().isEmpty()) {
+            steps.add("If the bean throws one of poisonExceptions, the message is moved at its first failure instead.");
+        }
+        if (settings.outageDetection()) {
+            steps.add("If the failure is an outage (outageDetection), none of this happens: the failure does not "
+                    + "count, and the port pauses. It tries again after " + settings.outagePause().toSeconds()
+                    + " s, doubles the wait up to " + settings.outagePauseLimit().toSeconds()
+                    + " s, and resumes by itself. To tell an outage from poison it may deliver the message more often.");
+        }
     }
 
     private String again(Ending before) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
+import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryDecision;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.RetryPolicy;
@@ -9,8 +11,10 @@ import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.state.StoppedBy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * What becomes of one message that fails at every delivery, with one session: round after round, each ended by the
@@ -118,8 +122,8 @@ public final class Forecast {
 
     /** By either, instead of the next delivery: a message that was backed out so often (A5). */
     private boolean movesBefore(int count) {
-        return client.isPoison(count)
-                || RequeueDecision.beforeDelivery(port, count + 1) == RequeueDecision.MOVE;
+        return Stream.of(client, port).anyMatch(rule ->
+                PoisonPolicy.moving(rule).beforeDelivery(count + 1, Optional.empty()) instanceof Verdict.Move);
     }
 
     /** The lowest count from {@code least} on for which it holds; it then holds for all above. */

@@ -28,6 +28,10 @@ final class Refusal {
         if (situation.isWrapped() && settings.stopScope() == StopScope.CLUSTER) {
             return "behind a wrapped adapter servers cannot tell each other of stops: stopScope=SERVER is needed.";
         }
+        if (settings.outageDetection() && situation.clientsRule().threshold() == 1) {
+            return "outageDetection needs BOTHRESH 0, or 2 or more: at 1, IBM's client moves a message before the "
+                    + "port can judge the failure.";
+        }
         int own = settings.backoutThreshold();
         RequeueRule queue = situation.clientsRule();
         if (situation.hasOwnConsumer() && own >= 0 && queue.isPoison(own == 0 ? Integer.MAX_VALUE : own - 1)) {

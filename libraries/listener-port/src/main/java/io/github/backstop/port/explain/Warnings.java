@@ -133,11 +133,12 @@ final class Warnings {
 
     private void outage() {
         int threshold = least(rule.threshold(), situation.clientsRule().threshold());
-        if (threshold > 0 && threshold < limit.orElse(Long.MAX_VALUE) && settings.maxSequentialDeliveryFailures() < 0) {
+        if (threshold > 0 && threshold < limit.orElse(Long.MAX_VALUE) && settings.maxSequentialDeliveryFailures() < 0
+                && !settings.outageDetection()) {
             add(Kind.OUTAGE_MOVES_ALL, "if every delivery fails, as when a database is down, the port keeps running "
                     + "and all waiting messages are moved to " + named(rule.backoutQueue()),
-                    "set maxSequentialDeliveryFailures above " + threshold + " to stop the port in an outage, and "
-                    + "halfOpenAfter to restart it automatically");
+                    "set outageDetection=true to pause the port in an outage; or maxSequentialDeliveryFailures above "
+                    + threshold + " to stop it, and halfOpenAfter to restart it automatically");
         }
     }
 

@@ -53,6 +53,49 @@ public interface ListenerPortMXBean {
         return "";
     }
 
+    /** Whether the port is waiting for an outage to end (outageDetection). Its state is RECOVERING then. */
+    default boolean isPaused() {
+        return false;
+    }
+
+    /** ISO-8601, UTC; empty unless the port is paused. */
+    default String getPausedSince() {
+        return "";
+    }
+
+    /** The latest failure of the outage; empty unless the port is paused. */
+    default String getPauseCause() {
+        return "";
+    }
+
+    /** When the paused port tries again: ISO-8601, UTC. Empty while it is trying, or is not paused. */
+    default String getNextAttempt() {
+        return "";
+    }
+
+    /** How often an outage has paused the port. */
+    default long getOutages() {
+        return 0;
+    }
+
+    /**
+     * Makes a paused port try at once. Does not wait for the result.
+     *
+     * @throws IllegalStateException if the port is not paused
+     */
+    default void tryNow(String operator) {
+        throw new IllegalStateException("the port is not paused by an outage");
+    }
+
+    /**
+     * Says that this is no outage. The port resumes, and failures count against their messages until one succeeds.
+     *
+     * @throws IllegalStateException if the port is not paused
+     */
+    default void dismissOutage(String operator) {
+        throw new IllegalStateException("the port is not paused by an outage");
+    }
+
     /** Whether a start or an attempt to reconnect is under way. The state changes when it succeeds or fails. */
     default boolean isStarting() {
         return false;
@@ -68,7 +111,7 @@ public interface ListenerPortMXBean {
 
     long getCommitted();
 
-    /** Failed deliveries: those that count towards maximumRetries. */
+    /** Failed deliveries: those that count towards maximumRetries, and those of an outage. */
     long getRolledBack();
 
     /** -1 = never stop. */

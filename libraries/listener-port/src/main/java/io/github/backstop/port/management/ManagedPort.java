@@ -3,6 +3,7 @@ package io.github.backstop.port.management;
 
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.MovedMessage;
+import io.github.backstop.port.PortOutages;
 import io.github.backstop.port.PortSnapshot;
 import io.github.backstop.port.explain.SituationProperties;
 import io.github.backstop.port.message.MessagePlace;
@@ -15,6 +16,7 @@ import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,43 @@ final class ManagedPort implements ListenerPortMXBean {
     @Override
     public String getStalledBy() {
         return port.health().stalledBy();
+    }
+
+    @Override
+    public boolean isPaused() {
+        return port.outages().status().isPresent();
+    }
+
+    @Override
+    public String getPausedSince() {
+        return port.outages().status().map(pause -> pause.since().toString()).orElse("");
+    }
+
+    @Override
+    public String getPauseCause() {
+        return port.outages().status().map(PortOutages.Status::cause).orElse("");
+    }
+
+    @Override
+    public String getNextAttempt() {
+        return port.outages().status().flatMap(PortOutages.Status::nextAttempt).map(Instant::toString).orElse("");
+    }
+
+    @Override
+    public long getOutages() {
+        return port.outages().count();
+    }
+
+    @Override
+    public void tryNow(String operator) {
+        port.outages().tryNow();
+        port.messages().asked("try now", operator);
+    }
+
+    @Override
+    public void dismissOutage(String operator) {
+        port.outages().dismiss();
+        port.messages().asked("dismiss the outage", operator);
     }
 
     @Override
@@ -206,7 +245,11 @@ final class ManagedPort implements ListenerPortMXBean {
         known.put(SituationProperties.QUEUE.name(), getDestination());
         known.putAll(port.surroundings());
         known.putAll(values);
-        return PoisonExplanation.of(known);
+        PoisonExplanation explanation = PoisonExplanation.of(known);
+        return port.outages().status().map(pause -> explanation.after("The port has been paused by an outage since "
+                + pause.since() + ". Cause: " + pause.cause() + ". " + pause.nextAttempt()
+                        .map(at -> "The next attempt is at " + at + ".").orElse("An attempt is running.")))
+                .orElse(explanation);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.management.ConstructorParameters;
 
@@ -45,6 +46,12 @@ public final class PoisonExplanation {
         return new PoisonExplanation(explanation.steps(), explanation.warnings().stream().map(Warning::line).toList(),
                 assumed(values, explanation.situation().asMap()),
                 explanation.rounds().stream().map(ExplainedRound::of).toList(), explanation.situation().asMap());
+    }
+
+    /** Returns the same with a first step that tells what the port is doing now. */
+    PoisonExplanation after(String step) {
+        return new PoisonExplanation(Stream.concat(Stream.of(step), steps.stream()).toList(), warnings, assumed, rounds,
+                values);
     }
 
     private static List<String> assumed(Map<String, String> given, Map<String, String> all) {

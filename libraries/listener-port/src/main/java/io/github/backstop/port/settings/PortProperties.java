@@ -76,6 +76,35 @@ public final class PortProperties {
             .withAllowed(AllowedValues.range(1, Integer.MAX_VALUE).orElse(-1, "no limit"))
             .withInteraction("Applies only if halfOpenAfter is set.");
 
+    public static final PropertyDefinition<Boolean> OUTAGE_DETECTION = PropertyDefinition
+            .of("outageDetection", Boolean.class, false, "Whether the port pauses while its environment fails, such "
+                    + "as a database, and resumes by itself. Failures in an outage count towards no limit.")
+            .withInteraction("With a threshold, failed messages are put back at the end of the queue, which needs +put "
+                    + "and +passall on it. Refused with BOTHRESH(1) and on a non-durable subscription.");
+
+    public static final PropertyDefinition<Integer> OUTAGE_PAUSE = PropertyDefinition
+            .of("outagePause", Integer.class, 5, "Wait before the first attempt in an outage. It doubles with each "
+                    + "failed attempt.")
+            .withAllowed(AllowedValues.range(1, 86_400)).withUnit("seconds")
+            .withInteraction("Requires outageDetection.");
+
+    public static final PropertyDefinition<Integer> OUTAGE_PAUSE_LIMIT = PropertyDefinition
+            .of("outagePauseLimit", Integer.class, 60, "Longest wait between attempts in an outage.")
+            .withAllowed(AllowedValues.range(1, 86_400)).withUnit("seconds")
+            .withInteraction("Requires outageDetection. Must not be less than outagePause.");
+
+    public static final PropertyDefinition<String> OUTAGE_EXCEPTIONS = PropertyDefinition
+            .of("outageExceptions", String.class, "", "Exception classes that mean an outage, in addition to the "
+                    + "well-known ones. Subclasses and causes count.")
+            .withAllowed(ClassNames.ALLOWED).withInteraction("Requires outageDetection.");
+
+    public static final PropertyDefinition<String> POISON_EXCEPTIONS = PropertyDefinition
+            .of("poisonExceptions", String.class, "", "Exception classes that move a message to the backout queue at "
+                    + "its first failure. Subclasses and causes count.")
+            .withAllowed(ClassNames.ALLOWED)
+            .withInteraction("Comes before outageExceptions, and works without outageDetection. Refused on a topic of "
+                    + "IBM MQ. With a wrapped adapter it requires backoutThreshold.");
+
     public static final PropertyDefinition<StateRetention> STATE_RETENTION = PropertyDefinition
             .choice("stateRetention", StateRetention.NONE, "Which states survive a restart of the application or "
                     + "server. NONE: none, as on WebSphere. OPERATOR: starts and stops by an operator or the bean. "
@@ -207,7 +236,8 @@ public final class PortProperties {
 
     public static final PropertyTable TABLE = PropertyTable.of(LISTENER_PORT, DESCRIPTION, MAXIMUM_RETRIES,
             RETRY_COUNTING, MAX_SEQUENTIAL_DELIVERY_FAILURES, MAXIMUM_SESSIONS, MAXIMUM_MESSAGES, INITIAL_STATE,
-            RECOVERY_RETRIES, RECOVERY_INTERVAL, HALF_OPEN_AFTER, HALF_OPEN_ATTEMPTS, STATE_RETENTION, STOP_SCOPE,
+            RECOVERY_RETRIES, RECOVERY_INTERVAL, HALF_OPEN_AFTER, HALF_OPEN_ATTEMPTS, OUTAGE_DETECTION, OUTAGE_PAUSE,
+            OUTAGE_PAUSE_LIMIT, OUTAGE_EXCEPTIONS, POISON_EXCEPTIONS, STATE_RETENTION, STOP_SCOPE,
             STOP_TOPIC, DRAIN_TIMEOUT, CONNECT_TIMEOUT, HUNG_DELIVERY_THRESHOLD, STOP_BEFORE_DELIVERY,
             ENGINE, BACKOUT_THRESHOLD, BACKOUT_REQUEUE_QUEUE, DEAD_LETTER_QUEUE,
             DISCARD_MESSAGE, REQUEUE_AT, FAILURE_DETAILS, REDELIVERY_DELAY, REDELIVERY_DELAY_MULTIPLIER,

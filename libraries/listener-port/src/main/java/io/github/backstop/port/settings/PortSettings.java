@@ -4,6 +4,7 @@ package io.github.backstop.port.settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /** The settings of a listener port, checked, each with the place it came from. Immutable. */
@@ -80,6 +81,31 @@ public final class PortSettings {
     /** -1 = no limit, which is the default; else 1 or more. */
     public int halfOpenAttempts() {
         return values.get(PortProperties.HALF_OPEN_ATTEMPTS);
+    }
+
+    /** Default false. */
+    public boolean outageDetection() {
+        return values.get(PortProperties.OUTAGE_DETECTION);
+    }
+
+    /** A second to a day; default 5 seconds. */
+    public Duration outagePause() {
+        return Duration.ofSeconds(values.get(PortProperties.OUTAGE_PAUSE));
+    }
+
+    /** A second to a day; default a minute. */
+    public Duration outagePauseLimit() {
+        return Duration.ofSeconds(values.get(PortProperties.OUTAGE_PAUSE_LIMIT));
+    }
+
+    /** Class names; default none. */
+    public Set<String> outageExceptions() {
+        return ClassNames.parse(values.get(PortProperties.OUTAGE_EXCEPTIONS));
+    }
+
+    /** Class names; default none. */
+    public Set<String> poisonExceptions() {
+        return ClassNames.parse(values.get(PortProperties.POISON_EXCEPTIONS));
     }
 
     /** Default {@link StateRetention#NONE}. */

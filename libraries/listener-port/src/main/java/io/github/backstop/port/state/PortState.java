@@ -63,7 +63,7 @@ public sealed interface PortState {
     /**
      * The connection is lost or could not be made; a new attempt is due or running (C19).
      *
-     * @param attempt number of that attempt, the first is 1
+     * @param attempt number of that attempt, the first is 1; 0 if the port is paused by an outage instead
      */
     record Recovering(Instant since, int attempt, String reason) implements PortState {
         @Override

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.poison;
+
+/**
+ * A message's failures as outage detection counts them.
+ *
+ * @param failures      those that count towards the limits
+ * @param providerCount the delivery count that the message had at its last failure; 0 after a put-back
+ * @param own           whether the provider's count has become wrong, through an outage or a put-back
+ * @param failsAlone    the cause for which it failed before others succeeded; null if there is none
+ * @param strikes       how often it failed in a trial right after another message had succeeded
+ */
+public record FailureCount(int failures, int providerCount, boolean own, String failsAlone, int strikes) {
+    static final FailureCount NONE = new FailureCount(0, 0, false, null, 0);
+
+    public FailureCount failed(int count, int byProvider) {
+        return new FailureCount(count, byProvider, own, failsAlone, strikes);
+    }
+
+    public FailureCount recounted(int count) {
+        return new FailureCount(count, providerCount, true, failsAlone, strikes);
+    }
+
+    FailureCount putBack() {
+        return new FailureCount(failures, 0, true, failsAlone, strikes);
+    }
+
+    FailureCount failingAlone(String cause) {
+        return new FailureCount(failures, providerCount, own, cause, strikes);
+    }
+
+    FailureCount struck() {
+        return new FailureCount(failures, providerCount, own, failsAlone, strikes + 1);
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.poison;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The exceptions that need no evidence. docs/outages.md lists them. */
+final class KnownCauses {
+    private static final Set<String> OUTAGES = Set.of(
+            "java.net.SocketException", "java.net.ConnectException", "java.net.NoRouteToHostException",
+            "java.net.UnknownHostException", "java.net.SocketTimeoutException", "java.net.http.HttpTimeoutException",
+            "java.net.http.HttpConnectTimeoutException", "java.nio.channels.UnresolvedAddressException",
+            "java.rmi.ConnectException", "java.rmi.ConnectIOException", "java.lang.OutOfMemoryError",
+            "java.sql.SQLTransientConnectionException", "java.sql.SQLNonTransientConnectionException",
+            "java.sql.SQLRecoverableException",
+            "javax.naming.CommunicationException", "javax.naming.ServiceUnavailableException",
+            "jakarta.jms.ResourceAllocationException", "jakarta.jms.ResourceAllocationRuntimeException",
+            "jakarta.resource.spi.CommException", "jakarta.resource.spi.ResourceAllocationException",
+            "jakarta.ws.rs.ServiceUnavailableException",
+            "com.sun.appserv.connectors.internal.api.PoolingException",
+            "com.ibm.websphere.ce.cm.ConnectionWaitTimeoutException",
+            "com.ibm.websphere.ce.j2c.ConnectionWaitTimeoutException",
+            "com.ibm.websphere.ce.cm.StaleConnectionException",
+            "org.hibernate.exception.JDBCConnectionException",
+            "org.springframework.dao.DataAccessResourceFailureException",
+            "org.springframework.jdbc.CannotGetJdbcConnectionException",
+            "org.apache.http.conn.ConnectTimeoutException", "org.apache.http.NoHttpResponseException",
+            "org.apache.hc.core5.http.NoHttpResponseException",
+            "org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException",
+            "io.github.resilience4j.circuitbreaker.CallNotPermittedException");
+
+    private static final Set<String> MESSAGE_FAULTS = Set.of(
+            "java.lang.NumberFormatException", "java.lang.ClassCastException", "java.text.ParseException",
+            "java.time.format.DateTimeParseException", "java.nio.charset.CharacterCodingException",
+            "java.io.ObjectStreamException",
+            "java.sql.SQLIntegrityConstraintViolationException", "java.sql.SQLDataException",
+            "org.xml.sax.SAXParseException", "javax.xml.stream.XMLStreamException",
+            "jakarta.xml.bind.UnmarshalException", "jakarta.json.stream.JsonParsingException",
+            "jakarta.json.bind.JsonbException", "com.fasterxml.jackson.core.JsonProcessingException",
+            "com.google.gson.JsonParseException", "org.json.JSONException",
+            "jakarta.jms.MessageFormatException", "jakarta.jms.MessageFormatRuntimeException",
+            "jakarta.jms.MessageEOFException", "jakarta.validation.ConstraintViolationException",
+            "jakarta.persistence.EntityExistsException", "org.hibernate.exception.ConstraintViolationException",
+            "org.springframework.dao.DataIntegrityViolationException");
+
+    /** A connection exception; and PostgreSQL's lack of resources, shutdown and start. */
+    private static final Pattern OUTAGE_STATE = Pattern.compile("08...|53...|57P0[1-3]");
+    /** A data exception, or an integrity constraint violation. */
+    private static final Pattern FAULT_STATE = Pattern.compile("2[23]...");
+
+    /** Only these exceptions' texts are read. Others may quote a message, which can say anything. */
+    private static final Pattern REPORTS_BY_TEXT = Pattern.compile(
+            "com\\.ibm\\.mq\\..*|jakarta\\.jms\\.JMS(Runtime)?Exception|jakarta\\.resource\\.ResourceException");
+    /** IBM MQ's reasons for a full or unreachable destination, and WildFly's codes for a pool without a connection. */
+    private static final Pattern OUTAGE_TEXT = Pattern.compile("\\b(MQRC_(Q_FULL|PUT_INHIBITED|Q_SPACE_NOT_AVAILABLE"
+            + "|STORAGE_MEDIUM_FULL|STORAGE_NOT_AVAILABLE|RESOURCE_PROBLEM|CONNECTION_BROKEN|Q_MGR_NOT_AVAILABLE"
+            + "|Q_MGR_QUIESCING|Q_MGR_STOPPING|HOST_NOT_AVAILABLE|CHANNEL_NOT_AVAILABLE|MAX_CONNS_LIMIT_REACHED)"
+            + "|IJ000453|IJ000655)\\b");
+    /** Payara's data sources say this, without a state or a cause of their own. */
+    private static final String PAYARA_POOL = "Error in allocating a connection";
+
+    private KnownCauses() { }
+
+    /** @param classes the exception's class and its superclasses */
+    static boolean isOutage(List<String> classes, String message, String sqlState) {
+        return classes.stream().anyMatch(OUTAGES::contains) || OUTAGE_STATE.matcher(sqlState).matches()
+                || (classes.contains(SQLException.class.getName()) && message.startsWith(PAYARA_POOL))
+                || (classes.stream().anyMatch(REPORTS_BY_TEXT.asMatchPredicate())
+                        && OUTAGE_TEXT.matcher(message).find());
+    }
+
+    static boolean isMessageFault(List<String> classes, String sqlState) {
+        return classes.stream().anyMatch(MESSAGE_FAULTS::contains) || FAULT_STATE.matcher(sqlState).matches();
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.poison;
+
+import io.github.backstop.port.requeue.RequeueRule;
+
+/** What happens to a message next. */
+public sealed interface Verdict {
+    Verdict DELIVER = new Deliver();
+    Verdict PUT_BACK = new PutBack();
+    Verdict STOP = new Stop();
+
+    /** The bean gets it, for the first time or again. */
+    record Deliver() implements Verdict { }
+
+    /** It goes to the end of its queue with a fresh backout count, so that other messages are tried first. */
+    record PutBack() implements Verdict { }
+
+    /**
+     * It leaves its queue.
+     *
+     * @param failures after which that was decided; 1 if no threshold decided it
+     * @param queue    blank for the usual backout queue
+     */
+    record Move(int failures, String queue) implements Verdict {
+        /** Returns the rule that describes this move, given the usual one. */
+        public RequeueRule rule(RequeueRule usual) {
+            return new RequeueRule(failures, queue.isEmpty() ? usual.backoutQueue() : queue);
+        }
+    }
+
+    /** The port pauses. An outage that is only suspected is checked with other messages at once. */
+    record Pause(boolean suspected) implements Verdict { }
+
+    /** The port stops, and the message stays where it is. */
+    record Stop() implements Verdict { }
+}

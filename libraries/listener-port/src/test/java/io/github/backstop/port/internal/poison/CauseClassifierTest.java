@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.poison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.github.backstop.port.policy.FailureCause;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.xml.sax.SAXParseException;
+
+class CauseClassifierTest {
+    private static final CauseClassifier BUILT_IN = new CauseClassifier(Set.of(), Set.of());
+
+    private static Throwable wrapped(Throwable cause) {
+        return new RuntimeException("container", new IllegalStateException("bean", cause));
+    }
+
+    static Stream<Arguments> causes() {
+        SQLException batch = new SQLException("batch failed");
+        batch.setNextException(new SQLException("terminating connection", "57P01"));
+        return Stream.of(
+                arguments(new ConnectException("Connection refused"), Blame.ENVIRONMENT),
+                arguments(new BindException("a subclass"), Blame.ENVIRONMENT),
+                arguments(new SQLException("closed", "08006"), Blame.ENVIRONMENT),
+                arguments(batch, Blame.ENVIRONMENT),
+                arguments(new SQLTransientConnectionException("pool timed out"), Blame.ENVIRONMENT),
+                arguments(new SQLException("Error in allocating a connection. Cause: In-use"), Blame.ENVIRONMENT),
+                arguments(new OutOfMemoryError("Java heap space"), Blame.ENVIRONMENT),
+                arguments(new SAXParseException("cut", null, new SocketException("reset")), Blame.ENVIRONMENT),
+                arguments(new SAXParseException("unclosed tag", null), Blame.MESSAGE),
+                arguments(new SQLException("duplicate key", "23505"), Blame.MESSAGE),
+                arguments(new NumberFormatException("For input string: MQRC_Q_FULL"), Blame.MESSAGE),
+                arguments(new IllegalArgumentException("java.net.ConnectException"), Blame.UNKNOWN),
+                arguments(new SQLException("deadlock", "40P01"), Blame.UNKNOWN),
+                arguments(new NullPointerException(), Blame.UNKNOWN));
+    }
+
+    @ParameterizedTest
+    @MethodSource("causes")
+    void aCauseCountsAnywhereInTheChain(Throwable cause, Blame blame) {
+        assertThat(BUILT_IN.classify(wrapped(cause), FailureCause.NONE)).isEqualTo(blame);
+    }
+
+    @Test
+    void theAdministratorsListsComeFirst() {
+        CauseClassifier classifier = new CauseClassifier(Set.of("java.lang.IllegalArgumentException"),
+                Set.of("java.io.IOException"));
+        assertThat(classifier.classify(wrapped(new NumberFormatException()), FailureCause.NONE))
+                .isEqualTo(Blame.ENVIRONMENT);
+        assertThat(classifier.classify(wrapped(new ConnectException()), FailureCause.NONE)).isEqualTo(Blame.POISON);
+    }
+
+    @Test
+    void theInterceptorsReportServesWhereTheContainerThrowsNothing() {
+        assertThat(BUILT_IN.classify(null, FailureCause.NONE)).isEqualTo(Blame.UNKNOWN);
+        assertThat(BUILT_IN.classify(null, new FailureCause("shop.OrderException",
+                "no; caused by java.net.ConnectException: refused", ""))).isEqualTo(Blame.ENVIRONMENT);
+    }
+
+    @Test
+    void aChainThatLeadsBackToItselfEnds() {
+        Exception first = new Exception();
+        first.initCause(new Exception(first));
+        assertThat(BUILT_IN.classify(first, FailureCause.NONE)).isEqualTo(Blame.UNKNOWN);
+    }
+}
