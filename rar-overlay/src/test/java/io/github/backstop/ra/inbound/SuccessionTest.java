@@ -4,6 +4,9 @@ package io.github.backstop.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.ra.BackstopResourceAdapter;
+import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.Requeue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,8 +16,10 @@ import org.junit.jupiter.api.Timeout;
 class SuccessionTest {
     private final Succession lives = new Succession();
 
-    private static ProviderReports life() {
-        return new ProviderReports(null, null);
+    private ProviderReports life() {
+        MqConnections connections = new MqConnections(ConnectionSettings.of(new BackstopResourceAdapter(), null));
+        return new ProviderReports(
+                new MessageSource("port", "bean", connections, null, null, false, null, null, lives), null);
     }
 
     @Test
@@ -35,6 +40,13 @@ class SuccessionTest {
         ProviderReports first = life();
         lives.next(first);
         first.closeConnection(null, Requeue.NONE);
-        lives.next(life());
+        ProviderReports second = life();
+        Thread starting = new Thread(() -> lives.next(second));
+        starting.start();
+
+        // a start that is held up gives up after a while and ends too, so take the first state that lasts
+        assertThat(await().until(starting::getState,
+                state -> state == Thread.State.TERMINATED || state == Thread.State.TIMED_WAITING))
+                .isEqualTo(Thread.State.TERMINATED);
     }
 }
