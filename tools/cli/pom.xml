@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-mq-formats</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -57,6 +61,12 @@
               <!-- the jar runs when it is copied alone -->
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
+                <filter>
+                  <artifact>io.github.backstop:backstop-mq-formats</artifact>
+                  <includes>
+                    <include>io/github/backstop/formats/text/**</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>info.picocli:picocli</artifact>
                   <excludes>

@@ -7,8 +7,7 @@ import io.github.backstop.connector.ConnectionFile;
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.connector.SecurityProperties;
-import io.github.backstop.formats.text.TextFormat;
-import io.github.backstop.formats.text.TextReader;
+import io.github.backstop.formats.text.internal.PasswordFile;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.Spelling;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Option;
 /** The picocli mixin of every command that connects to a queue manager. */
 public final class MqConnectionOptions {
     private static final Pattern MQSERVER = Pattern.compile("([^/]+)/TCP/(.+)", Pattern.CASE_INSENSITIVE);
-    private static final TextFormat PASSWORD_FILE = new TextFormat("password file", TextFormat.MIB, 16_384, "", false);
 
     @Option(names = "--connection", paramLabel = "FILE",
             description = "File of name=value lines with the adapter's connection properties, such as sslKeyStore. The "
@@ -97,8 +95,8 @@ public final class MqConnectionOptions {
         put(properties, SecurityProperties.CIPHER_SUITE, cipher);
         if (passwordFile != null) {
             properties.remove(ConnectionProperties.PASSWORD_FILE.name());
-            put(properties, ConnectionProperties.PASSWORD, TextReader.readString(passwordFile, PASSWORD_FILE).lines()
-                    .findFirst().orElseThrow(() -> new IOException("--password-file " + passwordFile + " is empty")));
+            put(properties, ConnectionProperties.PASSWORD, PasswordFile.read(passwordFile)
+                    .orElseThrow(() -> new IOException("--password-file " + passwordFile + " is empty")));
         } else if (user != null && !user.isEmpty() && !isSet(properties, ConnectionProperties.PASSWORD)
                 && !isSet(properties, ConnectionProperties.PASSWORD_FILE)) {
             throw new IllegalArgumentException("--user needs --password-file: its first line is the password");

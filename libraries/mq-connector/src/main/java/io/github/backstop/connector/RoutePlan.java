@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.internal.ChannelTable;
 import java.io.IOException;
 import java.net.URL;
@@ -46,21 +47,25 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
     private static RoutePlan ofTable(ConnectionConfig config, URL url, Optional<String> securityExit)
             throws ConnectFailure {
         Route.Table whole = new Route.Table(url);
-        ChannelTableCheck.requireCiphers(config, whole);
         String name = config.get(ConnectionProperties.QUEUE_MANAGER);
+        // first, because it checks the size, and the check of the ciphers has IBM's client read the table
         List<Route> routes = split(url, name, securityExit);
+        ChannelTableCheck.requireCiphers(config, whole);
         return routes.isEmpty()
                 ? new RoutePlan(List.of(whole), config.addressTimeout(false), name.startsWith("*") ? GROUP_TRIES : 1)
                 : new RoutePlan(routes, config.addressTimeout(true), 1);
     }
 
     /** Returns no route for a table that only IBM's client can read, or whose fault it should report. */
-    private static List<Route> split(URL url, String name, Optional<String> securityExit) {
+    private static List<Route> split(URL url, String name, Optional<String> securityExit) throws ConnectFailure {
         ChannelTable table;
         List<ChannelTable.Entry> entries;
         try {
             table = ChannelTable.read(url);
             entries = inOrder(table.entries(name));
+        } catch (ChannelTable.TooLargeException e) {
+            throw new ConnectFailure(CMQC.MQRC_CLIENT_CONN_ERROR, "cannot connect with channel table "
+                    + ConnectionProperties.CCDT_URL.show(url.toString()) + ": it is " + e.getMessage());
         } catch (CharacterCodingException e) {
             warnOnce(url, "it is not JSON in UTF-8");
             return List.of();

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -80,12 +81,17 @@ final class OperatorCommand implements Callable<Integer> {
     private ExitCode send(ParseResult parsed) throws InterruptedException {
         boolean json = parsed.matchedOptionValue("--json", false);
         ApiRequest request = ApiRequest.of(verb, parsed, json);
-        byte[] input = request.input() ? input() : request.form().getBytes(StandardCharsets.UTF_8);
         PrintWriter err = spec.commandLine().getErr();
+        Optional<byte[]> input = request.input() ? InputLimit.of(verb).read(in)
+                : Optional.of(request.form().getBytes(StandardCharsets.UTF_8));
+        if (input.isEmpty()) {
+            err.println(InputLimit.of(verb).refusal());
+            return ExitCode.REFUSED;
+        }
         ConsoleClient client = console.client(prompt, err);
         try (WaitNotice notice = new WaitNotice(err, verb + ": waiting for the server")) {
             Conversation conversation = new Conversation(verb, parsed, client, err);
-            ConsoleAnswer answer = conversation.run(request, input);
+            ConsoleAnswer answer = conversation.run(request, input.get());
             answer.notices().forEach(err::println);
             if ((verb.startsJob() || request.streamed()) && answer.isIncomplete() && answer.job().isEmpty()) {
                 err.println("The search did not finish, so nothing was done.");
@@ -105,14 +111,6 @@ final class OperatorCommand implements Callable<Integer> {
         } catch (IOException unreachable) {
             err.println("no console answers at " + console.url() + ": " + unreachable);
             return ExitCode.UNREACHABLE;
-        }
-    }
-
-    private byte[] input() {
-        try {
-            return in.readAllBytes();
-        } catch (IOException unreadable) {
-            throw new UsageException("the standard input cannot be read: " + unreadable);
         }
     }
 

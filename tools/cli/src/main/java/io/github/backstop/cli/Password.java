@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.cli;
 
+import io.github.backstop.formats.text.TextFileException;
+import io.github.backstop.formats.text.internal.PasswordFile;
 import java.io.Console;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** From a file, or from who sits there: never from the command line, which everybody on the machine can read. */
 final class Password {
@@ -33,11 +33,10 @@ final class Password {
 
     private static String firstLine(Path file) {
         try {
-            List<String> lines = Files.readAllLines(file);
-            if (lines.isEmpty()) {
-                throw new UsageException("--password-file " + file + " is empty");
-            }
-            return lines.get(0);
+            return PasswordFile.read(file)
+                    .orElseThrow(() -> new UsageException("--password-file " + file + " is empty"));
+        } catch (TextFileException refused) {
+            throw new UsageException("--password-file " + refused.getMessage());
         } catch (IOException unreadable) {
             throw new UsageException("--password-file " + file + " cannot be read: " + unreadable);
         }

@@ -41,6 +41,15 @@ public final class ChannelTable {
      */
     public record Entry(int index, String channel, List<String> addresses, int weight, boolean preferred) { }
 
+    /** A table that must not reach IBM's client, which reads it whole. */
+    public static final class TooLargeException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooLargeException() {
+            super("larger than " + (LARGEST >> 20) + " MiB, the limit for a channel table");
+        }
+    }
+
     private ChannelTable(String json) {
         this.json = json;
     }
@@ -57,7 +66,7 @@ public final class ChannelTable {
         try (InputStream in = connection.getInputStream()) {
             byte[] bytes = in.readNBytes(LARGEST + 1);
             if (bytes.length > LARGEST) {
-                throw new IOException("the table is larger than " + (LARGEST >> 20) + " MiB");
+                throw new TooLargeException();
             }
             String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             if (text.indexOf('\0') >= 0) {

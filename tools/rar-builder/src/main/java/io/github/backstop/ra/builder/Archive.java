@@ -18,10 +18,16 @@ final class Archive {
     static final String DESCRIPTOR = "META-INF/ra.xml";
     /** The same input gives the same bytes: 1980-01-01, the first that an archive knows. */
     private static final long TIME = 315_532_800_000L;
+    private static final int MIB = 1024 * 1024;
 
     private Archive() { }
 
+    /** A build holds two archives, and copies of their parts. */
     static Map<String, byte[]> read(Path file) throws IOException {
+        return read(file, (int) Math.min(Runtime.getRuntime().maxMemory() / 4 / MIB, 1024));
+    }
+
+    static Map<String, byte[]> read(Path file, int maxMebibytes) throws IOException {
         Map<String, byte[]> entries = new TreeMap<>();
         if (!Files.isRegularFile(file)) {
             throw new IOException("there is no file " + file);
@@ -30,10 +36,18 @@ final class Archive {
         try (ZipFile directory = new ZipFile(file.toFile());
                 ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
             int count = 0;
+            int room = maxMebibytes * MIB;
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 count++;
                 if (!entry.isDirectory()) {
-                    entries.put(entry.getName(), zip.readAllBytes());
+                    // the sizes that an archive declares may be wrong
+                    byte[] bytes = zip.readNBytes(room);
+                    if (zip.read() >= 0) {
+                        throw new IOException("it unpacks to more than " + maxMebibytes + " MiB, the limit for an "
+                                + "archive (a quarter of the heap, at most 1 GiB)");
+                    }
+                    room -= bytes.length;
+                    entries.put(entry.getName(), bytes);
                 }
             }
             if (count != directory.size()) {

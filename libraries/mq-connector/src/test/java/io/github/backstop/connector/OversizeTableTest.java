@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.connector;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OversizeTableTest {
+
+    /** With a TLS property, the table is also read to check its ciphers. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTableOverTheLimitIsRefusedBeforeTheClientReadsIt(boolean tls, @TempDir Path directory) throws IOException {
+        Path table = directory.resolve("ccdt.json");
+        try (RandomAccessFile sparse = new RandomAccessFile(table.toFile(), "rw")) {
+            sparse.setLength((16 << 20) + 1);
+        }
+        Map<String, String> properties = new HashMap<>(Map.of("ccdtURL", table.toUri().toString(),
+                "queueManager", "QM1"));
+        if (tls) {
+            properties.put("sslTrustStore", System.getProperty("java.home") + "/lib/security/cacerts");
+        }
+        MqConnector connector = new MqConnector(properties);
+
+        assertThatThrownBy(connector::baseConnection).hasMessageContainingAll("ccdt.json", "larger than 16 MiB");
+    }
+}
