@@ -84,6 +84,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.0</arquillian-payara.version>
+    <spring.version>6.2.11</spring.version>
     <wildfly.version>38.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.6</openliberty.version>
     <payara.version>6.2025.9</payara.version>

@@ -19,7 +19,6 @@
     <accessors.generator>${project.build.directory}/accessor-generator</accessors.generator>
     <accessors.sources>${project.build.directory}/generated-sources/accessors</accessors.sources>
     <docs.phase>none</docs.phase>
-    <spring.version>6.2.11</spring.version>
   </properties>
 
   <dependencies>

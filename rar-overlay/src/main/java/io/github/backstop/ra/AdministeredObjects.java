@@ -13,6 +13,7 @@ import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DestinationBean;
 import io.github.backstop.ra.config.DestinationUri;
 import io.github.backstop.ra.config.JndiLookup;
+import io.github.backstop.ra.internal.destination.ClientDestination;
 import io.github.backstop.ra.outbound.BackstopConnectionFactory;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -116,10 +117,14 @@ final class AdministeredObjects {
         }
         try {
             return Optional.of(destination(DESTINATION, name))
-                    .filter(bound -> !implied || bound instanceof DestinationBean);
+                    .filter(bound -> !implied || isOwn(bound));
         } catch (InvalidPropertyException unbound) {
             return Optional.empty();
         }
+    }
+
+    static boolean isOwn(Object destination) {
+        return destination instanceof DestinationBean || destination instanceof ClientDestination;
     }
 
     private static boolean usesJndi(BackstopActivationSpec spec) {
@@ -135,6 +140,7 @@ final class AdministeredObjects {
         // some providers' destinations implement both interfaces
         boolean preferTopic = String.valueOf(spec.getDestinationType()).contains("Topic");
         try {
+            DestinationBean.unwrap(destination); // checks the properties of Backstop's own
             if (destination instanceof Topic topic && (preferTopic || !(destination instanceof Queue))) {
                 return values(topic.getTopicName(), Topic.class);
             } else if (destination instanceof Queue queue) {

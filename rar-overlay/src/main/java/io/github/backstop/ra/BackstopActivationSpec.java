@@ -6,7 +6,7 @@ import io.github.backstop.ra.built.BuiltDelegate;
 import io.github.backstop.ra.config.ActivationBean;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
-import io.github.backstop.ra.config.DestinationBean;
+import jakarta.jms.Destination;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;
@@ -22,7 +22,7 @@ public class BackstopActivationSpec extends ActivationBean implements Activation
 
     private transient BackstopResourceAdapter adapter;
     private transient BuiltDelegate built;
-    private transient DestinationBean bound;
+    private transient Destination bound;
 
     /** What the server has made of a generated adapter; null: the port makes what it delivers by. */
     BuiltDelegate built() {
@@ -40,10 +40,10 @@ public class BackstopActivationSpec extends ActivationBean implements Activation
      * @see BackstopActivationSpecBeanInfo
      */
     public void bindDestination(Object destination) {
-        bound = destination instanceof DestinationBean own ? own : null;
+        bound = AdministeredObjects.isOwn(destination) ? (Destination) destination : null;
     }
 
-    Optional<DestinationBean> boundDestination() {
+    Optional<Destination> boundDestination() {
         return Optional.ofNullable(bound);
     }
 

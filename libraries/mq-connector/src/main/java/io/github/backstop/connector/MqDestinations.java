@@ -12,6 +12,7 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
+import java.util.List;
 import java.util.Map;
 
 /** Creates the client's queues and topics. An invalid property causes an {@link InvalidPropertyException}. */
@@ -36,9 +37,16 @@ public final class MqDestinations {
         return topic;
     }
 
-    /** Applies values of {@link DestinationProperties#COMMON} to a destination of IBM's client, and returns it. */
+    /**
+     * Applies values of {@link DestinationProperties#COMMON} to a destination of IBM's client, and returns it. A topic
+     * also takes the broker properties.
+     */
     public static <D extends Destination> D with(D destination, Map<String, String> properties) throws JMSException {
-        configure((MQDestination) destination, ClientProperty.parse(DestinationProperties.COMMON, properties));
+        List<ClientProperty> broker = destination instanceof Topic ? DestinationProperties.BROKER_OPTIONS : List.of();
+        PropertyValues values = ClientProperty.parse(DestinationProperties.COMMON.and(ClientProperty.table(broker)),
+                properties);
+        configure((MQDestination) destination, values);
+        set((MQDestination) destination, ClientProperty.convert(broker, values));
         return destination;
     }
 

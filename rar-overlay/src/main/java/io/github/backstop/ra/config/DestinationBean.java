@@ -2,6 +2,7 @@
 package io.github.backstop.ra.config;
 
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.ra.internal.destination.ClientDestination;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -34,6 +35,9 @@ public abstract class DestinationBean extends PropertyBean implements Destinatio
      */
     @SuppressWarnings("unchecked") // a queue resolves to a queue, a topic to a topic
     public static <D extends Destination> D unwrap(D destination) throws JMSException {
+        if (destination instanceof ClientDestination own) {
+            own.checkProperties();
+        }
         return destination instanceof DestinationBean bean ? (D) bean.resolve() : destination;
     }
 
@@ -47,7 +51,10 @@ public abstract class DestinationBean extends PropertyBean implements Destinatio
             try {
                 last = new Resolved(properties, ContextLoader.callAsAdapter(() -> create(properties)));
             } catch (InvalidPropertyException e) {
-                throw new InvalidDestinationException(e.getMessage(), null, e);
+                JMSException failure = new InvalidDestinationException(e.getMessage());
+                failure.setLinkedException(e);
+                failure.initCause(e);
+                throw failure;
             }
             resolved = last;
         }

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 final class DestinationRules {
     private DestinationRules() { }
 
-    /** Returns the given values with a jakarta type name, and without the names that a lookup has replaced. */
+    /** Returns the given values with this edition's type name, and without the names that a lookup has replaced. */
     static Map<String, String> normalize(Map<String, String> given, Map<String, String> found) {
         Map<String, String> values = new HashMap<>(given);
         values.computeIfPresent(DESTINATION_TYPE.name(),
-                (name, type) -> DESTINATION_TYPE.parse(type).replace("javax.", "jakarta."));
+                (name, type) -> DESTINATION_TYPE.parse(type).replaceFirst("^\\w+\\.jms\\.", "jakarta.jms."));
         String foundType = found.get(DESTINATION_TYPE.name());
         if (foundType != null) {
             String declared = values.put(DESTINATION_TYPE.name(), foundType);

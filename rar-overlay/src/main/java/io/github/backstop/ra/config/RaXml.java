@@ -4,6 +4,8 @@ package io.github.backstop.ra.config;
 import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.ra.internal.destination.OptionsProperty;
+import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +83,9 @@ public final class RaXml {
         adminObject(RA + "ListenerPortSettings", "ListenerPortSettings", AdapterProperties.PORT_OBJECT);
         adminObject("jakarta.jms.Queue", "BackstopQueue", DestinationProperties.QUEUE);
         adminObject("jakarta.jms.Topic", "BackstopTopic", DestinationProperties.TOPIC);
+        // a second class for Queue or Topic would make the commands for the first ambiguous, on Payara and Liberty
+        adminObject("jakarta.jms.Destination", "BackstopMQQueue", OptionsProperty.QUEUE);
+        adminObject("jakarta.jms.Destination", "BackstopMQTopic", OptionsProperty.TOPIC);
         xml.append("""
                   </resourceadapter>
                 </connector>

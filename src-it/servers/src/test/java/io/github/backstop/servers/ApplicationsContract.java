@@ -7,18 +7,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.servers.probe.ProbeServlet;
 import io.github.backstop.servers.probe.Sender;
+import io.github.backstop.servers.probe.WebSphereServlet;
+import io.micrometer.common.KeyValue;
+import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.logging.LogFactoryService;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.SpringVersion;
+import org.springframework.jms.core.JmsTemplate;
+import org.springframework.transaction.TransactionManager;
 
 /** What applications written for IBM's adapter do, tried by a probe application beside the order example. */
 abstract class ApplicationsContract extends OrderExampleContract {
@@ -28,9 +38,12 @@ abstract class ApplicationsContract extends OrderExampleContract {
             DEFINE CHANNEL(PLAIN) CHLTYPE(SVRCONN)
             DEFINE QLOCAL(PROBE.OUT) MSGDLVSQ(FIFO)
             DEFINE QLOCAL(PROBE.ECHO)
+            DEFINE QLOCAL(PROBE.TX)
+            DEFINE QLOCAL(PROBE.TRANSACTED) BOTHRESH(3) BOQNAME(PROBE.OUT)
+            DEFINE QLOCAL(PROBE.MANAGER) BOTHRESH(3) BOQNAME(PROBE.OUT)
             SET AUTHREC OBJTYPE(QMGR) GROUP('apps') AUTHADD(CONNECT,INQ)
             SET AUTHREC PROFILE('SYSTEM.BASE.TOPIC') OBJTYPE(TOPIC) GROUP('apps') AUTHADD(PUB,SUB,RESUME)
-            SET AUTHREC PROFILE('PROBE.**') OBJTYPE(QUEUE) GROUP('apps') AUTHADD(PUT,GET,BROWSE,INQ)
+            SET AUTHREC PROFILE('PROBE.**') OBJTYPE(QUEUE) GROUP('apps') AUTHADD(PUT,GET,BROWSE,INQ,PASSALL)
             SET AUTHREC PROFILE('PROBE.USERNAME') OBJTYPE(QUEUE) GROUP('apps') AUTHADD(PUT)
             SET AUTHREC PROFILE('PROBE.USERNAME') OBJTYPE(QUEUE) PRINCIPAL('other') AUTHADD(GET,BROWSE,INQ)
             """;
@@ -52,7 +65,7 @@ abstract class ApplicationsContract extends OrderExampleContract {
     /** The beans to deploy on this server. */
     abstract Set<ProbeBean> beans();
 
-    /** Starts the server with the order example, the probe's resources, probe.war and the beans. */
+    /** Starts the server with the order example, the probe's resources, its two WARs and the beans. */
     abstract void install(Site site) throws Exception;
 
     abstract int httpPort();
@@ -75,6 +88,15 @@ abstract class ApplicationsContract extends OrderExampleContract {
                 .text("WEB-INF/jboss-web.xml", Stream.of("queues", "topics", "other", "mainframe", "news")
                         .map(WILDFLY_BINDING::formatted).collect(Collectors.joining("", "<jboss-web>", "</jboss-web>")))
                 .write(site.directory().resolve("probe.war"));
+        new Archive().classes("WEB-INF/classes/", WebSphereServlet.class)
+                .libraries("WEB-INF/lib/", JmsTemplate.class, ApplicationContext.class, BeanFactory.class,
+                        SpringVersion.class, TransactionManager.class, LogFactoryService.class, Observation.class,
+                        KeyValue.class)
+                .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: deployment.backstop.rar\n")
+                .text("WEB-INF/beans.xml", "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'"
+                        + " bean-discovery-mode='none'/>")
+                .text("WEB-INF/jboss-web.xml", "<jboss-web>" + WILDFLY_BINDING.formatted("castable") + "</jboss-web>")
+                .write(site.directory().resolve("websphere.war"));
         install(site);
     }
 
@@ -94,6 +116,10 @@ abstract class ApplicationsContract extends OrderExampleContract {
 
     final String probe(String request) throws Exception {
         return Http.get(httpPort(), "/probe/" + request);
+    }
+
+    private String webSphere(String request) throws Exception {
+        return Http.get(httpPort(), "/websphere/" + request);
     }
 
     private void run(String request) throws Exception {
@@ -201,6 +227,55 @@ abstract class ApplicationsContract extends OrderExampleContract {
     @ValueSource(strings = {"jms/group", "jms/tuned"})
     void aFactoryTakesIbmsOtherProperties(String factory) throws Exception {
         assertSentBy("probe", "send?factory=" + factory);
+    }
+
+    @Test
+    void aWebSphereFactoryHasLocalTransactionsOnSeveralSessions() throws Exception {
+        backend.send("PROBE.TX", "returns");
+
+        assertThat(webSphere("abandon")).isEqualTo("done");
+        assertThat(webSphere("getAbandon")).isEqualTo("returns");
+        assertThat(webSphere("twoSessions")).isEqualTo("done");
+        assertThat(sent()).containsExactly("second");
+        assertThat(backend.texts("PROBE.TX")).containsExactly("returns");
+    }
+
+    @Test
+    void aStrictFactoryWarnsTheApplicationOnceThatItIgnoresTheTransaction() throws Exception {
+        assertThat(webSphere("abandon?factory=jms/probe") + webSphere("abandon?factory=jms/probe"))
+                .isEqualTo("donedone");
+
+        assertThat(sent()).containsExactly("abandoned", "abandoned");
+        soon().untilAsserted(() -> assertThat(server.output()).containsOnlyOnce("BSTP2501W application websphere:"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TRANSACTED", "MANAGER"})
+    void springsListenerGetsPoisonThreeTimesBeforeItIsMoved(String how) throws Exception {
+        backend.send("PROBE." + how, "poison");
+        assertThat(webSphere("spring?how=" + how)).isEqualTo("done");
+        try {
+            soon().untilAsserted(() -> assertThat(sent()).containsExactly("poison"));
+        } finally {
+            assertThat(webSphere("springStop")).isEqualTo("[poison, poison, poison]");
+        }
+    }
+
+    @Test
+    void anApplicationCastsDestinationsToIbmsClasses() throws Exception {
+        assertThat(webSphere("cast")).isEqualTo("done");
+
+        List<QueuedMessage> messages = backend.messages(OUT).stream().skip(earlier).toList();
+        assertThat(messages).hasSize(2);
+        assertThat(messages.get(0).data()).asString(StandardCharsets.UTF_8).isEqualTo("probe/castable");
+        assertThat(messages.get(1).data()).asString(EBCDIC).isEqualTo(OUT);
+    }
+
+    @Test
+    void anApplicationUsesIbmsBaseClasses() throws Exception {
+        assertThat(webSphere("base?port=" + backend.site().mqPort())).isEqualTo("done");
+
+        assertThat(sent()).containsExactly("base");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.github.backstop.servers;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,15 @@ final class Archive {
                     entries.put(prefix + name, in.readAllBytes());
                 }
             }
+        }
+        return this;
+    }
+
+    /** Adds the jars that hold these classes. */
+    Archive libraries(String prefix, Class<?>... types) throws IOException, URISyntaxException {
+        for (Class<?> type : types) {
+            Path jar = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+            entries.put(prefix + jar.getFileName(), Files.readAllBytes(jar));
         }
         return this;
     }

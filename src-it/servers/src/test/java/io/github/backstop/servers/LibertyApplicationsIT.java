@@ -22,7 +22,10 @@ class LibertyApplicationsIT extends ApplicationsContract {
               <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="%d" httpsPort="-1"/>
               <applicationManager startTimeout="5m"/>
               <resourceAdapter id="backstop">%s</resourceAdapter>
-              <application id="probe" location="/opt/orders/probe.war"/>
+              <application id="websphere" location="/opt/orders/websphere.war">
+                <classloader classProviderRef="backstop"/>
+              </application>
+              <application id="probe" startAfterRef="websphere" location="/opt/orders/probe.war"/>
               <adminObject jndiName="lp/OBJECT_ID_WITH_PORT">
                 <properties.backstop destinationLookup="jms/OBJECT_ID_WITH_PORT"/>
               </adminObject>
@@ -40,7 +43,7 @@ class LibertyApplicationsIT extends ApplicationsContract {
                 ProbeBean.DEFINED_BY_NAME, ProbeBean.TOPIC_LOOKUP, ProbeBean.CONVERTED, ProbeBean.KEPT,
                 ProbeBean.TLS_ON_PLAIN, ProbeBean.WRONG_PEER, ProbeBean.OBJECT_ID, ProbeBean.OBJECT_ID_WITH_PORT,
                 ProbeBean.TOPIC_OBJECT_ID, ProbeBean.OBJECT_BINDING, ProbeBean.OBJECT_PLACEHOLDER,
-                ProbeBean.MAPPED_NAME);
+                ProbeBean.MAPPED_NAME, ProbeBean.COMMITTING);
     }
 
     @Override
@@ -54,8 +57,12 @@ class LibertyApplicationsIT extends ApplicationsContract {
     }
 
     private static String element(ProbeResource resource) {
+        String properties = properties(resource.properties());
+        if (resource.isCastable()) {
+            properties = properties.replace("properties.backstop", "properties.backstop.Backstop" + resource.type());
+        }
         return "<jms%1$s id='%2$s' jndiName='jms/%2$s'>%3$s</jms%1$s>"
-                .formatted(resource.type(), resource.name(), properties(resource.properties()));
+                .formatted(resource.isCastable() ? "Destination" : resource.type(), resource.name(), properties);
     }
 
     /** They start in turn: Liberty's CDI deadlocks when more applications start at once than it has threads. */

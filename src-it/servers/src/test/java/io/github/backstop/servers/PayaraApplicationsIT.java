@@ -32,6 +32,9 @@ class PayaraApplicationsIT extends ApplicationsContract {
         ProbeResource.ALL.forEach(resource -> commands.add(create(resource)));
         beans().forEach(bean -> commands.add("deploy " + bean.archive()));
         commands.add("deploy probe.war");
+        commands.add("set configs.config.server-config.connector-service.property.required-rars-for-websphere"
+                + "=backstop");
+        commands.add("deploy websphere.war");
         commands.add("deploy " + site.add("backstop-no-rar.ear").getFileName());
         server = payara.launch(site);
         payara.multimode(site, site.write(backend.localize(String.join("\n", commands) + "\n"), "setup.asadmin"));
@@ -42,13 +45,16 @@ class PayaraApplicationsIT extends ApplicationsContract {
                 ? "create-connector-connection-pool --raname backstop --transactionsupport XATransaction"
                         + " --connectiondefinition jakarta.jms.%1$s%2$s %3$s\n"
                         + "create-connector-resource --poolname %3$s jms/%3$s"
-                : "create-admin-object --raname backstop --restype jakarta.jms.%s%s jms/%s";
+                : "create-admin-object --raname backstop --restype jakarta.jms."
+                        + (resource.isCastable() ? "Destination --classname io.github.backstop.ra.Backstop" : "")
+                        + "%s%s jms/%s";
         return command.formatted(resource.type(), properties(resource.properties()), resource.name());
     }
 
     private static String properties(String pairs) {
         return pairs.isEmpty() ? ""
-                : " --property " + pairs.replace(":", "\\\\:").replace("CN=", "CN\\\\=").replace(' ', ':');
+                : " --property " + pairs.replace(":", "\\\\:").replaceAll("(=CN|=targetClient|;CCSID)=", "$1\\\\\\\\=")
+                        .replace(' ', ':');
     }
 
     @Override

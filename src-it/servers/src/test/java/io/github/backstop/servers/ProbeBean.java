@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import io.github.backstop.servers.probe.CommittingBean;
 import io.github.backstop.servers.probe.DefinedQueueBean;
 import io.github.backstop.servers.probe.EchoBean;
 import io.github.backstop.servers.probe.JavaxBean;
@@ -50,6 +51,8 @@ enum ProbeBean {
     USERNAME("destination=PROBE.# username=other password=mq-secret"),
     CONVERTED(JavaxBean.class, "destinationLookup=jms/# destinationType=javax.jms.Queue"),
     KEPT(KeptConnectionBean.class, "queueName=PROBE.# maximumRetries=5"),
+    /** Its destination is an object of IBM's class. */
+    COMMITTING(CommittingBean.class, "destinationLookup=jms/#"),
     TLS_ON_PLAIN("queueName=PROBE.# " + ProbeResource.TLS),
     WRONG_PEER("queueName=PROBE.# " + ProbeResource.WRONG_PEER),
     DEFINED(DefinedQueueBean.class, "destinationLookup=java:app/jms/defined"),
@@ -63,7 +66,7 @@ enum ProbeBean {
                 <ejb-name>%s</ejb-name>
                 <ejb-class>%s</ejb-class>
                 <messaging-type>%s.jms.MessageListener</messaging-type>
-                <transaction-type>Container</transaction-type>
+                <transaction-type>%s</transaction-type>
                 <activation-config>%s</activation-config>
                 %s
               </message-driven></enterprise-beans>
@@ -162,12 +165,12 @@ enum ProbeBean {
         }
         if (type == JavaxBean.class) {
             convert(archive.text("META-INF/ejb-jar.xml", DESCRIPTOR.formatted(
-                    "xmlns='http://java.sun.com/xml/ns/j2ee' version='2.1'", name(), type.getName(), "javax", config,
-                    override)).write(file.resolveSibling("javax.jar")), file);
+                    "xmlns='http://java.sun.com/xml/ns/j2ee' version='2.1'", name(), type.getName(), "javax",
+                    "Container", config, override)).write(file.resolveSibling("javax.jar")), file);
         } else {
             archive.classes("", EchoBean.class).text("META-INF/ejb-jar.xml", DESCRIPTOR.formatted(
                     "xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'", name(), type.getName(), "jakarta",
-                    config, override)).write(file);
+                    this == COMMITTING ? "Bean" : "Container", config, override)).write(file);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * A connection factory or destination of the probe application, which each server defines in its own syntax.
  *
  * @param name       its JNDI name after {@code jms/}
- * @param type       the simple name of its JMS interface
+ * @param type       the simple name of its JMS interface, or of IBM's class
  * @param properties name=value pairs, separated by spaces
  */
 record ProbeResource(String name, String type, String properties) {
@@ -31,6 +31,10 @@ record ProbeResource(String name, String type, String properties) {
             factory("tlsOnPlain", TLS),
             factory("wrongPeer", WRONG_PEER),
             factory("group", GROUP),
+            factory("websphere", "applicationSessions=WEBSPHERE"),
+            new ProbeResource("castable", "MQQueue", "baseQueueName=PROBE.OUT options=targetClient=MQ;CCSID=500"),
+            new ProbeResource("castableTopic", "MQTopic", "baseTopicName=probe/castable"),
+            new ProbeResource("COMMITTING", "MQQueue", "baseQueueName=PROBE.COMMITTING"),
             factory("identified", "clientId=shop"),
             factory("tuned", "shareConvAllowed=YES failIfQuiesce=true CCSID=1208 messageBatchSize=10"
                     + " providerVersion=unspecified targetClientMatching=true sslFipsRequired=false"),
@@ -54,6 +58,10 @@ record ProbeResource(String name, String type, String properties) {
 
     boolean isFactory() {
         return type.endsWith("Factory");
+    }
+
+    boolean isCastable() {
+        return type.startsWith("MQ");
     }
 
     /** Formats the name and value of each pair with the pattern. */

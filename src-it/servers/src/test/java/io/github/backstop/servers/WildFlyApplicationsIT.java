@@ -31,7 +31,7 @@ class WildFlyApplicationsIT extends ApplicationsContract {
         String commands = backend.setup("wildfly.cli")
                 .replace(LEAVE_ADAPTER, "\n" + backend.localize(resources) + LEAVE_ADAPTER)
                 + "/subsystem=ejb3:write-attribute(name=default-resource-adapter-name, value=backstop.rar)\n"
-                + Stream.concat(beans().stream().map(ProbeBean::archive), Stream.of("probe.war"))
+                + Stream.concat(beans().stream().map(ProbeBean::archive), Stream.of("probe.war", "websphere.war"))
                         .map("try\ndeploy %1$s\ncatch\necho refused: %1$s\nend-try\n"::formatted)
                         .collect(Collectors.joining());
         server = wildFly.launch(site);

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import com.ibm.mq.jakarta.jms.MQQueue;
+import io.github.backstop.connector.DestinationProperties;
+import io.github.backstop.ra.internal.destination.ClientDestination;
+import io.github.backstop.ra.internal.destination.DestinationOptions;
+import jakarta.jms.JMSException;
+import javax.naming.Reference;
+
+/**
+ * The administered object for applications that cast a queue from JNDI to IBM's {@link MQQueue} or
+ * {@code JmsDestination}. {@link BackstopQueue} serves all others.
+ */
+public class BackstopMQQueue extends MQQueue implements ClientDestination {
+    private static final long serialVersionUID = 1L;
+
+    private DestinationOptions options = DestinationOptions.NONE;
+
+    public String getOptions() {
+        return options.text();
+    }
+
+    /** @param text properties of a {@link BackstopQueue}, such as {@code targetClient=MQ; CCSID=819} */
+    public void setOptions(String text) {
+        options = DestinationOptions.apply(text, this);
+    }
+
+    @Override
+    public void checkProperties() throws JMSException {
+        options.check(DestinationProperties.BASE_QUEUE_NAME, getBaseQueueName());
+    }
+
+    @Override
+    public void setReference(Reference reference) {
+        // IBM's class makes its own reference, from its present properties
+    }
+}
