@@ -6,6 +6,9 @@ import com.ibm.mq.constants.MQConstants;
 import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.connector.internal.LinkedCauses;
 import jakarta.jms.JMSException;
+import java.io.EOFException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,6 +18,11 @@ public record MqFailure(Kind kind, int reason, String text) {
     // the connection or the queue manager is gone, or going
     private static final Set<Integer> CONNECTION = Set.of(2009, 2018, 2059, 2161, 2162, 2195, 2202, 2203, 2223, 2273,
             2278, 2537, 2538, 2539);
+    /** The queue manager is a standby, has no room for one more connection, or the client's reconnection failed. */
+    private static final Set<Integer> NO_CONNECTION_NOW = Set.of(MQConstants.MQRC_STANDBY_Q_MGR,
+            MQConstants.MQRC_MAX_CONNS_LIMIT_REACHED, MQConstants.MQRC_RECONNECT_FAILED,
+            MQConstants.MQRC_RECONNECT_TIMED_OUT, MQConstants.MQRC_RECONNECT_QMID_MISMATCH,
+            MQConstants.MQRC_CALL_INTERRUPTED);
     /** MQRC_GET_INHIBITED: the queue, not the connection. */
     public static final int GET_INHIBITED = 2016;
     /** MQRC_OPERATION_NOT_ALLOWED. */
@@ -42,6 +50,7 @@ public record MqFailure(Kind kind, int reason, String text) {
 
     public static MqFailure of(Throwable thrown) {
         int reason = 0;
+        boolean socketFailed = false;
         Set<String> codes = new HashSet<>();
         for (Throwable cause : LinkedCauses.chain(thrown)) {
             if (cause instanceof MQException mq && mq.getReason() != 0) {
@@ -50,9 +59,18 @@ public record MqFailure(Kind kind, int reason, String text) {
             if (cause instanceof JMSException jms && jms.getErrorCode() != null) {
                 codes.add(jms.getErrorCode());
             }
+            socketFailed |= cause instanceof EOFException || cause instanceof SocketException
+                    || cause instanceof SocketTimeoutException;
         }
-        return new MqFailure(kind(reason, codes), reason, LinkedCauses.appendTo(text(thrown, reason), thrown)
-                + remedy(reason));
+        // a refused certificate or cipher has the same reason, but another cause
+        boolean handshakeCut = socketFailed && reason == MQConstants.MQRC_JSSE_ERROR;
+        return new MqFailure(handshakeCut ? Kind.CONNECTION_LOST : kind(reason, codes), reason,
+                LinkedCauses.appendTo(text(thrown, reason), thrown) + remedy(reason));
+    }
+
+    /** Returns whether the queue was redefined or deleted since it was opened. Opening it again may succeed. */
+    public boolean isStaleHandle() {
+        return reason == MQConstants.MQRC_OBJECT_CHANGED || reason == MQConstants.MQRC_Q_DELETED;
     }
 
     private static String remedy(int reason) {
@@ -75,7 +93,7 @@ public record MqFailure(Kind kind, int reason, String text) {
     }
 
     private static Kind kind(int reason, Set<String> codes) {
-        if (CONNECTION.contains(reason) || reason == GET_INHIBITED) {
+        if (CONNECTION.contains(reason) || NO_CONNECTION_NOW.contains(reason) || reason == GET_INHIBITED) {
             return Kind.CONNECTION_LOST;
         }
         if (codes.contains(MESSAGE_GONE) || reason == NO_MSG_AVAILABLE) {

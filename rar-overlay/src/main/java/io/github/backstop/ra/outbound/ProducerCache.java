@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import com.ibm.mq.jakarta.jms.MQDestination;
+import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageProducer;
@@ -44,12 +45,18 @@ final class ProducerCache {
         return size > 0 && !temporary && destination instanceof MQDestination named ? new HashMap<>(named) : Map.of();
     }
 
+    /** A call of the client's producer. */
+    @FunctionalInterface
+    interface Use {
+        void run(MessageProducer producer) throws JMSException;
+    }
+
     /** A producer of the client. Closing it returns it to the cache. */
     final class Entry implements AutoCloseable {
         private final Session session;
         private final Destination destination;
         private final Map<String, Object> openedWith;
-        private final MessageProducer producer;
+        private MessageProducer producer;
         private boolean failed;
 
         private Entry(Session session, Destination destination, Map<String, Object> openedWith) throws JMSException {
@@ -66,13 +73,21 @@ final class ProducerCache {
                     && openedWith.equals(properties(destination));
         }
 
-        MessageProducer producer() {
-            return producer;
-        }
-
-        /** The handle may be stale, for example after its queue was redefined. */
-        void failed() {
-            failed = true;
+        /** A put on a stale handle did nothing, so it is repeated once on a new one. */
+        void use(Use use) throws JMSException {
+            try {
+                use.run(producer);
+            } catch (JMSException e) {
+                failed = true;
+                if (destination == null || !MqFailure.of(e).isStaleHandle()) {
+                    throw e;
+                }
+                MessageProducer stale = producer;
+                producer = session.createProducer(destination);
+                Quietly.close(stale);
+                use.run(producer);
+                failed = false;
+            }
         }
 
         @Override

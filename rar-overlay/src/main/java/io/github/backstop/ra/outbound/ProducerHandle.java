@@ -38,21 +38,11 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
         binding.call(producers::get); // a wrong destination shows here
     }
 
-    private interface ProducerCall {
-        void run(MessageProducer producer) throws JMSException;
-    }
-
-    private void onProducer(ProducerCall call) throws JMSException {
+    private void onProducer(ProducerCache.Use call) throws JMSException {
         checkOpen();
         binding.call(lease -> {
-            ProducerCache.Entry entry = producers.get(lease);
-            try {
-                call.run(ready(entry.producer()));
-                binding.noteWork();
-            } catch (JMSException e) {
-                entry.failed();
-                throw e;
-            }
+            producers.get(lease).use(producer -> call.run(ready(producer)));
+            binding.noteWork();
             return null;
         });
     }
@@ -95,7 +85,11 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
 
     @Override
     public void send(Destination to, Message message, int mode, int level, long life) throws JMSException {
-        onProducer(producer -> producer.send(unwrap(to), withClientReplyTo(message), mode, level, life));
+        onProducer(producer -> {
+            Destination named = unwrap(to);
+            producer.send(ConfirmedPuts.to(named), withClientReplyTo(message), mode, level, life);
+            message.setJMSDestination(named);
+        });
     }
 
     @Override
