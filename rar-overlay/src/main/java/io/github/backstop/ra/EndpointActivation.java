@@ -206,8 +206,8 @@ final class EndpointActivation implements ActiveBean {
         try {
             PortDestination destination = PortDestinations.of(config, origin);
             return new MessageSource(name, bean, new MqConnections(config.connection()), destination,
-                    config.selector(), config.duplicatesAllowed(), config.startTimeout(), threads.workManager(),
-                    new Succession());
+                    config.selector(), config.duplicatesAllowed(), config.startTimeout(), config.poolTimeout(),
+                    threads.workManager(), new Succession());
         } catch (JMSException e) {
             throw new ResourceException("destination " + config.destination() + " cannot be named: " + e.getMessage(),
                     e);

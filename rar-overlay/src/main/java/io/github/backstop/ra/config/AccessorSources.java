@@ -49,7 +49,7 @@ public final class AccessorSources {
                 Files.createDirectories(Path.of(args[0], "io/github/backstop/ra/config")));
         PropertyTable activation = AdapterProperties.ACTIVATION_SPEC.without(AdapterProperties.INHERITABLE);
         PropertyTable ibm = IbmProperties.ACTIVATION_ONLY.and(DestinationProperties.CONVERSION)
-                .and(PropertyTable.of(AdapterProperties.USE_JNDI));
+                .and(PropertyTable.of(AdapterProperties.USE_JNDI, AdapterProperties.POOL_TIMEOUT));
         sources.write("ConnectionBean", "PropertyBean", AdapterProperties.CONNECTION);
         sources.write("DelegatingBean", "ConnectionBean", AdapterProperties.DELEGATE);
         sources.write("AdapterBean", "DelegatingBean",

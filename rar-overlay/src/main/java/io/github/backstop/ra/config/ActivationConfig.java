@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 public final class ActivationConfig {
     /** What may differ between the beans of one port. */
     private static final PropertyTable PER_BEAN = IbmProperties.ACTIVATION.and(DestinationProperties.CONVERSION)
-            .and(PropertyTable.of(AdapterProperties.MESSAGE_SELECTOR, AdapterProperties.USE_JNDI));
+            .and(PropertyTable.of(AdapterProperties.MESSAGE_SELECTOR, AdapterProperties.USE_JNDI,
+                    AdapterProperties.POOL_TIMEOUT));
 
     /** What no wrapped adapter has, under any name. */
     private static final List<PropertyDefinition<?>> OWN_CONNECTIONS = List.of(ConnectionProperties.ADDRESS_TIMEOUT,
@@ -186,6 +187,10 @@ public final class ActivationConfig {
     /** How long a message may wait for a thread. */
     public Duration startTimeout() {
         return Duration.ofMillis(values.get(AdapterProperties.START_TIMEOUT));
+    }
+
+    public Duration poolTimeout() {
+        return Duration.ofMillis(values.get(AdapterProperties.POOL_TIMEOUT));
     }
 
     /** How long a session waits for a message; empty if a connection consumer is used. */

@@ -126,6 +126,11 @@ public final class AdapterProperties {
             .of("maxMessages", Integer.class, null, "IBM's name for maximumMessages, which overrides it.")
             .withAllowed(AllowedValues.range(1, Integer.MAX_VALUE));
 
+    public static final PropertyDefinition<Integer> POOL_TIMEOUT = PropertyDefinition
+            .of("poolTimeout", Integer.class, 300_000, "How long a session may be without a message before it is "
+                    + "replaced, which frees its buffers. 0 keeps sessions until the port stops.")
+            .withAllowed(AllowedValues.range(0, Integer.MAX_VALUE)).withUnit("milliseconds");
+
     public static final PropertyDefinition<Integer> START_TIMEOUT = PropertyDefinition
             .of("startTimeout", Integer.class, 10_000, "How long a message waits for a server thread. After that it "
                     + "stays on the queue and is retried.")
@@ -161,7 +166,7 @@ public final class AdapterProperties {
     public static final PropertyTable INBOUND = PropertyTable.of(DESTINATION, USE_JNDI, QUEUE_NAME, TOPIC_NAME,
             DESTINATION_LOOKUP, CONNECTION_FACTORY_LOOKUP, DESTINATION_TYPE, SUBSCRIPTION_DURABILITY, SUBSCRIPTION_NAME,
             SHARED_SUBSCRIPTION, MESSAGE_SELECTOR, ACKNOWLEDGE_MODE, MAX_POOL_DEPTH, MAX_MESSAGES, START_TIMEOUT,
-            NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, DIRECT_RECEIVE, LISTENER_PORT_JNDI)
+            POOL_TIMEOUT, NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, DIRECT_RECEIVE, LISTENER_PORT_JNDI)
             .and(DestinationProperties.CONVERSION);
 
     public static final PropertyDefinition<String> DELEGATE_CLASS = PropertyDefinition

@@ -41,7 +41,6 @@ public final class IbmProperties {
             flag("sparseSubscriptions", MIGRATION));
 
     static final PropertyTable ACTIVATION_ONLY = PropertyTable.of(
-            number("poolTimeout", 300_000, 0, "sessions are kept until the port stops").withUnit("milliseconds"),
             choice("readAheadClosePolicy", "a port gets each message when it delivers it", "ALL", "CURRENT"),
             text("brokerCCDurSubQueue", "SYSTEM.JMS.D.CC.SUBSCRIBER.QUEUE", MIGRATION),
             text("brokerDurSubQueue", "", MIGRATION),

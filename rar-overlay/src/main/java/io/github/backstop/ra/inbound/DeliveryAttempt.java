@@ -2,8 +2,8 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.QuiesceNotice;
 import io.github.backstop.ra.overlay.GateClosedException;
 import io.github.backstop.ra.overlay.GatedEndpoint;
@@ -39,9 +39,9 @@ final class DeliveryAttempt {
         guard = new PoisonGuard(loop.requeue());
     }
 
-    void run() {
+    void run() throws JMSException, MQException {
         try {
-            if (loop.isOpen()) {
+            if (loop.isOpen() && loop.heap().enter(loop, session)) {
                 deliver();
             }
         } catch (ResourceException | NoSuchMethodException e) {
@@ -49,6 +49,8 @@ final class DeliveryAttempt {
             if (!(e instanceof GateClosedException) && loop.isAdmitting()) {
                 loop.activation.beanUnavailable(loop.source().bean(), e);
             }
+        } finally {
+            loop.heap().leave();
         }
         if (!fetched) {
             loop.dispatcher.notBegun();
@@ -146,7 +148,7 @@ final class DeliveryAttempt {
             fetch.run(session, this::callBean);
         } catch (JMSException | RuntimeException | Error e) {
             getFailure = e; // an Error too: a damaged length makes the client allocate gigabytes
-            if (UnreadableMessages.mayHaveCaused(e)) {
+            if (!loop.heap().note(e) && UnreadableMessages.mayHaveCaused(e)) {
                 loop.unreadable().noteCause(FailureCause.of(e).line());
             }
         } finally {
@@ -157,6 +159,7 @@ final class DeliveryAttempt {
     private boolean callBean(Message message) {
         ClientLog.stopListening();
         loop.unreadable().readOne();
+        session.usedBuffers();
         gotMessage = true;
         redelivered = isRedelivered(message);
         acknowledged = loop.type.isAcknowledgedOnReceipt(session, message);
@@ -187,7 +190,8 @@ final class DeliveryAttempt {
 
     /** Runs after the transaction and before the session is free, or the session would get the same message again. */
     void movePoison() throws JMSException, MQException {
-        if (getFailure != null && !UnreadableMessages.mayHaveCaused(getFailure)) {
+        boolean unreadable = getFailure != null && UnreadableMessages.mayHaveCaused(getFailure);
+        if (getFailure != null && !unreadable && !HeapShortage.explains(getFailure)) {
             loop.reports.sessionFailed(getFailure);
             return;
         }
@@ -195,7 +199,7 @@ final class DeliveryAttempt {
             session.closeConsumer(); // it would lock the mover out
         }
         guard.requeue();
-        if (getFailure != null) {
+        if (unreadable) {
             loop.unreadable().afterFailedGet(session, getFailure, fetch.messageId());
         }
     }

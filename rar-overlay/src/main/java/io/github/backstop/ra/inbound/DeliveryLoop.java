@@ -45,6 +45,7 @@ public final class DeliveryLoop {
     private final UnreadableMessages unreadable;
     private final DirectReceiver direct;
     private final Backlog backlog;
+    private final IdleSessions idle;
     private final AtomicLong backouts = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile QueueAccess access = QueueAccess.UNRESTRICTED;
@@ -66,12 +67,14 @@ public final class DeliveryLoop {
         unreadable = new UnreadableMessages(this);
         direct = new DirectReceiver(this, connection);
         backlog = new Backlog(this);
+        idle = new IdleSessions(this, pool, this::replace);
     }
 
     /** {@link #close} must follow, even if this throws. */
     synchronized void open(boolean xa) throws JMSException, MQException {
         requireOpen();
         connection.open(xa);
+        heap().watch(this);
         requireOpen();
         requeue.connectedTo(connection.jms());
         access = source.probe(connection.jms());
@@ -84,6 +87,7 @@ public final class DeliveryLoop {
             finder.start();
             started.add(finder);
         }
+        idle.watch();
     }
 
     private void requireOpen() throws JMSException {
@@ -97,6 +101,7 @@ public final class DeliveryLoop {
         reports.close();
         closed.countDown();
         pool.close();
+        idle.close();
         activation.beanLeft(source.bean());
     }
 
@@ -133,6 +138,10 @@ public final class DeliveryLoop {
 
     UnreadableMessages unreadable() {
         return unreadable;
+    }
+
+    public HeapShortage heap() {
+        return source.lives().heap;
     }
 
     public DirectReceiver direct() {
@@ -261,7 +270,11 @@ public final class DeliveryLoop {
     }
 
     public void giveBack(PooledSession session) {
-        closeIf(pool.giveBack(session));
+        if (idle.isExpired(session)) {
+            replace(session);
+        } else {
+            closeIf(pool.giveBack(session));
+        }
     }
 
     /** Delivers on a thread of the server. */

@@ -10,6 +10,8 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -96,6 +98,40 @@ public final class DescriptorBrowser implements AutoCloseable {
         return list(messageId, CMQC.MQGMO_NONE, Integer.MAX_VALUE);
     }
 
+    /**
+     * What the first bytes of a message tell.
+     *
+     * @param claimsTooMuch see {@link HeaderLengths}
+     */
+    record Start(MessageReference message, int length, boolean claimsTooMuch) { }
+
+    /** Reads that many bytes of each of the first messages. */
+    List<Start> starts(int most, int bytes) throws MQException {
+        List<Start> starts = new ArrayList<>();
+        while (starts.size() < most) {
+            MQMessage message = new MQMessage();
+            MQGetMessageOptions get = options(starts.isEmpty() ? CMQC.MQGMO_BROWSE_FIRST : CMQC.MQGMO_BROWSE_NEXT);
+            if (!browse(message, get, bytes)) {
+                break;
+            }
+            int length = message.getTotalMessageLength();
+            starts.add(new Start(searched.requeue().reference(message, get.msgToken), length,
+                    HeaderLengths.exceedMessage(message.format, message.encoding, data(message), length)));
+        }
+        return starts;
+    }
+
+    private static byte[] data(MQMessage message) {
+        try {
+            message.seek(0);
+            byte[] data = new byte[message.getDataLength()];
+            message.readFully(data);
+            return data;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static MQGetMessageOptions options(int options) {
         MQGetMessageOptions get = new MQGetMessageOptions();
         get.options = BROWSE | options;
@@ -109,16 +145,20 @@ public final class DescriptorBrowser implements AutoCloseable {
             get.matchOptions = CMQC.MQMO_MATCH_MSG_ID;
             message.messageId = HexFormat.of().parseHex(messageId.substring("ID:".length()));
         }
+        return browse(message, get, 0) ? searched.requeue().reference(message, get.msgToken) : null;
+    }
+
+    private boolean browse(MQMessage message, MQGetMessageOptions get, int bytes) throws MQException {
         try {
-            queue.get(message, get, 0);
+            queue.get(message, get, bytes);
         } catch (MQException e) {
             if (e.getReason() == CMQC.MQRC_NO_MSG_AVAILABLE) {
-                return null;
+                return false;
             } else if (e.getCompCode() != CMQC.MQCC_WARNING) {
                 throw e;
             }
         }
-        return searched.requeue().reference(message, get.msgToken);
+        return true;
     }
 
     @Override

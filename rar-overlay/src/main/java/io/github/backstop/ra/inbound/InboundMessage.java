@@ -18,6 +18,8 @@ public enum InboundMessage {
             + "SYSTEM.MANAGED.**"),
     UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
             + "causes on this port were: %s; inspect the messages, and fix the sender"),
+    HEAP_SHORTAGE("BSTP1910W", "the server's heap had no room for a message of up to %s bytes; the message stays on "
+            + "its queue, and is got when %s MB are free; if this repeats, raise -Xmx or lower maximumSessions"),
     NO_DIRECT_RECEIVE("BSTP1650W", "sessions cannot receive directly: %s; until its next start the port delivers at "
             + "most one message per network round trip; fix the cause, or set nonASFTimeout or directReceive=false"),
     UNKNOWN_THREAD("BSTP1672W", "IBM's client calls from thread '%s', which Backstop cannot watch, so the port may "

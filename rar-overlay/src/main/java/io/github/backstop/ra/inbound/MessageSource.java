@@ -12,7 +12,6 @@ import jakarta.jms.Connection;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
-import jakarta.jms.MessageConsumer;
 import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 import jakarta.resource.spi.work.WorkException;
@@ -28,11 +27,20 @@ import java.util.function.Consumer;
  * @param selector          null if every message is wanted
  * @param duplicatesAllowed for deliveries without a transaction
  * @param startTimeout      how long a message may wait for a thread
+ * @param poolTimeout       after which a session that has had no message gives its buffers back; zero for never
  * @param lives             of the port's consumers
  */
 public record MessageSource(String port, String bean, MqConnections connections, PortDestination destination,
-                            String selector, boolean duplicatesAllowed, Duration startTimeout, WorkManager work,
-                            Succession lives) {
+                            String selector, boolean duplicatesAllowed, Duration startTimeout, Duration poolTimeout,
+                            WorkManager work, Succession lives) {
+
+    /** With sessions that are kept until the port stops. */
+    public MessageSource(String port, String bean, MqConnections connections, PortDestination destination,
+                         String selector, boolean duplicatesAllowed, Duration startTimeout, WorkManager work,
+                         Succession lives) {
+        this(port, bean, connections, destination, selector, duplicatesAllowed, startTimeout, Duration.ZERO, work,
+                lives);
+    }
 
     /**
      * @param transacted whether its sessions take part in global transactions
@@ -100,10 +108,6 @@ public record MessageSource(String port, String bean, MqConnections connections,
     /** Finds messages, and loads the pool's sessions with them, one each. */
     public ConnectionConsumer connectionConsumer(Connection connection, ServerSessionPool pool) throws JMSException {
         return destination.connectionConsumer(connection, selector, pool);
-    }
-
-    public MessageConsumer consumer(Session session) throws JMSException {
-        return destination.consumer(session, selector);
     }
 
     /**

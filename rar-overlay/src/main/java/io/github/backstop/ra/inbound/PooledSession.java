@@ -5,6 +5,8 @@ import io.github.backstop.ra.xa.CompletingXaResource;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.Objects;
 
 /** A JMS session of a delivery loop. Used by one thread at a time. */
 public final class PooledSession {
@@ -14,6 +16,9 @@ public final class PooledSession {
     private final boolean local;
     private final MessageSource source;
     private MessageConsumer consumer;
+    private String selector; // of the consumer
+    private boolean hasBuffers;
+    private long lastGetNanos;
     boolean lastDeliverySucceeded;
     MessageConsumer directConsumer; // null until the first direct receive
     PooledSession companion; // null unless this session acknowledges by itself and has met a backlog
@@ -45,6 +50,17 @@ public final class PooledSession {
         return isXa() || local;
     }
 
+    /** The session has got a message. */
+    void usedBuffers() {
+        hasBuffers = true;
+        lastGetNanos = System.nanoTime();
+    }
+
+    /** A companion works only right after its session has, so the session's own time is enough. */
+    boolean hasBuffersUnusedFor(Duration time) {
+        return hasBuffers && System.nanoTime() - lastGetNanos > time.toNanos();
+    }
+
     /** Returns the session that receives directly on behalf of this one. */
     PooledSession transacted() {
         return companion == null ? this : companion;
@@ -52,8 +68,17 @@ public final class PooledSession {
 
     /** Returns the session's own consumer of the port's destination, and opens it if necessary. */
     public MessageConsumer consumer() throws JMSException {
+        return consumer == null ? consumer(source.selector()) : consumer;
+    }
+
+    /** As {@link #consumer()}, but replaces one that has another selector. Null selects every message. */
+    public MessageConsumer consumer(String wanted) throws JMSException {
+        if (!Objects.equals(wanted, selector)) {
+            closeConsumer();
+        }
         if (consumer == null) {
-            consumer = source.consumer(session);
+            consumer = source.destination().consumer(session, wanted);
+            selector = wanted;
         }
         return consumer;
     }

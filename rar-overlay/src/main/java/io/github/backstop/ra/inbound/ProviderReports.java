@@ -52,7 +52,7 @@ public final class ProviderReports implements ExceptionListener {
 
     @Override
     public void onException(JMSException exception) {
-        if (closing.get()) {
+        if (closing.get() || wasForLackOfHeap(exception)) {
             return;
         }
         MqFailure failure = MqFailure.of(exception);
@@ -65,6 +65,9 @@ public final class ProviderReports implements ExceptionListener {
 
     /** A message could not be got. */
     public void sessionFailed(Throwable thrown) {
+        if (wasForLackOfHeap(thrown)) {
+            return;
+        }
         MqFailure failure = MqFailure.of(thrown);
         if (closing.get() || failure.kind() == MqFailure.Kind.HARMLESS) {
             AdapterMessage.SESSION_FAILED.debug(source.port(), failure.text());
@@ -72,6 +75,19 @@ public final class ProviderReports implements ExceptionListener {
         }
         AdapterMessage.SESSION_FAILED.log(source.port(), failure.text());
         died(failure, thrown);
+    }
+
+    /** If so the port reconnects. There may be no memory to say so, and the caller must still clean up. */
+    private boolean wasForLackOfHeap(Throwable thrown) {
+        if (closing.get() || !source.lives().heap.note(thrown)) {
+            return false;
+        }
+        try {
+            connectionLost(thrown);
+        } catch (OutOfMemoryError stillShort) {
+            // the watch of HeapShortage does it
+        }
+        return true;
     }
 
     /** Whether the queue manager may have refused a password or token that its file no longer has, or soon will not. */
@@ -91,7 +107,8 @@ public final class ProviderReports implements ExceptionListener {
     }
 
     private void died(MqFailure failure, Throwable thrown) {
-        switch (isSecretOutdated(failure) ? MqFailure.Kind.CONNECTION_LOST : failure.kind()) {
+        switch (failure.isStaleHandle() || isSecretOutdated(failure) ? MqFailure.Kind.CONNECTION_LOST
+                : failure.kind()) {
             case CONNECTION_LOST -> connectionLost(thrown);
             // a message that can be neither read nor moved would come again without end
             case NO_PLACE_FOR_MESSAGE -> activation.noPlaceForMessage(failure.text());
@@ -103,6 +120,7 @@ public final class ProviderReports implements ExceptionListener {
     /** The port recovers with a new connection. */
     public void connectionLost(Throwable thrown) {
         lost.set(true);
+        source.lives().heap.connectionBroke();
         activation.connectionLost(new ProviderException(source.connections().toString(), thrown));
     }
 

@@ -4,7 +4,9 @@ package io.github.backstop.ra.inbound;
 import jakarta.jms.JMSException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * The sessions of a delivery loop. Finders wait here for a free one, and get an exception when the pool closes.
@@ -34,6 +36,16 @@ final class SessionPool {
         out++;
         // the one used last, so that the others stay cold
         return idle.removeLast();
+    }
+
+    /** Takes a free session that passes the test, if there is one. Never waits. */
+    synchronized Optional<PooledSession> takeIdle(Predicate<PooledSession> test) {
+        Optional<PooledSession> found = closed ? Optional.empty() : idle.stream().filter(test).findFirst();
+        if (found.isPresent()) {
+            idle.remove(found.get());
+            out++;
+        }
+        return found;
     }
 
     /**

@@ -12,6 +12,8 @@ public final class Succession {
     /** Deliveries may go on for longer than a stop of the port waits: then the start is refused, and recovers. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    final HeapShortage heap = new HeapShortage();
+
     // the port starts one life at a time, but not always on the same thread
     private volatile ProviderReports last;
 

@@ -37,7 +37,7 @@ final class UnreadableMessages {
     static boolean mayHaveCaused(Throwable thrown) {
         MqFailure failure = MqFailure.of(thrown);
         return failure.kind() == MqFailure.Kind.CONSUMER_FAILED && failure.reason() == 0
-                && !(thrown instanceof LinkageError);
+                && !(thrown instanceof LinkageError) && !HeapShortage.explains(thrown);
     }
 
     void readOne() {

@@ -8,9 +8,10 @@ import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.QueueAccess;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.XAConnection;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Consumes with one blocking receive per session.
@@ -52,6 +53,7 @@ public record NonAsfConsumer(Duration timeout, boolean rollbackEnabled, boolean 
     public List<Finder> finders(DeliveryLoop loop, QueueAccess access) {
         int sessions = loop.settings().maximumSessions();
         access.requireConsumers(sessions);
-        return Collections.nCopies(sessions, new ReceivingFinder(loop, timeout, rollbackEnabled));
+        PoisonSweep sweep = PoisonSweep.of(loop, rollbackEnabled || loop.connection() instanceof XAConnection);
+        return Stream.<Finder>generate(() -> new ReceivingFinder(loop, this, access, sweep)).limit(sessions).toList();
     }
 }

@@ -5,33 +5,119 @@ import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.PooledSession;
+import io.github.backstop.ra.inbound.QueueAccess;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
-import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 
-/** Finds a message by receiving it: the transaction begins, then the wait. */
-record ReceivingFinder(DeliveryLoop loop, Duration timeout, boolean rollbackEnabled) implements Finder {
+/** Finds a message by receiving it: the transaction begins, then the wait. Runs one delivery at a time. */
+final class ReceivingFinder implements Finder, Fetch {
 
     /** Stopping the connection ends only the waits of that moment, so a session that comes later waits in parts. */
     private static final long LONGEST_PART_MILLIS = 5_000;
 
+    private final DeliveryLoop loop;
+    private final NonAsfConsumer settings;
+    private final QueueAccess access;
+    private final PoisonSweep sweep;
+    /** Selectors of the messages that this finder's failures have taken to the threshold. */
+    private final Deque<String> toSweep = new ArrayDeque<>();
+    private final List<String> inLastDelivery = new ArrayList<>();
+    private long backoutsBefore;
+    private boolean idle;
+
+    ReceivingFinder(DeliveryLoop loop, NonAsfConsumer settings, QueueAccess access, PoisonSweep sweep) {
+        this.loop = loop;
+        this.settings = settings;
+        this.access = access;
+        this.sweep = sweep;
+    }
+
     @Override
     public void start() {
-        loop.receive(this::receive);
+        loop.receive(this);
+    }
+
+    @Override
+    public void run(PooledSession session, Bean bean) throws JMSException {
+        backoutsBefore = loop.backouts();
+        // nobody else can back out a message of an exclusive queue
+        Optional<String> poison = Optional.ofNullable(toSweep.poll())
+                .or(() -> sweep.dueLook(idle && !access.exclusive()));
+        try {
+            if (poison.isPresent()) {
+                sweep(session, poison.get(), bean);
+            } else {
+                receive(session, bean);
+            }
+        } catch (JMSException | RuntimeException | Error e) {
+            sweep.lookSoon();
+            if (loop.heap().note(e)) {
+                endOtherWaits();
+            }
+            throw e;
+        }
+    }
+
+    /** A message comes only if BOTHRESH was raised or another message has the same id. It is delivered as usual. */
+    private void sweep(PooledSession session, String selector, Bean bean) throws JMSException {
+        Message message = ContextLoader.callAsAdapter(() -> {
+            if (access.exclusive()) {
+                session.closeConsumer();
+            }
+            try (MessageConsumer consumer = loop.source().destination().consumer(session.jms(), selector)) {
+                return consumer.receiveNoWait();
+            }
+        });
+        if (message != null) {
+            sweep.lookSoon();
+            deliver(message, bean);
+        }
     }
 
     /** A local transaction takes a batch; a failing message takes the others back with it. */
-    private void receive(PooledSession session, Fetch.Bean bean) throws JMSException {
-        int left = session.isLocallyTransacted() && rollbackEnabled ? loop.settings().maximumMessages() : 1;
+    private void receive(PooledSession session, Bean bean) throws JMSException {
+        boolean rollsBack = settings.rollbackEnabled();
+        int left = session.isLocallyTransacted() && rollsBack ? loop.settings().maximumMessages() : 1;
         Message message = ContextLoader.callAsAdapter(() -> awaitOrCancel(session));
-        if (message != null && session.isLocallyTransacted() && !rollbackEnabled) {
+        idle = message == null;
+        if (message != null && session.isLocallyTransacted() && !rollsBack) {
             session.jms().commit(); // as an acknowledging session would, before the bean runs
         }
-        while (message != null && bean.deliver(message) && --left > 0) {
+        while (message != null && deliver(message, bean) && --left > 0) {
             message = session.consumer().receiveNoWait();
+        }
+    }
+
+    private boolean deliver(Message message, Bean bean) throws JMSException {
+        sweep.delivering(message).ifPresent(inLastDelivery::add);
+        return bean.deliver(message);
+    }
+
+    /** The failure may have been another session's; the sweep then finds nothing. */
+    @Override
+    public void finished() {
+        for (String id : inLastDelivery) {
+            sweep.delivered(id);
+            if (loop.backouts() != backoutsBefore) {
+                sweep.selectorFor(id, access.byId()).ifPresent(toSweep::add);
+            }
+        }
+        inLastDelivery.clear();
+    }
+
+    /** Each waiting session would take the message after the rollback, fail too and raise its count. */
+    private void endOtherWaits() throws JMSException {
+        loop.connection().stop();
+        if (loop.isOpen()) {
+            loop.connection().start();
         }
     }
 
@@ -41,7 +127,7 @@ record ReceivingFinder(DeliveryLoop loop, Duration timeout, boolean rollbackEnab
      */
     private Message awaitOrCancel(PooledSession session) throws JMSException {
         try {
-            return await(session.consumer());
+            return await(session.consumer(sweep.usualSelector()));
         } catch (JMSException e) {
             if (MqFailure.of(e).kind() == MqFailure.Kind.CONNECTION_LOST) {
                 try {
@@ -55,12 +141,12 @@ record ReceivingFinder(DeliveryLoop loop, Duration timeout, boolean rollbackEnab
     }
 
     private Message await(MessageConsumer consumer) throws JMSException {
-        long left = timeout.toMillis();
+        long left = settings.timeout().toMillis();
         Message message;
         do {
             message = consumer.receive(Math.min(left, LONGEST_PART_MILLIS));
             left -= LONGEST_PART_MILLIS;
-        } while (message == null && left > 0 && loop.isOpen());
+        } while (message == null && left > 0 && loop.isOpen() && loop.heap().mayGet());
         return message;
     }
 
