@@ -52,8 +52,7 @@ record Judgement(GuardedState guarded, Consumer consumer) {
         FailureRecord record = guarded.deliveries.record;
         PoisonPolicy policy = consumer.outages.policy();
         boolean detects = policy.detection() != PoisonPolicy.Detection.OFF;
-        Blame cause = delivery.rejection != null ? Blame.POISON
-                : CauseClassifier.of(guarded.settings()).classify(thrown, delivery.reported);
+        Blame cause = cause(delivery, thrown, detects);
         Suspect suspect = Suspect.of(failure, cause, guarded.deliveries.begun());
         Evidence evidence = detects ? consumer.outages.evidence(suspect) : Evidence.NONE;
         boolean putBack = policy.detection() == PoisonPolicy.Detection.BY_CAUSE_AND_EVIDENCE
@@ -72,6 +71,15 @@ record Judgement(GuardedState guarded, Consumer consumer) {
             consumer.outages.failed(delivery, failure, suspect, cause, blame);
         }
         return blame;
+    }
+
+    private Blame cause(Delivery delivery, Throwable thrown, boolean detects) {
+        if (delivery.rejection != null) {
+            return Blame.POISON;
+        }
+        CauseClassifier classifier = CauseClassifier.of(guarded.settings());
+        return detects || !classifier.poisonExceptions().isEmpty() ? classifier.classify(thrown, delivery.reported)
+                : Blame.MESSAGE;
     }
 
     private void noteEnd(Delivery delivery, DeliveryOutcome outcome) {

@@ -196,7 +196,10 @@ public final class PortOutages {
 
     /** @param cause what the exception alone says */
     void failed(Delivery delivery, FailedDelivery failure, Suspect suspect, Blame cause, Blame blame) {
-        counts.record(suspect.message(), count -> count.failed(failure.deliveryCount(), delivery.providerCount));
+        // IBM's client moves most such messages without telling, so their entries would pile up.
+        if (!cause.isOnMessage() || !choosesMessages() || pause != null || counts.hasId(failure.messageId())) {
+            counts.record(suspect.message(), count -> count.failed(failure.deliveryCount(), delivery.providerCount));
+        }
         if (blame.isOnMessage() || delivery.verdict instanceof Verdict.Move) {
             counts.cancelPutBack(suspect.message());
         }

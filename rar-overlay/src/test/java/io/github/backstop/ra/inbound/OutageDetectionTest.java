@@ -5,6 +5,9 @@ import static io.github.backstop.ra.inbound.Consumers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
@@ -20,6 +23,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
 import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -147,6 +151,34 @@ class OutageDetectionTest {
         port.dismissOutage("test");
         soon().until(() -> site.depth("BOQ") == 1);
         assertThat(bean.bodies()).as("one excused delivery, and three that count").hasSize(4);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "NON_ASF"})
+    void aBeanWithoutATransactionIsProtectedToo(Consumers consumer) throws Exception {
+        queues(2);
+        outage = Failure.OWN_EXCEPTION;
+        String[] good = send("good", 8);
+        failAttempts(site.activate(PORT, TestBean.withoutTransaction("bean", this::handle), detecting(consumer, 2)), 3);
+        assertRecovers(good);
+    }
+
+    @Test
+    void messagesThatShareAnIdAreEachPutBack() throws Exception {
+        queues(2);
+        outage = Failure.OWN_EXCEPTION;
+        String[] good = {"one", "two", "three", "four", "five", "six", "seven"};
+        MQQueueManager sender = new MqConnections(ConnectionSettings.of(site.adapter(), null)).baseConnection();
+        for (String body : good) {
+            MQMessage message = new MQMessage();
+            message.messageId = "the same id for them all".getBytes(StandardCharsets.US_ASCII);
+            message.format = CMQC.MQFMT_STRING;
+            message.writeString(body);
+            sender.put("Q1", message);
+        }
+        sender.disconnect();
+        failAttempts(site.activate(PORT, bean, detecting(Consumers.ASF, 1)), 4);
+        assertRecovers(good);
     }
 
     @Test

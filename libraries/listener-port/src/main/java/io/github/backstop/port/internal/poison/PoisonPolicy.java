@@ -92,12 +92,12 @@ public record PoisonPolicy(RetryPolicy retries, RequeueRule rule, Detection dete
     private Verdict undecided(Failure failure, Evidence evidence) {
         int count = failure.count();
         boolean overdue = count >= MAX_RETRIES_WITHOUT_EVIDENCE;
-        if (evidence.suspects() >= evidence.maxSuspects() || stops(count) || (rule.threshold() == 0 && overdue)) {
+        boolean lastChance = rule.isPoison(count) && evidence.suspects() > 1 && !evidence.othersRunning();
+        if (lastChance || evidence.suspects() >= evidence.maxSuspects() || stops(count)
+                || (rule.threshold() == 0 && overdue)) {
             return new Verdict.Pause(true);
         } else if (!failure.putBack() && !delays && (rule.isPoison(count + 1) || overdue)) {
             return Verdict.PUT_BACK;
-        } else if (rule.isPoison(count) && evidence.suspects() > 1 && !evidence.othersRunning()) {
-            return new Verdict.Pause(true);
         }
         return counted(failure);
     }

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.delegate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestBean;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Test;
+
+/** What outage detection and the failure record do behind a wrapped adapter. */
+class ActiveMqOutageTest extends ActiveMqFixture {
+    private final List<String> processed = new CopyOnWriteArrayList<>();
+    private volatile boolean down;
+    private final TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
+        String body = message.getBody(String.class);
+        if (down || body.equals("bad")) {
+            throw down ? new IllegalStateException(new ConnectException()) : new ArithmeticException("no price");
+        }
+        processed.add(body);
+    });
+
+    private ListenerPortMXBean start(Consumer<BackstopActivationSpec> more) throws Exception {
+        activate("port", bean, spec -> {
+            spec.setDelegateActivationProperties("maximumRedeliveries=-1; initialRedeliveryDelay=1");
+            spec.setBackoutThreshold("2");
+            spec.setDiscardMessage("true");
+            spec.setMaximumRetries("3");
+            more.accept(spec);
+        });
+        return Ports.port("port");
+    }
+
+    @Test
+    void anOutageCountsForNothingAndPoisonStillReachesItsThreshold() throws Exception {
+        down = true;
+        ListenerPortMXBean port = start(spec -> {
+            spec.setOutageDetection("true");
+            spec.setMaximumSessions("3");
+        });
+        send("port", List.of("one", "two", "bad", "three"));
+        for (int attempt = 0; attempt < 5; attempt++) {
+            soon().until(() -> !port.getNextAttempt().isEmpty());
+            long before = port.getRolledBack();
+            port.tryNow("test");
+            soon().until(() -> port.getRolledBack() > before);
+        }
+        soon().until(() -> !port.getNextAttempt().isEmpty());
+        down = false;
+        port.tryNow("test");
+
+        soon().until(() -> depth("port") == 0 && port.getMoved() == 1);
+        assertThat(processed).containsExactlyInAnyOrder("one", "two", "three");
+        assertThat(port.getLastMove()).contains("no price");
+    }
+
+    @Test
+    void aListedPoisonExceptionMovesAtTheFirstFailure() throws Exception {
+        ListenerPortMXBean port = start(spec -> spec.setPoisonExceptions("java.lang.ArithmeticException"));
+        send("port", List.of("bad", "good"));
+        soon().until(() -> depth("port") == 0 && port.getMoved() == 1);
+        assertThat(bean.bodies()).containsExactlyInAnyOrder("bad", "good");
+    }
+
+    @Test
+    void theCauseOfAMoveSurvivesAStop() throws Exception {
+        ListenerPortMXBean port = start(spec -> spec.setMaximumRetries("2"));
+        send("port", List.of("bad"));
+        soon().until(() -> port.getState().equals("STOPPED") && port.getStoppedBy().equals("POISON"));
+        port.start();
+        soon().untilAsserted(() -> assertThat(port.getLastMove()).contains("no price"));
+    }
+
+    @Test
+    void aLimitOfTheProviderIsRefused() throws Exception {
+        ListenerPortMXBean port = start(spec -> {
+            spec.setOutageDetection("true");
+            spec.setDelegateActivationProperties(null);
+        });
+        soon().untilAsserted(() -> assertThat(port.getReason()).contains("outageDetection", "maximumRedeliveries=-1"));
+    }
+
+    @Test
+    void aNonDurableSubscriptionIsRefused() throws Exception {
+        ListenerPortMXBean port = start(spec -> {
+            spec.setOutageDetection("true");
+            spec.setDestinationType("jakarta.jms.Topic");
+        });
+        soon().untilAsserted(() -> assertThat(port.getReason()).contains("outageDetection", "non-durable"));
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(20));
+    }
+}
