@@ -170,6 +170,24 @@ class OutageTest {
     }
 
     @Test
+    void aSecondOutageMovesNoMessageThatTheFirstPutBack() {
+        SimulatedQueue queue = queue(3);
+        queue.put("good", 6);
+        outage = OWN;
+        queue.runFor(300);
+        outage = null;
+        queue.port().outages().tryNow();
+        while (queue.processed.isEmpty()) {
+            queue.step();
+        }
+        outage = OWN;
+        while (queue.step()) {
+            assertThat(queue.backedOut).isEmpty();
+        }
+        assertThat(queue.port().outages().count()).isEqualTo(2);
+    }
+
+    @Test
     void aRunOfKnownFaultsIsNoOutage() {
         poison = new IllegalStateException(new SQLException("duplicate key", "23505"));
         SimulatedQueue queue = queue(3);

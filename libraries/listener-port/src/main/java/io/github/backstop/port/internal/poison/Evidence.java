@@ -6,7 +6,7 @@ package io.github.backstop.port.internal.poison;
  *
  * @param paused        the port is already in an outage
  * @param failsAlone    the message has failed for this cause before, and others succeeded after that
- * @param tolerated     the port is working through a run of messages that fail like one just proved to be poison
+ * @param tolerated     the port is working through a run of bad messages, of which this may be one
  * @param suspects      different messages, this one included, that have failed unexplained since the last success
  * @param maxSuspects   the number of suspects at which the port checks for an outage
  * @param othersRunning other deliveries are in progress, and will soon tell more

@@ -91,15 +91,20 @@ public record PoisonPolicy(RetryPolicy retries, RequeueRule rule, Detection dete
 
     private Verdict undecided(Failure failure, Evidence evidence) {
         int count = failure.count();
-        boolean overdue = count >= MAX_RETRIES_WITHOUT_EVIDENCE;
         boolean lastChance = rule.isPoison(count) && evidence.suspects() > 1 && !evidence.othersRunning();
         if (lastChance || evidence.suspects() >= evidence.maxSuspects() || stops(count)
-                || (rule.threshold() == 0 && overdue)) {
+                || (rule.threshold() == 0 && count >= MAX_RETRIES_WITHOUT_EVIDENCE)) {
             return new Verdict.Pause(true);
-        } else if (!failure.putBack() && !delays && (rule.isPoison(count + 1) || overdue)) {
+        } else if (!delays && givesWay(failure)) {
             return Verdict.PUT_BACK;
         }
         return counted(failure);
+    }
+
+    /** Once, before its last permitted delivery; or later, if it has had that failure elsewhere. */
+    private boolean givesWay(Failure failure) {
+        int due = Math.min(rule.threshold() - 1, MAX_RETRIES_WITHOUT_EVIDENCE);
+        return rule.threshold() > 0 && (failure.count() == due || (failure.count() > due && !failure.putBack()));
     }
 
     public boolean stops(int count) {

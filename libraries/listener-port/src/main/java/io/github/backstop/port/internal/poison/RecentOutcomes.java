@@ -24,7 +24,7 @@ public final class RecentOutcomes {
     private final Set<MessageKey> blamed = new HashSet<>();
     /** Of the message that a trial last proved to be poison. */
     private String provenCause;
-    /** How many more may fail like it before one succeeds. */
+    /** How many more may fail, like it or for an unknown cause, before one succeeds. */
     private int run;
     private boolean overruled;
 
@@ -38,7 +38,7 @@ public final class RecentOutcomes {
     }
 
     public Evidence about(Suspect failed, boolean paused, boolean othersRunning) {
-        boolean tolerated = run > 0 && failed.cause().equals(provenCause);
+        boolean tolerated = run > 0 && (!failed.known() || failed.cause().equals(provenCause));
         boolean failsAlone = overruled || failed.cause().equals(counts.of(failed.message()).failsAlone());
         return new Evidence(paused, failsAlone, tolerated,
                 unexplained.size() + (unexplained.contains(failed.message()) ? 0 : 1),
