@@ -26,15 +26,17 @@ public final class Demo {
             DEFINE QLOCAL(SHIPMENTS) BOTHRESH(2) BOQNAME(SHIPMENTS.BACKOUT)
             DEFINE QLOCAL(SHIPMENTS.BACKOUT) MAXDEPTH(1)
             DEFINE QLOCAL(PAYMENTS) BOTHRESH(0)
+            DEFINE QLOCAL(PARCELS) BOTHRESH(2) BOQNAME(PARCELS.BACKOUT)
+            DEFINE QLOCAL(PARCELS.BACKOUT)
             DEFINE QLOCAL(CATALOGUES) MAXMSGL(65536)
             DEFINE QLOCAL(REPLIES)
             DEFINE QLOCAL(RETURNS) PUT(DISABLED)
             """ + Incident.MQSC;
     private static final List<String> PORTS = List.of("LP.ORDERS", "LP.INVOICES", "LP.SHIPMENTS", "LP.PAYMENTS",
-            "LP.RETURNS", "LP.BOOKINGS", "LP.CUSTOMS", "LP.STOCK");
+            "LP.RETURNS", "LP.BOOKINGS", "LP.CUSTOMS", "LP.STOCK", "LP.PARCELS");
     private static final List<Story> STORIES =
             List.of(new PortStops(), new MessageMoves(), new BackoutQueueFull(), new NoRetries(),
-                    new OneSegmentRefused(), new DeadLetterSentBack(), new Incident());
+                    new OneSegmentRefused(), new DeadLetterSentBack(), new OutageHeals(), new Incident());
 
     private static final String USER = "operator";
     private static final int PASSWORD_BYTES = 9;
