@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- Copy this file to the server's server.xml. In its server.env, set BACKSTOP_HOME to the distribution's directory
-     and OPERATOR_PASSWORD to the password of the console user. -->
+<!-- Copy this file to the server's server.xml, and bootstrap.properties beside it. In its server.env, set
+     BACKSTOP_HOME to the distribution's directory and OPERATOR_PASSWORD to the password of the console user. -->
 <server>
   <featureManager>
     <feature>enterpriseBeansLite-4.0</feature>
