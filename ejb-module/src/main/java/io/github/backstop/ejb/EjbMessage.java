@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -41,7 +42,7 @@ enum EjbMessage {
     }
 
     String text(Object... values) {
-        return id + " " + SafeText.line(String.format(text, values));
+        return id + " " + SafeText.line(String.format(text, Privacy.ofThisServer().exceptionsIn(values)));
     }
 
     void logFailure(Throwable cause, Object... values) {

@@ -14,7 +14,10 @@ import io.github.backstop.formats.MessageType;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.ReportOption;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.text.SafeText;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -25,6 +28,7 @@ import java.util.Map;
 final class MessageDump {
     private static final HexFormat HEX = HexFormat.of();
 
+    private final Privacy privacy = Privacy.ofThisServer();
     private final Letter letter;
     private final HeaderWalk walk;
     private final List<Map.Entry<String, String>> fields = new ArrayList<>();
@@ -54,6 +58,10 @@ final class MessageDump {
         fields.add(Map.entry((structure.isEmpty() ? "" : structure + '.') + name, String.valueOf(value)));
     }
 
+    private void property(String name, String value) {
+        field("MQRFH2", name, privacy.property(name, value));
+    }
+
     private void descriptor(MQMessage md) {
         field("MQMD", "MsgId", letter.messageId());
         field("MQMD", "CorrelId", HEX.formatHex(md.correlationId));
@@ -69,7 +77,7 @@ final class MessageDump {
         field("MQMD", "BackoutCount", md.backoutCount);
         field("MQMD", "ReplyToQ", (md.replyToQueueName.strip() + ' ' + md.replyToQueueManagerName.strip()).strip());
         field("MQMD", "UserIdentifier", md.userId.strip());
-        field("MQMD", "ApplIdentityData", md.applicationIdData.strip());
+        field("MQMD", "ApplIdentityData", privacy.text(md.applicationIdData.strip()));
         field("MQMD", "PutApplType", md.putApplicationType);
         field("MQMD", "PutApplName", md.putApplicationName.strip());
         field("MQMD", "PutTime", md.putDateTime == null ? "" : md.putDateTime.toInstant());
@@ -86,7 +94,7 @@ final class MessageDump {
                 case MD_EXTENSION -> extension(MessageDescriptorExtension.read(header.in(letter.data())));
                 case RF_HEADER_2 -> RulesAndFormattingHeader2.read(header.in(letter.data())).folders().stream()
                         .map(NameValueFolder::parse).forEach(folder -> folder.values()
-                                .forEach(value -> field("MQRFH2", folder.name() + '.' + value.name(), value.text())));
+                                .forEach(value -> property(folder.name() + '.' + value.name(), value.text())));
                 default -> field("", header.format(), header.length() + " bytes");
             }
         } catch (FormatException e) {
@@ -118,8 +126,17 @@ final class MessageDump {
         int total = Math.max(letter.descriptor().getTotalMessageLength(), letter.data().length);
         lines.add("  body: " + (total - walk.bodyOffset()) + " bytes, " + SafeText.line(Format.nameOf(walk.format()))
                 + ", CCSID " + walk.representation().codedCharSetId());
-        byte[] body = Arrays.copyOfRange(letter.data(), walk.bodyOffset(),
-                Math.min(letter.data().length, walk.bodyOffset() + Math.min(most, total)));
-        lines.addAll(HexLines.of(body, walk.representation()));
+        int read = letter.data().length - walk.bodyOffset();
+        byte[] body = privacy.body(Arrays.copyOfRange(letter.data(), walk.bodyOffset(),
+                walk.bodyOffset() + (int) Math.min(read, (long) most + Privacy.LOOKAHEAD)), charset());
+        lines.addAll(HexLines.of(Arrays.copyOf(body, Math.min(most, read)), walk.representation()));
+    }
+
+    private Charset charset() {
+        try {
+            return walk.representation().charset();
+        } catch (FormatException unknownCodePage) {
+            return StandardCharsets.UTF_8;
+        }
     }
 }

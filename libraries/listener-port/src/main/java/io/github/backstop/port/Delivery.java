@@ -40,6 +40,7 @@ public final class Delivery implements Admission {
     String rejectionRefused = ""; // why it may not
     volatile FailureCause diagnosis = FailureCause.NONE;
     long startedAtMillis = NOT_STARTED;
+    long startedAtNanos;
     Activation activation;
     boolean acknowledged;
     boolean hung;
@@ -83,6 +84,11 @@ public final class Delivery implements Admission {
     /** Computed on demand, because only failures need it. */
     public Fingerprint fingerprint() {
         return traits.isEmpty() ? Fingerprint.NONE : Fingerprint.of(traits);
+    }
+
+    /** Returns the W3C trace context that the sender attached, or an empty string. */
+    String traceParent() {
+        return traits.getOrDefault("usr.traceparent", "");
     }
 
     MessageKey key() {

@@ -25,6 +25,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
                 return false;
             }
             guarded.deliveries.started(delivery, messageId, providerCount);
+            delivery.startedAtNanos = System.nanoTime();
             port.health().watch(delivery);
         } finally {
             guarded.release();
@@ -64,6 +65,9 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             if (!guarded.deliveries.leave(delivery)) {
                 return Optional.empty();
             }
+            if (delivery.hasReachedBean()) {
+                guarded.deliveries.counts.statistics.took(System.nanoTime() - delivery.startedAtNanos);
+            }
             delivery.left();
             guarded.signalDeliveryLeft();
             // an acknowledged message does not come again, so its failure must stay on record
@@ -98,10 +102,11 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             return;
         }
         delivery.unrecorded = null;
+        guarded.deliveries.counts.statistics.failed(failure.cause());
         guarded.release(() -> {
             String bean = delivery.bean instanceof DeliveryTarget target ? target.beanClass() : "";
             JournalRecorder.OF_THIS_SERVER.failed(notices.port(), port.identity().destination(),
-                    bean.isEmpty() ? port.identity().application() : bean, failure);
+                    bean.isEmpty() ? port.identity().application() : bean, failure, delivery.traceParent());
         });
     }
 

@@ -5,6 +5,7 @@ import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortHistory;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
@@ -15,9 +16,12 @@ import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.text.SafeText;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What operators do with a port and its messages: each change is logged and goes into the port's history. */
 public final class MessageOperations {
@@ -53,7 +57,22 @@ public final class MessageOperations {
 
     /** @param longestBody in bytes, 0 to {@value #LONGEST_BODY}; what is beyond counts as the nearest */
     public Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody) {
-        return messages.read(place, messageId, Math.max(0, Math.min(longestBody, LONGEST_BODY)));
+        int length = Math.max(0, Math.min(longestBody, LONGEST_BODY));
+        Privacy privacy = Privacy.ofThisServer();
+        return !privacy.masksAnything() || length == 0 ? messages.read(place, messageId, length)
+                : messages.read(place, messageId, length + Privacy.LOOKAHEAD).map(read -> masked(read, length, privacy));
+    }
+
+    private static MessageContent masked(MessageContent read, int length, Privacy privacy) {
+        if (read.text()) {
+            String text = privacy.text(read.body());
+            return read.withBody(text.substring(0, Math.min(length, text.length())),
+                    read.whole() && text.length() <= length);
+        }
+        HexFormat hex = HexFormat.ofDelimiter(" ");
+        byte[] bytes = privacy.body(hex.parseHex(read.body()), StandardCharsets.UTF_8);
+        return read.withBody(hex.formatHex(bytes, 0, Math.min(length, bytes.length)),
+                read.whole() && bytes.length <= length);
     }
 
     /** As {@link QueuedMessages#fingerprint}. */
@@ -79,10 +98,21 @@ public final class MessageOperations {
      * @throws MessageRefusedException if it was not done, and nothing was changed
      */
     public String perform(MessageVerb verb, MessagePlace place, String messageId, String operator) {
+        return audited(verb, place, messageId, operator, () -> messages.perform(verb, place, messageId));
+    }
+
+    /** As {@link #perform} with RESEND, given the queue on which the journal says that the message failed. */
+    public String resend(MessagePlace place, String messageId, String failedOn, String operator) {
+        return audited(MessageVerb.RESEND, place, messageId, operator,
+                () -> messages.resend(place, messageId, failedOn == null ? "" : failedOn));
+    }
+
+    private String audited(MessageVerb verb, MessagePlace place, String messageId, String operator,
+            Supplier<String> action) {
         String id = oneLine(messageId);
         try {
             verb.check(place);
-            String done = messages.perform(verb, place, messageId);
+            String done = action.get();
             write(PortMessage.MESSAGE_HANDLED, id, operator, id, done, name(operator));
             return "message " + id + " " + done;
         } catch (MessageRefusedException refused) {

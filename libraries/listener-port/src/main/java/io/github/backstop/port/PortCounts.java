@@ -3,6 +3,7 @@ package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.event.PortEventListener;
+import io.github.backstop.port.internal.metrics.DeliveryStatistics;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * safe.
  */
 public final class PortCounts implements PortEventListener {
+    final DeliveryStatistics statistics = new DeliveryStatistics();
     // guarded by this
     private final Map<String, Long> stops = new TreeMap<>();
     private final Map<String, Long> dispositions = new TreeMap<>();
@@ -51,5 +53,20 @@ public final class PortCounts implements PortEventListener {
     /** By the names of {@link Step.Disposition}. */
     public synchronized Map<String, Long> dispositions() {
         return Map.copyOf(dispositions);
+    }
+
+    /** Failed deliveries by the class of the root cause; {@code none} without one, {@code other} after 20 classes. */
+    public Map<String, Long> failures() {
+        return statistics.failures();
+    }
+
+    /** How many deliveries took at most so many seconds, up to {@code +Inf}. */
+    public Map<String, Long> processingTimes() {
+        return statistics.histogram();
+    }
+
+    /** The time of all deliveries together. */
+    public long processingMicros() {
+        return statistics.totalMicros();
     }
 }

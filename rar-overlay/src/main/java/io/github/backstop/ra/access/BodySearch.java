@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.access;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -25,7 +26,13 @@ final class BodySearch {
         Optional<Charset> declared = message.charset();
         Stream<Charset> guesses = declared.isPresent() && message.isText() ? Stream.empty() : GUESSES.stream();
         return Stream.concat(declared.stream(), guesses).distinct()
-                .anyMatch(charset -> contains(message.body(), charset, fold(text)));
+                .anyMatch(charset -> contains(searchable(message.body(), charset), charset, fold(text)));
+    }
+
+    /** A match would confirm a guess at a masked value. Masks need the whole text, so this costs a copy. */
+    private static ByteBuffer searchable(ByteBuffer body, Charset charset) {
+        Privacy privacy = Privacy.ofThisServer();
+        return privacy.masksAnything() ? charset.encode(privacy.text(charset.decode(body).toString())) : body;
     }
 
     private static boolean contains(ByteBuffer body, Charset charset, String wanted) {

@@ -13,6 +13,7 @@ import io.github.backstop.formats.FormatException;
 import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.ra.requeue.MessageOrigin;
 import io.github.backstop.ra.requeue.MessageTraits;
 import java.nio.ByteBuffer;
@@ -55,6 +56,7 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
                 // the message must still be listed; its detail view shows the damage
             }
         }
+        found.replaceAll(Privacy.ofThisServer()::property);
         return found;
     }
 

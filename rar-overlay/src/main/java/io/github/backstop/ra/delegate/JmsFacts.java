@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.policy.DeliveryLedger;
@@ -69,7 +70,8 @@ record JmsFacts(DeliveryLedger ledger) {
         headers.put("JMSExpiration", message.getJMSExpiration() == 0 ? "never"
                 : Instant.ofEpochMilli(message.getJMSExpiration()).toString());
         for (Object name : Collections.list((Enumeration<?>) message.getPropertyNames())) {
-            headers.put((String) name, text(message.getObjectProperty((String) name)));
+            headers.put((String) name,
+                    Privacy.ofThisServer().property((String) name, text(message.getObjectProperty((String) name))));
         }
         return headers;
     }

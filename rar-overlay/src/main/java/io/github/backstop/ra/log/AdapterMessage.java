@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.log;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.text.SafeText;
 import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.lang.System.Logger;
@@ -90,7 +91,7 @@ public enum AdapterMessage {
     }
 
     public String text(Object... facts) {
-        return id + " " + SafeText.line(String.format(pattern, facts));
+        return id + " " + SafeText.line(String.format(pattern, Privacy.ofThisServer().exceptionsIn(facts)));
     }
 
     public void log(Object... facts) {

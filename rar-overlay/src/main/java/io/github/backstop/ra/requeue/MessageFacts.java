@@ -4,6 +4,8 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.constants.MQConstants;
+import io.github.backstop.dlq.Letter;
+import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.FormatException;
@@ -11,8 +13,10 @@ import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -50,17 +54,27 @@ record MessageFacts(PoisonedMessage message, int total) {
                 + walk.representation().codedCharSetId());
         boolean text = walk.format().equals(Format.STRING.text());
         return new MessageContent(summary(name, ""), headers,
-                text ? text(beginning, walk) : SPACED.formatHex(beginning), text, beginning.length >= length);
+                text ? text(beginning, walk) : SPACED.formatHex(beginning), text, beginning.length >= length,
+                fields());
+    }
+
+    private Map<String, String> fields() {
+        Map<String, String> fields = new LinkedHashMap<>();
+        new Letter(message.descriptor(), message.data(),
+                MessageCopies.deadLetterHeader(message.descriptor(), message.data())).fields()
+                .forEach(field -> fields.merge(field.getKey(), field.getValue(), (first, next) -> first + ", " + next));
+        return fields;
     }
 
     private static String text(byte[] bytes, HeaderWalk walk) {
         try {
             return new String(bytes, walk.representation().charset());
         } catch (FormatException unknownCodePage) {
-            return SPACED.formatHex(bytes);
+            return SPACED.formatHex(Privacy.ofThisServer().body(bytes, StandardCharsets.UTF_8));
         }
     }
 
+    /** The names and words of the first release, which programs may rely on. Views use {@link #fields}. */
     private static Map<String, String> descriptor(MQMessage md) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("MsgId", HEX.formatHex(md.messageId));
@@ -98,7 +112,8 @@ record MessageFacts(PoisonedMessage message, int total) {
             } else if (name.equals(Format.RF_HEADER_2.text())) {
                 RulesAndFormattingHeader2.read(header.in(message.data())).folders().stream()
                         .map(NameValueFolder::parse).forEach(folder -> folder.values()
-                                .forEach(value -> fields.put(folder.name() + "." + value.name(), value.text())));
+                                .forEach(value -> fields.put(folder.name() + "." + value.name(), Privacy
+                                        .ofThisServer().property(folder.name() + "." + value.name(), value.text()))));
             } else {
                 fields.put(name, header.length() + " bytes");
             }

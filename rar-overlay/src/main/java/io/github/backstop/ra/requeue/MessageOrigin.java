@@ -9,6 +9,7 @@ import io.github.backstop.formats.Format;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.internal.origin.OriginEvidence;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.Optional;
@@ -24,9 +25,13 @@ public record MessageOrigin(MQQueueManager manager, String input, String backout
     /** Returns the queue that the message's headers name; empty if they name none but the backout queue. */
     String of(PoisonedMessage message) {
         // IBM's client writes the backout queue as the destination of a message that had none
-        return Stream.concat(MessageCopies.deadLetterHeader(message.descriptor(), message.data())
-                        .map(header -> header.destinationQueue().strip()).stream(), jmsDestination(message).stream())
+        return Stream.concat(addressed(message).stream(), jmsDestination(message).stream())
                 .filter(queue -> !queue.equals(backoutQueue)).findFirst().orElse("");
+    }
+
+    private static Optional<String> addressed(PoisonedMessage message) {
+        return MessageCopies.deadLetterHeader(message.descriptor(), message.data())
+                .map(header -> header.destinationQueue().strip());
     }
 
     /** Returns the queue in a JMS destination's URI; empty for a topic. */
@@ -47,16 +52,25 @@ public record MessageOrigin(MQQueueManager manager, String input, String backout
     /**
      * Refuses a message that is, or may be, another application's.
      *
-     * @param sharers the other input queues that are known to use the backout queue
+     * @param sharers  the other input queues that are known to use the backout queue
+     * @param failedOn the queue that the journal names; empty if it was not asked, or does not know
      */
-    void requireOwn(PoisonedMessage message, Set<String> sharers) throws MQException {
-        String origin = resolve(of(message));
-        if (origin.isEmpty() && !sharers.isEmpty()) {
-            throw refusal("its origin is unknown, and " + input + " shares " + backoutQueue + " with "
-                    + String.join(", ", sharers), "TARGET");
-        } else if (!origin.isEmpty() && !origin.equals(resolve(input))) {
+    void requireOwn(PoisonedMessage message, Set<String> sharers, String failedOn) throws MQException {
+        String own = resolve(input);
+        Optional<String> claimed = known(jmsDestination(message).orElse(""));
+        String origin = new OriginEvidence<>(known(addressed(message).orElse("")), known(failedOn),
+                claimed.filter(queue -> queue.equals(own) || sharers.contains(queue)), () -> claimed,
+                () -> Optional.of(own).filter(only -> sharers.isEmpty())).origin(String::equals)
+                .or(() -> claimed) // by choosing this port, the operator has settled a dispute with the journal
+                .orElseThrow(() -> refusal("its origin is unknown, and " + input + " shares " + backoutQueue + " with "
+                        + String.join(", ", sharers), "TARGET"));
+        if (!origin.equals(own)) {
             throw refusal("it was sent to queue " + origin + ", not to " + input, origin);
         }
+    }
+
+    private Optional<String> known(String queue) throws MQException {
+        return Optional.of(resolve(queue.equals(backoutQueue) ? "" : queue)).filter(base -> !base.isEmpty());
     }
 
     private MessageRefusedException refusal(String why, String target) {

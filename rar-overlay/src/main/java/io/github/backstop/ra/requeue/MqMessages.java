@@ -85,6 +85,15 @@ public final class MqMessages implements QueuedMessages {
 
     @Override
     public String perform(MessageVerb verb, MessagePlace place, String messageId) {
+        return perform(verb, place, messageId, "");
+    }
+
+    @Override
+    public String resend(MessagePlace place, String messageId, String failedOn) {
+        return perform(MessageVerb.RESEND, place, messageId, failedOn);
+    }
+
+    private String perform(MessageVerb verb, MessagePlace place, String messageId, String failedOn) {
         MessageName id = id(messageId);
         List<MessagePlace> places = verb == MessageVerb.RESEND ? List.of(place, MessagePlace.INPUT) : List.of(place);
         return on(Feature.ACTIONS, places, manager -> {
@@ -97,15 +106,16 @@ public final class MqMessages implements QueuedMessages {
                     case MOVE -> move.move(source, backoutQueue(manager));
                     case SKIP -> move.skip();
                     case DELETE -> move.delete();
-                    case RESEND -> resend(manager, move, message);
+                    case RESEND -> resend(manager, move, message, failedOn);
                 };
             }
         });
     }
 
-    private String resend(MQQueueManager manager, OperatorsMove move, PoisonedMessage message) throws MQException {
+    private String resend(MQQueueManager manager, OperatorsMove move, PoisonedMessage message, String failedOn)
+            throws MQException {
         MessageOrigin origin = new MessageOrigin(manager, queue, backoutQueue(manager));
-        origin.requireOwn(message, sharers(manager, origin));
+        origin.requireOwn(message, sharers(manager, origin), failedOn);
         // the backout queue may be the dead-letter queue too, and hold letters for this queue's namesake elsewhere
         if (MessageCopies.deadLetterHeader(message.descriptor(), message.data()).isPresent()
                 && !QueueView.ofDeadLetters(manager, "", source, origin.backoutQueue()).concerns().test(message)) {

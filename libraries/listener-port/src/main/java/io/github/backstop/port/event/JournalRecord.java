@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One entry for the console's journal. The console ignores names that it does not know.
@@ -18,8 +20,13 @@ import java.util.Objects;
 record JournalRecord(List<String> fields, int rows, boolean bulk) {
 
     private static final int MAX_TEXT = 4000;
+    private static final Pattern TRACE_PARENT =
+            Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}(?:-.*)?");
 
-    static JournalRecord failure(String port, String queue, String bean, FailedDelivery failure) {
+    static JournalRecord failure(String port, String queue, String bean, FailedDelivery failure, String traceParent) {
+        Matcher context = TRACE_PARENT.matcher(traceParent.strip());
+        // As a line of the trace, the id also reaches the consoles and databases of earlier releases.
+        String traceId = context.matches() ? "\nTrace id: " + context.group(1) : "";
         ExceptionChain chain = failure.cause().chain();
         return new JournalRecord(List.of("kind", "FAILURE", "at", failure.at().toString(), "port", port,
                 "code", PortMessage.DELIVERY_FAILED.id(),
@@ -28,7 +35,7 @@ record JournalRecord(List<String> fields, int rows, boolean bulk) {
                 "fingerprint", failure.fingerprint().text(), "queue", queue, "bean", bean,
                 "deliveryCount", Integer.toString(failure.deliveryCount()),
                 "exceptionClass", chain.root().map(ExceptionChain.Link::exceptionClass).orElse(""),
-                "frame", chain.applicationFrame(bean), "trace", chain.trace()), 1, true);
+                "frame", chain.applicationFrame(bean), "trace", chain.trace() + traceId), 1, true);
     }
 
     static JournalRecord of(String port, HistoryEntry entry, List<String> messageIds) {

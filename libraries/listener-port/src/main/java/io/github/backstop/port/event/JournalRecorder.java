@@ -30,7 +30,12 @@ public final class JournalRecorder {
 
     /** Records a failed delivery from the origin queue. The port is empty for a bean that has none. */
     public void failed(String port, String origin, String beanClass, FailedDelivery failure) {
-        offer(port, () -> JournalRecord.failure(port, origin, beanClass, failure));
+        failed(port, origin, beanClass, failure, "");
+    }
+
+    /** The same, with the message's W3C {@code traceparent}. An invalid one is left out. */
+    public void failed(String port, String origin, String beanClass, FailedDelivery failure, String traceParent) {
+        offer(port, () -> JournalRecord.failure(port, origin, beanClass, failure, traceParent));
     }
 
     /** Records a move, an event or, if the entry names an operator, an action. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger.Level;
 
@@ -104,7 +105,7 @@ public enum PortMessage {
 
     /** The line: id, port, what happened, what to do next. */
     public String text(String port, Object... facts) {
-        return prefix(port) + SafeText.line(String.format(pattern, facts));
+        return prefix(port) + SafeText.line(String.format(pattern, Privacy.ofThisServer().exceptionsIn(facts)));
     }
 
     /** What each line of a port begins with. */

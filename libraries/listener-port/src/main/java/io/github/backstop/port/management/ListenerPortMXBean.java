@@ -152,6 +152,21 @@ public interface ListenerPortMXBean {
      */
     Map<String, Long> getDispositions();
 
+    /** Failed deliveries by the class of the root cause; "none" without one, and "other" after 20 classes. */
+    default Map<String, Long> getFailuresByCause() {
+        return Map.of();
+    }
+
+    /** How many deliveries took at most so many seconds, from "0.001" to "+Inf". */
+    default Map<String, Long> getProcessingTimes() {
+        return Map.of();
+    }
+
+    /** The time of all deliveries together. */
+    default long getProcessingMicros() {
+        return 0;
+    }
+
     /** How often it stopped after it had been started, by the names of {@link #getStoppedBy}. */
     Map<String, Long> getStops();
 
@@ -283,6 +298,16 @@ public interface ListenerPortMXBean {
      * @throws IllegalStateException if it was not done, and nothing was changed
      */
     String handleMessage(String verb, String place, String messageId, String operator);
+
+    /** The key to a message's failures in the journal; empty if it is not on the port's queues, or not on IBM MQ. */
+    default String fingerprintOf(String messageId) {
+        return "";
+    }
+
+    /** As {@link #handleMessage} with {@code resend}, for a caller who knows on which queue the message failed. */
+    default String resendMessage(String place, String messageId, String failedOn, String operator) {
+        return handleMessage("resend", place, messageId, operator);
+    }
 
     /**
      * The exception that left the bean, from an interceptor in the application. Ignored unless a message with this id

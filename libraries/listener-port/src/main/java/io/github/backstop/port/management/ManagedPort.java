@@ -11,6 +11,7 @@ import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.state.PortState;
@@ -210,6 +211,21 @@ final class ManagedPort implements ListenerPortMXBean {
     }
 
     @Override
+    public Map<String, Long> getFailuresByCause() {
+        return port.counts().failures();
+    }
+
+    @Override
+    public Map<String, Long> getProcessingTimes() {
+        return port.counts().processingTimes();
+    }
+
+    @Override
+    public long getProcessingMicros() {
+        return port.counts().processingMicros();
+    }
+
+    @Override
     public Map<String, Long> getStops() {
         return port.counts().stops();
     }
@@ -295,6 +311,16 @@ final class ManagedPort implements ListenerPortMXBean {
     public OpenMessageContent readMessage(String place, String messageId, int longestBody) {
         return plainly(() -> port.messages().read(MessagePlace.of(place), messageId, longestBody)
                 .map(OpenMessageContent::of).orElse(null));
+    }
+
+    @Override
+    public String fingerprintOf(String messageId) {
+        return plainly(() -> port.messages().fingerprint(messageId).orElse(Fingerprint.NONE).text());
+    }
+
+    @Override
+    public String resendMessage(String place, String messageId, String failedOn, String operator) {
+        return plainly(() -> port.messages().resend(MessagePlace.of(place), messageId, failedOn, operator));
     }
 
     @Override

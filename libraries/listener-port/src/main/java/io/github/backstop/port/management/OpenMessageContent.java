@@ -12,10 +12,18 @@ public final class OpenMessageContent {
     private final String body;
     private final boolean text;
     private final boolean whole;
+    private final Map<String, String> fields;
 
     @ConstructorParameters({"message", "headers", "body", "text", "whole"})
     public OpenMessageContent(OpenMessage message, Map<String, String> headers, String body, boolean text,
                               boolean whole) {
+        this(message, headers, body, text, whole, Map.of());
+    }
+
+    @ConstructorParameters({"message", "headers", "body", "text", "whole", "fields"})
+    public OpenMessageContent(OpenMessage message, Map<String, String> headers, String body, boolean text,
+            boolean whole, Map<String, String> fields) {
+        this.fields = fields;
         this.message = message;
         this.headers = headers;
         this.body = body;
@@ -25,7 +33,7 @@ public final class OpenMessageContent {
 
     static OpenMessageContent of(MessageContent content) {
         return new OpenMessageContent(OpenMessage.of(content.message()), content.headers(), content.body(),
-                content.text(), content.whole());
+                content.text(), content.whole(), content.fields());
     }
 
     public OpenMessage getMessage() {
@@ -50,5 +58,10 @@ public final class OpenMessageContent {
     /** Whether that is all of the body. */
     public boolean isWhole() {
         return whole;
+    }
+
+    /** On IBM MQ, the headers as the other MXBeans name and word them, such as MQMD.Report; otherwise empty. */
+    public Map<String, String> getFields() {
+        return fields;
     }
 }

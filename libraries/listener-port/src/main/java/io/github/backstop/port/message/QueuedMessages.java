@@ -57,6 +57,11 @@ public interface QueuedMessages {
         return Optional.empty();
     }
 
+    /** As {@link #perform} with RESEND, given the queue on which the journal says that the message failed. */
+    default String resend(MessagePlace place, String messageId, String failedOn) {
+        return perform(MessageVerb.RESEND, place, messageId);
+    }
+
     /** Backout and dead-letter queue as they were last looked at; asks nobody. Empty if nobody looks. */
     default List<QueueDepth> depths() {
         return watchedQueues().map(WatchedQueues::depths).orElse(List.of());

@@ -24,11 +24,19 @@ public record ExceptionChain(List<Link> links) {
     private static final int MAX_TRACE = 6000;
     private static final int MAX_SUMMARY = 1500;
 
-    /** One exception. See {@link ApplicationFrames#of} for its frames. */
-    public record Link(String exceptionClass, String message, List<String> frames) {
+    /**
+     * One exception. See {@link ApplicationFrames#of} for its frames.
+     *
+     * @param codes such as {@code SQL state 40001, error code 1213}; empty if it has none
+     */
+    public record Link(String exceptionClass, String message, List<String> frames, String codes) {
 
         public Link {
             frames = List.copyOf(frames);
+        }
+
+        public Link(String exceptionClass, String message, List<String> frames) {
+            this(exceptionClass, message, frames, "");
         }
 
         String headline() {
@@ -45,7 +53,8 @@ public record ExceptionChain(List<Link> links) {
         List<Link> links = new ArrayList<>();
         for (Throwable next = thrown; next != null && seen.size() < MAX_DEPTH && seen.add(next);
                 next = next.getCause()) {
-            links.add(new Link(next.getClass().getName(), message(next), ApplicationFrames.of(next)));
+            links.add(new Link(next.getClass().getName(), message(next), ApplicationFrames.of(next),
+                    ErrorCodes.of(next)));
         }
         while (links.size() > 1 && isContainerWrapper(links.get(0), links.get(1))) {
             links.remove(0);
@@ -67,7 +76,7 @@ public record ExceptionChain(List<Link> links) {
         try {
             String message = Objects.requireNonNullElse(thrown.getMessage(), "");
             boolean repeatsCause = thrown.getCause() != null && message.equals(thrown.getCause().toString());
-            return repeatsCause ? "" : cut(message, FailureCause.LONGEST_TEXT);
+            return repeatsCause ? "" : FailureCause.shown(message);
         } catch (RuntimeException e) {
             return "(getMessage threw " + e.getClass().getName() + ")";
         }
@@ -97,6 +106,7 @@ public record ExceptionChain(List<Link> links) {
     /** Returns the chain in the form of a stack trace. Each link has its share of the length. */
     public String trace() {
         return links.stream().map(link -> cut(cut(link.headline(), MAX_TRACE / links.size() / 2)
+                + (link.codes().isEmpty() ? "" : "\n\t[" + link.codes() + "]")
                 + link.frames().stream().map(frame -> "\n\tat " + frame).collect(Collectors.joining()),
                 MAX_TRACE / links.size())).collect(Collectors.joining("\nCaused by: "));
     }

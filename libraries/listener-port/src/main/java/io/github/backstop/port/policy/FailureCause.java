@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.policy;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
  * Why a delivery failed, as text: the exception may come from another class loader.
  *
  * @param exceptionClass class name, or empty if no exception left the bean
- * @param message        its message, shortened to {@value #LONGEST_TEXT} characters, or empty
+ * @param message        its message, masked and shortened to {@value #LONGEST_TEXT} characters, or empty
  * @param stackTop       the first frames, the one that threw before the others, in as many characters, or empty
  * @param chain          the whole chain, for the journal
  */
@@ -25,14 +26,14 @@ public record FailureCause(String exceptionClass, String message, String stackTo
 
     public FailureCause {
         exceptionClass = shorten(exceptionClass);
-        message = shorten(message);
+        message = shown(message);
         stackTop = shorten(stackTop);
     }
 
     /** Creates a cause of which only one exception, or a phrase in its place, is known. */
     public FailureCause(String exceptionClass, String message, String stackTop) {
         this(exceptionClass, message, stackTop, shorten(exceptionClass).isEmpty() ? ExceptionChain.NONE
-                : new ExceptionChain(List.of(new ExceptionChain.Link(shorten(exceptionClass), shorten(message),
+                : new ExceptionChain(List.of(new ExceptionChain.Link(shorten(exceptionClass), shown(message),
                         Arrays.stream(shorten(stackTop).split(FRAME)).filter(frame -> !frame.isEmpty()).toList()))));
     }
 
@@ -92,6 +93,12 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         boolean isRoot = chain.root().filter(root -> root.message().equals(message)).isPresent();
         return exceptionClass + (message.isEmpty() ? "" : ": " + message)
                 + (frames.isEmpty() ? "" : FRAME + frames) + (isRoot ? chain.wrappers() : "");
+    }
+
+    /** Masks before it cuts, or the cut could leave part of a value that no rule recognises. */
+    static String shown(String message) {
+        return message == null ? "" : shorten(Privacy.ofThisServer()
+                .text(message.substring(0, Math.min(message.length(), LONGEST_TEXT + Privacy.LOOKAHEAD))));
     }
 
     private static String shorten(String text) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.policy;
 
+import io.github.backstop.port.internal.privacy.Privacy;
+
 /**
  * What a bean has asked for the message that it is working on: it is to be taken from the queue at once, however often
  * it was delivered.
@@ -12,7 +14,7 @@ public record Rejection(String queue, String reason) {
 
     public Rejection {
         queue = queue == null ? "" : queue.strip();
-        reason = reason == null ? "" : reason;
+        reason = reason == null ? "" : Privacy.ofThisServer().text(reason);
     }
 
     FailureCause cause() {

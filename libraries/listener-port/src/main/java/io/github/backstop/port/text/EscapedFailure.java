@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.text;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -11,7 +12,7 @@ final class EscapedFailure extends Exception {
     private static final long serialVersionUID = 1L;
 
     private EscapedFailure(Throwable original, Set<Throwable> seen) {
-        super(SafeText.line(original));
+        super(shown(original));
         seen.add(original);
         setStackTrace(original.getStackTrace());
         if (original.getCause() != null && !seen.contains(original.getCause())) {
@@ -30,7 +31,10 @@ final class EscapedFailure extends Exception {
         }
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Throwable copy = new EscapedFailure(failure, seen);
-        return seen.stream().map(Throwable::toString).allMatch(text -> SafeText.line(text).equals(text))
-                ? failure : copy;
+        return seen.stream().allMatch(each -> shown(each).equals(each.toString())) ? failure : copy;
+    }
+
+    private static String shown(Throwable failure) {
+        return SafeText.line(Privacy.ofThisServer().describe(failure));
     }
 }

@@ -35,7 +35,7 @@ public final class SafeText {
         return safe.toString();
     }
 
-    /** Returns the failure, or a copy with the same frames if its stack trace would print unsafe text. */
+    /** Returns the failure, or a copy with the same frames if its stack trace would print unsafe or masked text. */
     public static Throwable trace(Throwable failure) {
         return EscapedFailure.of(failure);
     }

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.privacy;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What must not be shown. A mask replaces each character with an asterisk, so masking twice changes nothing. Messages
+ * on their queues are never changed. Immutable.
+ */
+public final class Privacy {
+    public static final String PROPERTY = "backstop.privacy.file";
+    /** How many bytes to read beyond a preview, so that its end does not cut a value and hide it from the masks. */
+    public static final int LOOKAHEAD = 4096;
+
+    private static final Privacy NONE = new Privacy(List.of(), Set.of(), false, true, "");
+    /** Operators need ids, and their digits match a rule by chance. */
+    private static final Mask MESSAGE_IDS =
+            Mask.pattern(Pattern.compile("ID:(?:[0-9a-f]{48}|[\\w.-]+-\\d+-\\d{13}-\\d+(?::\\d+)+)"));
+    private static final Pattern TECHNICAL =
+            Pattern.compile("(?:jms|mcd|mqps)\\..*|(?:usr\\.)?(?:JMS(?!XGroupID).*|backstop_(?!message$).*)");
+    /** A reader can decode a body with another code page than the one that it declares. */
+    private static final List<Charset> CODE_PAGES = Stream.of("UTF-8", "IBM037", "UTF-16BE", "UTF-16LE")
+            .filter(Charset::isSupported).map(Charset::forName).toList();
+
+    private static volatile Map.Entry<String, Privacy> loaded = Map.entry("", NONE);
+
+    private final List<Mask> masks;
+    private final Set<String> fields;
+    private final boolean limitsViewers;
+    private final boolean allowsOriginals;
+    private final String problem;
+
+    Privacy(List<Mask> masks, Set<String> fields, boolean limitsViewers, boolean allowsOriginals, String problem) {
+        this.masks = masks;
+        this.fields = fields;
+        this.limitsViewers = limitsViewers;
+        this.allowsOriginals = allowsOriginals;
+        this.problem = problem;
+    }
+
+    /** Returns the rules in the file that {@value #PROPERTY} names. The file is read once. */
+    public static Privacy ofThisServer() {
+        String file = System.getProperty(PROPERTY, "");
+        Map.Entry<String, Privacy> known = loaded;
+        if (!known.getKey().equals(file)) {
+            known = Map.entry(file, file.isEmpty() ? NONE : read(file));
+            loaded = known;
+        }
+        return known.getValue();
+    }
+
+    /** A file that cannot be used hides everything: a typing error must neither expose data nor stop deliveries. */
+    static Privacy read(String file) {
+        try {
+            return PrivacyFile.read(Path.of(file));
+        } catch (IOException | IllegalArgumentException unusable) {
+            String problem = "BSTP2300E " + PROPERTY + "=" + file + " cannot be used: "
+                    + (unusable instanceof IOException ? unusable : unusable.getMessage())
+                    + "; all exception texts, properties and bodies are masked; fix the file and restart the server";
+            System.getLogger("io.github.backstop.port").log(Level.ERROR, problem.replaceAll("\\p{C}", "?"));
+            return new Privacy(List.of(Mask.EVERYTHING), Set.of(), true, false, problem);
+        }
+    }
+
+    /** Returns why the file cannot be used, or an empty string. */
+    public String problem() {
+        return problem;
+    }
+
+    public boolean masksAnything() {
+        return !masks.isEmpty();
+    }
+
+    /** Returns whether viewers see only the classes and frames of exceptions. */
+    public boolean limitsViewers() {
+        return limitsViewers;
+    }
+
+    /** Returns whether operators may download, export and edit messages, which no mask can apply to. */
+    public boolean allowsOriginals() {
+        return allowsOriginals || masks.isEmpty();
+    }
+
+    /** Null stays null. */
+    public String text(String text) {
+        if (masks.isEmpty() || text == null) {
+            return text;
+        }
+        BitSet hidden = new BitSet();
+        try {
+            masks.forEach(mask -> mask.find(text, hidden));
+        } catch (StackOverflowError tooLongForThePattern) {
+            Mask.EVERYTHING.find(text, hidden);
+        }
+        if (hidden.isEmpty()) {
+            return text;
+        }
+        BitSet ids = new BitSet();
+        MESSAGE_IDS.find(text, ids);
+        hidden.andNot(ids);
+        char[] shown = text.toCharArray();
+        hidden.stream().forEach(at -> shown[at] = '*');
+        return new String(shown);
+    }
+
+    /** @param name with its folder on IBM MQ, such as {@code usr.customer} */
+    public String property(String name, String value) {
+        if (masks.isEmpty() || value == null || TECHNICAL.matcher(name).matches()) {
+            return value;
+        }
+        return fields.contains(name) || fields.contains(name.substring(name.lastIndexOf('.') + 1))
+                ? "*".repeat(value.length()) : text(value);
+    }
+
+    /** Returns bytes of the same length. They are for display: where a mask applied, malformed text is changed too. */
+    public byte[] body(byte[] body, Charset declared) {
+        byte[] shown = body;
+        if (!masks.isEmpty()) {
+            for (Charset charset : Stream.concat(Stream.of(declared), CODE_PAGES.stream()).distinct().toList()) {
+                shown = maskedIn(shown, charset);
+            }
+        }
+        return shown;
+    }
+
+    private byte[] maskedIn(byte[] body, Charset charset) {
+        String text = new String(body, charset);
+        String masked = text(text);
+        if (masked.equals(text)) {
+            return body;
+        }
+        byte[] encoded = masked.replace('\ufffd', '?').getBytes(charset);
+        byte[] shown = Arrays.copyOf(encoded, body.length);
+        byte[] space = " ".getBytes(charset);
+        Arrays.fill(shown, Math.min(encoded.length, shown.length), shown.length, space[space.length - 1]);
+        return shown;
+    }
+
+    /** Replaces each exception among the arguments of a log message with its masked text. */
+    public Object[] exceptionsIn(Object[] arguments) {
+        return masks.isEmpty() ? arguments : Stream.of(arguments)
+                .map(argument -> argument instanceof Throwable thrown ? describe(thrown) : argument).toArray();
+    }
+
+    /** As {@link Throwable#toString}. The class stays readable. */
+    public String describe(Throwable thrown) {
+        String whole = thrown.toString();
+        String name = thrown.getClass().getName();
+        return whole.startsWith(name + ": ") ? name + ": " + text(whole.substring(name.length() + 2))
+                : whole.equals(name) ? whole : text(whole);
+    }
+}

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.privacy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.policy.Rejection;
+import io.github.backstop.port.text.SafeText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PrivacyTest {
+    private static final String CARD = "4111111111111111";
+    private static final String RULES = """
+            # what the auditors asked for
+            mask card-numbers
+            mask email-addresses
+            mask field pin, größe
+            mask pattern DE\\d\\d(\\d{18})
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void forgetTheFile() {
+        System.clearProperty(Privacy.PROPERTY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            card 4111111111111111.             | card ****************.
+            7 4111 1111 1111 1111 12/30        | 7 ******************* 12/30
+            amex 3782-822463-10005             | amex *****************
+            order 4111111111111112             | order 4111111111111112
+            to jo.x+y@example.com, now         | to ******************, now
+            {"PIN": "12\\"34", "spin": 5}      | {"PIN": "******", "spin": 5}
+            {"pin":1234}                       | {"pin":****}
+            {"pin":[1,2]}                      | {"pin":[***]}
+            {"pin":"12                         | {"pin":"**
+            "{\\"pin\\":\\"12\\"}"             | "{\\"pin\\":\\"***"}"
+            <a:pin t="x">12</a:pin><b>3</b>    | <a:pin t="x">**</a:pin><b>3</b>
+            <pin><![CDATA[12]]></pin>          | <pin><![CDATA[*****</pin>
+            <c pin='12' größe="9"/>            | <c pin='**' größe="*"/>
+            Card[pin=12, n=3]                  | Card[pin=**, n=3]
+            DE89370400440532013000             | DE89******************
+            """)
+    void masksWhatARuleNamesAndNothingElse(String text, String shown) throws IOException {
+        Privacy privacy = rules(RULES);
+
+        assertThat(privacy.text(text)).isEqualTo(shown);
+        assertThat(privacy.text(shown)).isEqualTo(shown);
+    }
+
+    @Test
+    void leavesIdsAndTechnicalPropertiesAlone() throws IOException {
+        Privacy privacy = rules("mask pattern \\d+\nmask field pin");
+        String id = "ID:" + "12".repeat(24);
+
+        assertThat(privacy.text(id + " has 3")).isEqualTo(id + " has *");
+        assertThat(privacy.property("jms.Dst", "queue:///Q1")).isEqualTo("queue:///Q1");
+        assertThat(privacy.property("usr.backstop_failures", "3")).isEqualTo("3");
+        assertThat(privacy.property("usr.backstop_message", "no 3")).isEqualTo("no *");
+        assertThat(privacy.property("usr.Pin", "abc")).isEqualTo("***");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "ISO-8859-1", "IBM037", "IBM500", "UTF-16BE", "UTF-16LE"})
+    void masksABodyWhateverCodePageItDeclares(String name) throws IOException {
+        Charset charset = Charset.forName(name);
+        byte[] body = ("é " + CARD + " z").getBytes(charset);
+
+        assertThat(rules(RULES).body(body, UTF_8)).hasSameSizeAs(body).asString(charset).endsWith(" **************** z");
+    }
+
+    @Test
+    void masksExceptionsBeforeTheyAreCutOrLogged() throws IOException {
+        rules(RULES);
+        Exception thrown = new IllegalStateException("x".repeat(1008) + " " + CARD, new IOException(CARD));
+        StringWriter log = new StringWriter();
+        SafeText.trace(thrown).printStackTrace(new PrintWriter(log));
+
+        assertThat(FailureCause.of(thrown).chain().links().toString() + FailureCause.of(thrown).text() + log
+                + new FailureCause("a.B", CARD, "") + new Rejection("", CARD)
+                + Privacy.ofThisServer().exceptionsIn(new Object[] {thrown})[0])
+                .contains("java.io.IOException: ****").doesNotContain("41111111");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsAFileFromWindows(String encoding) throws IOException {
+        Path file = Files.write(directory.resolve("rules"), ("\ufeff" + RULES.replace("\n", " \r\n")).getBytes(encoding));
+
+        assertThat(Privacy.read(file.toString()).text("größe=9, a=b")).isEqualTo("größe=*, a=b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mask cards, line 1: expected", "mask pattern (, line 1: Unclosed group", "mask field, line 1",
+        "mask field pin # secret, is not the name", "limit viewers now, line 1", "'', no rule"})
+    void anInvalidFileHidesEverythingAndSaysWhy(String line, String why) throws IOException {
+        Privacy privacy = rules(line);
+
+        assertThat(privacy.problem()).contains("BSTP2300E", why);
+        assertThat(privacy.text("abc")).isEqualTo("***");
+        assertThat(privacy.limitsViewers()).isTrue();
+        assertThat(privacy.allowsOriginals()).isFalse();
+    }
+
+    @Test
+    void soDoesAMissingOne() {
+        assertThat(Privacy.read(directory.resolve("missing").toString()).text("abc")).isEqualTo("***");
+    }
+
+    @Test
+    void aPatternThatOverflowsTheStackHidesTheWholeText() throws IOException {
+        assertThat(rules("mask pattern (?:a|bc)*d").text("abc".repeat(500_000))).doesNotContain("a");
+    }
+
+    private Privacy rules(String text) throws IOException {
+        System.setProperty(Privacy.PROPERTY, Files.writeString(directory.resolve("rules"), text).toString());
+        return Privacy.ofThisServer();
+    }
+}
