@@ -10,7 +10,13 @@
 !{Link newest = visit.link().without("before");}
 !{String kind = visit.get("kind");}
 @template.layout.page(visit = visit, title = "History", section = "history", content = @`
-  <div class="heading"><h1>History</h1></div>
+  <div class="heading">
+    <h1>History</h1>
+    @if(visit.operator() && !visit.get("messageId").isEmpty())
+      <p class="buttons"><button class="danger" data-action="erase-history" data-message="${visit.get("messageId")}"
+          >Erase this message's history</button></p>
+    @endif
+  </div>
   @template.part.journal(page.journal())
   <nav class="tabs" aria-label="Kind of entry">
     @template.part.tab(newest.without("kind").href(), "All", kind.isEmpty())
@@ -49,6 +55,7 @@
                 <details>
                   <summary>${ShortText.cut(entry.text())}</summary>
                   <pre tabindex="0">${entry.failure().get().trace()}</pre>
+                    @template.part.trace(entry.failure().get().traceId())
                 </details>
               @else
                 <bdi>${ShortText.cut(entry.text())}</bdi>

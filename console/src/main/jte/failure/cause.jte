@@ -13,7 +13,7 @@
 <section class="card" id="cause">
   <div class="heading">
     <h2 class="${cause.isKnown() ? "toned bad" : ""}">${cause.title()}</h2>
-    <a class="buttons" href="${Link.to("messages").with("group", cause.groupId()).href()}">Others with this cause</a>
+    <a class="buttons" href="${Link.to("messages").with("group", cause.variantId()).href()}">Others with this cause</a>
   </div>
   <div class="padded stack">
     @if(!cause.advice().isEmpty())<p>${PortStory.capital(cause.advice())}</p>@endif
@@ -29,6 +29,7 @@
           <span class="quiet">@template.part.time(attempt.at()) · <bdi>${failure.bean()}</bdi> on
             <bdi>${attempt.server()}</bdi></span></summary>
         <pre tabindex="0">${Format.or(failure.trace(), attempt.text())}</pre>
+        @template.part.trace(failure.traceId())
       </details>
     @endfor
     @if(known.size() > 20)<p class="quiet">Earlier attempts are in the history.</p>@endif

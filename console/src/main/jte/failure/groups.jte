@@ -29,6 +29,7 @@
               <td class="number count">${Format.number(group.count())}</td>
               <td class="fill">
                 <a class="cause" href="${members.href()}">${group.cause().title()}</a>
+                  @template.failure.variant(group.cause().variant())
                 <span class="two-lines" title="${group.example()}">${Format.withoutClasses(group.example())}</span>
                 <code class="quiet" title="${group.cause().frame()}">${Format.unqualified(group.cause().frame())}</code>
                 <p class="quiet">${group.cause().isKnown() ? group.cause().advice()

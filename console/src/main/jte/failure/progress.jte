@@ -12,6 +12,7 @@
   </div>
 @elseif(search.state() == JobState.DONE)
   <p id="search" class="hidden" data-status="Search finished">Searched ${read}.</p>
+  @if(!search.problem().isEmpty())<p class="notice warn">${search.problem()}</p>@endif
 @else
   <p id="search" class="notice warn">Search ${search.state() == JobState.CANCELLED ? "cancelled" : "failed"} after
     ${read}. More messages may match. <bdi>${search.problem()}</bdi></p>

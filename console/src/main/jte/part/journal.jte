@@ -1,6 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.journal.JournalStatus
 @import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.port.internal.privacy.Privacy
 @param JournalStatus status
 @if(!status.recording())
   <p class="notice info">The journal is turned off. New causes and actions are not recorded.</p>
@@ -10,4 +11,7 @@
 @if(status.dropped() > 0)
   <p class="notice warn"><b>Journal entries dropped: ${Format.number(status.dropped())}.</b>
     Some causes and history are missing. Messages are not affected.</p>
+@endif
+@if(!Privacy.ofThisServer().problem().isEmpty())
+  <p class="notice bad"><bdi>${Privacy.ofThisServer().problem()}</bdi></p>
 @endif

@@ -29,6 +29,12 @@ function onMessage(button) {
   return postAndLeave(button, `messages/${encodeURIComponent(message)}/${action}?place=${place}`);
 }
 
+async function eraseHistory(button) {
+  const answer = await post(`erase-history?${new URLSearchParams({ id: button.message })}`);
+  if (answer.ok) location.reload();
+  return answer;
+}
+
 async function redrive(button, dryRun) {
   const parameters = fields(button.form);
   parameters.delete("name");
@@ -62,6 +68,11 @@ export const portActions = {
     yes: "Delete",
   }) && onMessage(button),
 
+  "erase-history": async (button) => await confirmed({
+    title: "Erase this message's history?",
+    text: `The failures, moves and events of ${button.message} cannot be restored. The message and the audit stay.`,
+    yes: "Erase",
+  }) && eraseHistory(button),
   redrive: (button) => postAndLeave(button, `dead-letters/${encodeURIComponent(button.message)}/redrive`),
   "try-redrive": (button) => redrive(button, true),
   "redrive-all": async (button) => await confirmed({

@@ -16,6 +16,7 @@ import io.github.backstop.console.failures.MessageDetail;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.privacy.Originals;
 import io.github.backstop.console.security.Caller;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -66,8 +67,10 @@ public class FailedMessageResource {
     @GET
     @Path("failure-groups")
     @Operation(summary = "Group the failed messages by cause, largest group first.")
-    public FailureGroups listFailureGroups(@QueryParam("port") @DefaultValue("") String port) {
-        return messages.groups(port);
+    public FailureGroups listFailureGroups(@QueryParam("port") @DefaultValue("") String port,
+            @Parameter(description = "Split each group by SQL state, error code and message pattern.")
+            @QueryParam("split") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean split) {
+        return split ? messages.variants(port) : messages.groups(port);
     }
 
     @GET
@@ -108,6 +111,7 @@ public class FailedMessageResource {
     public Response downloadBody(@Parameter(required = true) @QueryParam("id") String id) {
         Requester requester = ConsoleApi.requester(request);
         requester.requireOperator("download a message");
+        Originals.require("download a message");
         MessageDetail detail = read(id, 0);
         // the length lets a client notice a download that broke off
         int length = detail.content().bodyLength();
@@ -127,6 +131,7 @@ public class FailedMessageResource {
             @QueryParam("format") @Accepts(ValueRule.FILE_FORMAT) @DefaultValue("backstop") String format) {
         Requester requester = ConsoleApi.requester(request);
         requester.requireOperator("export messages");
+        Originals.require("export messages");
         Selection selection = parameters.selection();
         return attachment(new MarkedStream(out -> contents.export(selection, format.strip(), out, requester)),
                 "failed-messages." + format.strip() + ".txt").build();
@@ -142,6 +147,7 @@ public class FailedMessageResource {
                         schema = @Schema(type = SchemaType.STRING, format = "binary"))})
     public Message editAndResend(@Parameter(required = true) @QueryParam("id") String id,
             @QueryParam("target") @DefaultValue("") String target, InputStream body) throws IOException {
+        Originals.require("edit messages");
         String type = Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_TYPE), "");
         byte[] edited = RequestText.bytes(body, MessageContents.MAX_BODY_BYTES, "export and import the message");
         boolean text = type.startsWith(MediaType.TEXT_PLAIN);

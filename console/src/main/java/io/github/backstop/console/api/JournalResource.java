@@ -2,21 +2,28 @@
 package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.JournalPage;
+import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.journal.HistoryQuery;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.JournalEntry;
 import io.github.backstop.console.journal.JournalStatus;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -32,6 +39,10 @@ public class JournalResource {
 
     @Inject
     private Journal journal;
+    @Inject
+    private FailedMessages messages;
+    @Inject
+    private HttpServletRequest request;
 
     @GET
     @Path("history")
@@ -47,6 +58,21 @@ public class JournalResource {
                 .kinds(kinds.stream().map(JournalResource::kind).toArray(JournalEntry.Kind[]::new))
                 .before(Objects.requireNonNullElse(before, Long.MAX_VALUE)));
         return new JournalPage(entries, entries.size() < most ? null : entries.get(most - 1).id(), journal.status());
+    }
+
+    @POST
+    @Path("erase-history")
+    @Operation(summary = "Erase one message's failures, moves and events from the journal. The audit stays.")
+    public Message eraseHistory(@Parameter(required = true, description = "The whole JMSMessageID.")
+            @QueryParam("id") String id) {
+        Requester requester = ConsoleApi.requester(request);
+        requester.requireOperator("erase the history");
+        int erased = journal.erase(ParameterCheck.required("id", id), requester.name());
+        if (erased == 0) {
+            throw new NoSuchElementException("the journal has no failure, move or event of message " + id);
+        }
+        messages.forgetCauses();
+        return new Message("Erased " + erased + (erased == 1 ? " entry" : " entries") + " of message " + id + ".");
     }
 
     @GET

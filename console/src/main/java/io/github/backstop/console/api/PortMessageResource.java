@@ -14,6 +14,7 @@ import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.MessageKey;
 import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.ports.PortResend;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.security.Caller;
 import jakarta.enterprise.context.RequestScoped;
@@ -31,6 +32,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import javax.management.MBeanServer;
 import javax.management.openmbean.CompositeData;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -49,6 +51,8 @@ public class PortMessageResource {
     private Ports ports;
     @Inject
     private Journal journal;
+    @Inject
+    private MBeanServer server;
     @Inject
     private HttpServletRequest request;
 
@@ -123,13 +127,18 @@ public class PortMessageResource {
     @Operation(summary = "Put a failed message back on the input queue, without its dead-letter header.")
     public Message resendMessage(@PathParam("port") String port, @PathParam("messageId") String messageId,
             @QueryParam("place") @Accepts(ValueRule.PLACE) @DefaultValue("") String place) {
-        return handle("resend", port, messageId, place);
+        return audit("resend", port, messageId, place)
+                .run(operator -> new PortResend(server, journal).resend(port, place, messageId, operator));
     }
 
     private Message handle(String verb, String port, String messageId, String place) {
-        String action = verb + " of message " + messageId + (place.isBlank() ? "" : " (" + place + ")");
-        return new PortAudit(request, port, action)
+        return audit(verb, port, messageId, place)
                 .run(operator -> ports.handle(port, verb, place, messageId, operator));
+    }
+
+    private PortAudit audit(String verb, String port, String messageId, String place) {
+        String action = verb + " of message " + messageId + (place.isBlank() ? "" : " (" + place + ")");
+        return new PortAudit(request, port, action);
     }
 
     private Optional<LastFailure> failure(String port, String messageId) {

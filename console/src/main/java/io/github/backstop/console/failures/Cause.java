@@ -13,13 +13,31 @@ import java.util.UUID;
  * @param reason     its name, such as {@code MQRC_Q_FULL}
  * @param advice     what the reason means and what helps
  */
-public record Cause(String exceptionClass, String frame, int reasonCode, String reason, String advice) {
+public record Cause(String exceptionClass, String frame, int reasonCode, String reason, String advice,
+        Variant variant) {
     public static final Cause UNKNOWN = new Cause("", "", 0, "", "");
 
-    /** Returns the group's id, which is the same on every server and after a restart. */
+    public Cause(String exceptionClass, String frame, int reasonCode, String reason, String advice) {
+        this(exceptionClass, frame, reasonCode, reason, advice, Variant.NONE);
+    }
+
+    public Cause with(Variant other) {
+        return new Cause(exceptionClass, frame, reasonCode, reason, advice, other);
+    }
+
+    /** Returns the id of all variants together, which is the same on every server and after a restart. */
     public String groupId() {
-        byte[] key = (exceptionClass + '\n' + frame + '\n' + reasonCode).getBytes(StandardCharsets.UTF_8);
-        return isKnown() ? HexFormat.of().toHexDigits(UUID.nameUUIDFromBytes(key).getMostSignificantBits()) : "unknown";
+        return isKnown() ? hash(exceptionClass + '\n' + frame + '\n' + reasonCode) : "unknown";
+    }
+
+    /** Returns the id of this variant alone. It selects messages wherever a group's id does. */
+    public String variantId() {
+        return isKnown() ? hash(String.join("\n", groupId(), variant.codes(), variant.pattern())) : groupId();
+    }
+
+    private static String hash(String key) {
+        return HexFormat.of().toHexDigits(
+                UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits());
     }
 
     public boolean isKnown() {

@@ -10,6 +10,9 @@ public interface FailedMessages {
     /** Returns the groups of one port or, for an empty name, of all. The largest comes first. */
     FailureGroups groups(String port);
 
+    /** Returns the same, with each group split into its {@link Variant}s. */
+    FailureGroups variants(String port);
+
     /**
      * Returns one page, oldest first. A query for text, a property or the body reads the queues in the background:
      * repeat the call while {@link MessagePage#search()} is running.
@@ -20,6 +23,9 @@ public interface FailedMessages {
 
     /** Stops a search. Its matches so far remain. */
     void cancelSearch(String searchId, Requester requester);
+
+    /** Drops what is remembered of the journal, after entries were erased from it. */
+    void forgetCauses();
 
     /** Reads what has changed on the queues, and waits for that. */
     void refresh();

@@ -7,8 +7,9 @@ import java.util.List;
 /**
  * The failed messages with one cause.
  *
- * @param example the exception message of the newest
+ * @param example  the exception message of the newest
+ * @param variants how many variants of the cause it holds
  */
 public record FailureGroup(String id, Cause cause, long count, Instant oldest, Instant newest, String example,
-        List<String> ports, List<String> queues) {
+        List<String> ports, List<String> queues, int variants) {
 }

@@ -17,6 +17,9 @@ public interface MessageContents {
      */
     MessageDetail read(String id, int bodyBytes, Requester requester);
 
+    /** Returns a failed message with its body unmasked, for editing. */
+    MessageDetail readOriginal(String id, Requester requester);
+
     /** Streams the whole body. A refusal comes before the first byte. */
     void download(String id, OutputStream out, Requester requester) throws IOException;
 

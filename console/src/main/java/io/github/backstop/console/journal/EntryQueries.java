@@ -76,9 +76,10 @@ final class EntryQueries {
         Optional<Failure> failure = kind != JournalEntry.Kind.FAILURE ? Optional.empty()
                 : Optional.of(new Failure(row.getString("origin_queue"), row.getString("bean"),
                         row.getInt("delivery_count"), row.getString("exception_class"), row.getString("frame"),
-                        row.getString("trace")));
+                        StoredText.trace(row.getString("trace")), StoredText.traceId(row.getString("trace"))));
         return new JournalEntry(row.getLong("id"), kind, row.getObject("occurred_at", OffsetDateTime.class).toInstant(),
-                row.getString("server"), row.getString("port"), row.getString("code"), row.getString("summary"),
+                row.getString("server"), row.getString("port"), row.getString("code"),
+                kind == JournalEntry.Kind.ACTION ? row.getString("summary") : StoredText.masked(row.getString("summary")),
                 row.getString("operator_name"), row.getString("job"), row.getString("message_id"), failure);
     }
 }

@@ -98,6 +98,27 @@ public final class Journal implements AutoCloseable {
         }
     }
 
+    /**
+     * Deletes a message's failures, moves and events, on all servers that share the database, and audits that. The
+     * audit of what operators did with the message stays: it holds none of its content.
+     *
+     * @return the number of entries deleted
+     */
+    public int erase(String messageId, String operator) {
+        if (messageId.isBlank()) {
+            throw new IllegalArgumentException("the id of the message must not be empty");
+        }
+        if (!flush()) {
+            throw new JournalUnavailableException("entries are waiting to be written, so nothing was erased");
+        }
+        int erased = database.transaction(connection -> Sql.update(connection,
+                "delete from backstop_entry where message_id = ? and kind <> 'ACTION'", messageId));
+        String text = "erased the history (" + erased + (erased == 1 ? " entry)" : " entries)");
+        audit(new OperatorAction(operator, "", "", text, List.of(messageId)));
+        flush(); // also makes the deletion durable
+        return erased;
+    }
+
     /** Waits up to ten seconds for this server's entries to be written, and returns whether they were. */
     public boolean flush() {
         return writer.flush(WRITE_TIMEOUT);

@@ -20,7 +20,8 @@ final class PortAttributes {
         "LastFailedMessageId", "LastFailedDeliveryCount", "LastFailure", "LastFailureTime", "Engine",
         "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
         "Stops", "Dispositions", "QueueDepths", "WatchedQueues", "Cluster", "Problem", "Stalled", "StalledBy",
-        "Starting", "Paused", "PausedSince", "PauseCause", "NextAttempt", "Outages"};
+        "Starting", "Paused", "PausedSince", "PauseCause", "NextAttempt", "Outages", "FailuresByCause",
+        "ProcessingTimes", "ProcessingMicros"};
 
     private final Map<String, Object> values = new HashMap<>();
 
@@ -39,7 +40,8 @@ final class PortAttributes {
                 number("Moved"), text("LastMovedMessageId"), text("LastMove")), text("Cluster"), settings(),
                 text("Problem"), flag("Stalled"), text("StalledBy"), flag("Starting"),
                 new PauseView(flag("Paused"), text("PausedSince"), text("PauseCause"), text("NextAttempt"),
-                        number("Outages")));
+                        number("Outages")),
+                new DeliveryFigures(counts("FailuresByCause"), counts("ProcessingTimes"), number("ProcessingMicros")));
     }
 
     private String text(String name) {

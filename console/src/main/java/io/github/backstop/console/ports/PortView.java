@@ -33,7 +33,8 @@ public record PortView(
         boolean stalled,
         String stalledBy,
         boolean connecting,
-        PauseView pause) {
+        PauseView pause,
+        DeliveryFigures figures) {
 
     private static final Pattern ATTEMPT_PROBLEM = Pattern.compile("; the last attempt failed: (.*); attempt \\d+");
 

@@ -4,6 +4,8 @@ package io.github.backstop.console.signals;
 import io.github.backstop.console.ports.PendingTransactions;
 import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.privacy.ViewerLimit;
+import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
 import io.github.backstop.console.security.Login;
 import io.github.backstop.console.web.ApiAnswer;
@@ -18,6 +20,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Health in the form of MicroProfile Health 4.0, on every server: 200 and UP, or 503 and DOWN. A balancer needs no
@@ -56,13 +59,14 @@ public class HealthServlet extends HttpServlet {
         boolean ready = request.getServletPath().equals("/health") || request.getServletPath().equals("/health/ready");
         List<PortView> all = ready ? ports.list() : List.of();
         List<PortView> down = readiness.down(all);
-        boolean known = ready && ConsoleSession.existing(request).map(ConsoleSession::caller)
-                .or(() -> Login.byHeader(request)).isPresent();
+        Optional<Caller> caller = !ready ? Optional.empty()
+                : ConsoleSession.existing(request).map(ConsoleSession::caller).or(() -> Login.byHeader(request));
+        boolean known = caller.isPresent();
         String status = down.isEmpty() ? "UP" : "DOWN";
         JsonArrayBuilder checks = Json.createArrayBuilder();
         if (ready) {
             JsonObjectBuilder check = Json.createObjectBuilder().add("name", CHECK).add("status", status);
-            JsonObject data = data(all, down).build();
+            JsonObject data = shownTo(caller.filter(Caller::operator).isPresent(), data(all, down).build());
             checks.add(known && !data.isEmpty() ? check.add("data", data) : check);
         }
         if (known) {
@@ -71,6 +75,13 @@ public class HealthServlet extends HttpServlet {
         JsonObject answer = Json.createObjectBuilder().add("status", status).add("checks", checks).build();
         new ApiAnswer(down.isEmpty() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_SERVICE_UNAVAILABLE, answer)
                 .send(response);
+    }
+
+    private static JsonObject shownTo(boolean operator, JsonObject data) {
+        JsonObjectBuilder shown = Json.createObjectBuilder();
+        data.keySet().forEach(port -> shown.add(port,
+                ViewerLimit.appliesTo(operator) ? ViewerLimit.sentence(data.getString(port)) : data.getString(port)));
+        return shown.build();
     }
 
     /** Always UP: replacing the server would not help, and could lose the decisions on its disk. */

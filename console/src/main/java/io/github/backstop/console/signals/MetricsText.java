@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
+import io.github.backstop.console.ports.DeliveryFigures;
 import io.github.backstop.console.ports.PendingTransactions;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.PortView;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -32,6 +34,7 @@ final class MetricsText {
     static void write(OpenMetrics metrics, List<PortSignals> ports, PendingTransactions transactions, Instant now) {
         MetricsText text = new MetricsText(metrics, ports, now);
         text.deliveries();
+        text.figures();
         text.moves();
         text.states();
         text.pauses();
@@ -53,6 +56,19 @@ final class MetricsText {
 
     private void each(ToLongFunction<PortView> value) {
         ports.forEach(port -> metrics.sample(labels(port), value.applyAsLong(port.view())));
+    }
+
+    private void figures() {
+        metrics.counter("backstop_port_failures", "Failed deliveries, by the class of the root cause.");
+        ports.forEach(port -> port.view().figures().failures().forEach((exception, count) ->
+                metrics.sample(labels(port, "exception", exception), count)));
+        metrics.histogram("backstop_port_processing_seconds", "seconds", "From the start of a delivery to its end.");
+        for (PortSignals port : ports) {
+            DeliveryFigures figures = port.view().figures();
+            if (!figures.histogram().isEmpty()) {
+                metrics.observations(labels(port), figures.histogram(), BigDecimal.valueOf(figures.totalMicros(), 6));
+            }
+        }
     }
 
     private void moves() {

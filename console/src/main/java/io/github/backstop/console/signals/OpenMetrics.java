@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Metrics as OpenMetrics 1.0 or Prometheus text 0.0.4. Write each family with all its samples before the next. */
@@ -38,6 +41,22 @@ final class OpenMetrics {
         begin(name, prometheusText ? "gauge" : "stateset", "", help, "");
     }
 
+    void histogram(String name, String unit, String help) {
+        begin(name, "histogram", unit, help, "");
+    }
+
+    /** @param buckets the count of values up to each bound, which ends with {@code +Inf} */
+    void observations(Map<String, String> labels, Map<String, Long> buckets, BigDecimal sum) {
+        buckets.entrySet().stream().sorted(Comparator.comparingDouble(bucket ->
+                Double.parseDouble(bucket.getKey().replace("+Inf", "Infinity")))).forEach(bucket -> {
+                    Map<String, String> bounded = new LinkedHashMap<>(labels);
+                    bounded.put("le", bucket.getKey());
+                    sample("_bucket", bounded, bucket.getValue().toString());
+                });
+        sample("_count", labels, buckets.get("+Inf").toString());
+        sample("_sum", labels, sum.toPlainString());
+    }
+
     private void begin(String name, String type, String unit, String help, String samples) {
         family = name;
         suffix = samples;
@@ -50,7 +69,11 @@ final class OpenMetrics {
     }
 
     void sample(Map<String, String> labels, long value) {
-        StringBuilder line = new StringBuilder(family).append(suffix).append('{');
+        sample(suffix, labels, Long.toString(value));
+    }
+
+    private void sample(String ending, Map<String, String> labels, String value) {
+        StringBuilder line = new StringBuilder(family).append(ending).append('{');
         String separator = "";
         for (Map.Entry<String, String> label : labels.entrySet()) {
             line.append(separator).append(label.getKey()).append("=\"").append(escaped(label.getValue())).append('"');

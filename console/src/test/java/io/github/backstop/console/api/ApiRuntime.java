@@ -74,6 +74,7 @@ final class ApiRuntime implements BeforeAllCallback, BeforeEachCallback, AfterAl
         @Override
         protected void configure() {
             bindFactory(() -> new Ports(server)).to(Ports.class);
+            bindFactory(() -> server).to(MBeanServer.class);
             bindFactory(() -> new DeadLetters(server)).to(DeadLetters.class);
             bindFactory(() -> journal).to(Journal.class);
             bindFactory(() -> failures.as(FailedMessages.class)).to(FailedMessages.class);

@@ -3,16 +3,19 @@ package io.github.backstop.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.console.journal.MessageKey;
 import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.JournalEntries;
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
+import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -150,6 +153,9 @@ class OpenApiTest {
     }
 
     private Http ask(Route route) {
+        if (route.name().equals("eraseHistory")) {
+            new JournalEntries(API.journalServer, Clock.systemUTC()).failed(new MessageKey("ID:4711", ""), 1, "x");
+        }
         return API.send(route.request());
     }
 

@@ -36,6 +36,7 @@ record Route(String name, String method, String template) {
             case "startMove" -> http.parameter("group", "g1").parameter("target", "PARKED");
             case "startDelete" -> http.parameter("group", "g1").parameter("confirm", "3");
             case "getFailedMessage", "downloadBody" -> http.parameter("id", "m1");
+            case "eraseHistory" -> http.parameter("id", "ID:4711");
             case "editAndResend" -> http.parameter("id", "m1").header("Content-Type", "text/plain").content("Hi");
             default -> http;
         };

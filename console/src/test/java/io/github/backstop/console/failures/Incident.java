@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.management.MBeanServer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +55,8 @@ abstract class Incident {
     BulkJobs jobs;
     final List<String> processed = new CopyOnWriteArrayList<>();
     volatile boolean fixed;
+    volatile Function<String, RuntimeException> failure = body -> body.startsWith("price")
+            ? new ArithmeticException("no price") : new IllegalStateException("sold out");
 
     private final TestServer server = new TestServer();
     private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
@@ -131,8 +134,7 @@ abstract class Incident {
 
     private void process(String body) {
         if (!fixed) {
-            throw body.startsWith("price") ? new ArithmeticException("no price")
-                    : new IllegalStateException("sold out");
+            throw failure.apply(body);
         }
         processed.add(body);
     }

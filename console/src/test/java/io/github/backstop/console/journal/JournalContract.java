@@ -61,7 +61,22 @@ abstract class JournalContract {
                         "shop.Stock.take(Stock.java:7)", """
                         java.lang.IllegalStateException: no stock
                         \tat shop.Stock.take(Stock.java:7)
-                        \tat shop.OrderBean.onMessage(OrderBean.java:3)""")))));
+                        \tat shop.OrderBean.onMessage(OrderBean.java:3)""", "")))));
+    }
+
+    @Test
+    void erasesOneMessagesEntriesForGoodAndAuditsThat() {
+        console.ports.failed(new MessageKey("ID:1", ""), 1, "secret");
+        console.ports.failed(new MessageKey("ID:1", ""), 2, "secret");
+        console.ports.failed(new MessageKey("ID:10", ""), 1, "another message");
+        console.deploy().journal.audit(new OperatorAction("olga", "LP", "", "deleted", List.of("ID:1")));
+
+        assertThat(console.journal.erase("ID:1", "petra")).isEqualTo(2);
+
+        assertThat(console.journal.history(HistoryQuery.latest(10)))
+                .extracting(entry -> entry.messageId() + " " + entry.operator() + " " + entry.text())
+                .containsExactly("ID:1 petra erased the history (2 entries)", "ID:1 olga deleted",
+                        "ID:10  java.lang.IllegalStateException: another message");
     }
 
     @Test

@@ -114,6 +114,7 @@ final class CurrentConsole implements ServedConsole {
         @Override
         protected void configure() {
             bindFactory(() -> new Ports(MBEANS)).to(Ports.class);
+            bindFactory(() -> MBEANS).to(MBeanServer.class);
             bindFactory(() -> new DeadLetters(MBEANS)).to(DeadLetters.class);
             bindFactory(() -> journal).to(Journal.class);
             bindFactory(() -> services.messages()).to(FailedMessages.class);

@@ -104,7 +104,7 @@ class AlertRulesTest {
 
     private static Set<String> names(String text) {
         return Pattern.compile("backstop_\\w+").matcher(text).results().map(MatchResult::group)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .map(name -> name.replaceFirst("_seconds_(bucket|count|sum)$", "_seconds")).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Map<String, String> samples(String scrape) {
@@ -118,6 +118,8 @@ class AlertRulesTest {
             new FakePort(cause, incident ? "STOPPED" : "STARTED").with("StoppedBy", incident ? cause : "")
                     .with("Stops", Map.of(cause, incident ? 1L : 0L)).in(server);
         }
+        new FakePort("busy", "STARTED").with("FailuresByCause", Map.of("a.B", 1L))
+                .with("ProcessingTimes", Map.of("0.5", 1L, "+Inf", 2L)).in(server);
         new FakePort("starting", "STOPPED").in(server);
         new FakePort("stalled", "STARTED").with("Stalled", incident).in(server);
         (incident ? FakePort.paused("waiting") : new FakePort("waiting", "STARTED")).in(server);

@@ -9,15 +9,20 @@ import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.PrivacyRules;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** In the form of MicroProfile Health 4.0, section "Protocol and wire format". */
 class HealthServletTest {
+
+    @RegisterExtension
+    final PrivacyRules rules = new PrivacyRules();
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final Ports ports = new Ports(server);
@@ -151,5 +156,15 @@ class HealthServletTest {
         assertThat(http.status).isEqualTo(200);
         assertThat(http.body.toString()).contains("\"orders\":\"PAUSED: paused by an outage; cause: java.sql");
         assertThat(Readiness.of("PAUSED").down(ports.list())).hasSize(1);
+    }
+
+    @Test
+    void aLimitedViewerGetsNoExceptionText() throws Exception {
+        rules.set("limit viewers");
+        FakePort.paused("orders").in(server);
+
+        assertThat(ask("/health", "Authorization", "Basic " + Base64.getEncoder().encodeToString(
+                "viewer:right".getBytes(StandardCharsets.UTF_8))).body.toString())
+                .contains("java.sql.SQLException: (text hidden)").doesNotContain("refused");
     }
 }

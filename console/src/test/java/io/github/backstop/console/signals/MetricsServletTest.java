@@ -108,4 +108,18 @@ class MetricsServletTest {
         assertThat(text(FAILED)).containsPattern("backstop_port_commits_total\\{port=\"orders\"} 0\n"
                 + "backstop_port_commits_total\\{port=\"returns\"} 0\n# TYPE");
     }
+
+    @Test
+    void processingTimesAreAHistogramInOrderAndFailuresHaveTheirCause() throws Exception {
+        new FakePort("a", "STARTED").with("ProcessingTimes", Map.of("+Inf", 3L, "10.0", 2L, "2.5", 1L))
+                .with("ProcessingMicros", 31_000_500L).with("FailuresByCause", Map.of("shop.NoStock", 2L)).in(server);
+
+        assertThat(Scrapes.at(new Ports(server), Instant.EPOCH)).contains("""
+                backstop_port_processing_seconds_bucket{port="a",le="2.5"} 1
+                backstop_port_processing_seconds_bucket{port="a",le="10.0"} 2
+                backstop_port_processing_seconds_bucket{port="a",le="+Inf"} 3
+                backstop_port_processing_seconds_count{port="a"} 3
+                backstop_port_processing_seconds_sum{port="a"} 31.000500
+                """, "backstop_port_failures_total{port=\"a\",exception=\"shop.NoStock\"} 2");
+    }
 }

@@ -35,6 +35,12 @@ public interface PortMXBean {
 
     long getOutages();
 
+    Map<String, Long> getFailuresByCause();
+
+    Map<String, Long> getProcessingTimes();
+
+    long getProcessingMicros();
+
     void tryNow(String operator);
 
     void dismissOutage(String operator);

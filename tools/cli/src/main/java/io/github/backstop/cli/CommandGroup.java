@@ -17,7 +17,7 @@ enum CommandGroup {
             "resend-failed move-failed delete-failed edit-resend jobs job job-cancel"),
     DEAD_LETTERS("Handle dead letters and queues",
             "dead-letters dead-letter redrive redrive-all redrive-state redrive-cancel queue-work dlq"),
-    HISTORY("Read the history", "history journal"),
+    HISTORY("Read or erase the history", "history erase-history journal"),
     SETUP("Set up and test", "qmgr put doctor explain migrate overlay completion");
 
     private final String heading;

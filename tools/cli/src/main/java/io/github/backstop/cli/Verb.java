@@ -44,6 +44,7 @@ enum Verb {
     JOB("JOB", "api/jobs/{id}", false, "Show a job's progress."),
     JOB_CANCEL("JOB", "api/jobs/{id}/cancel", true, "Cancel a job."),
     HISTORY("", "api/history", false, "List failures, events and operator actions from the journal."),
+    ERASE_HISTORY("ID", "api/erase-history", true, "Erase one message's failures and events from the journal."),
     JOURNAL("", "api/journal", false, "Show the journal's state.");
 
     private final String operands;
@@ -112,7 +113,7 @@ enum Verb {
             case REDRIVE, REDRIVE_ALL ->
                     List.of(VerbOption.DRY_RUN, VerbOption.FILTER, VerbOption.MOST, VerbOption.PER_SECOND);
             case QUEUE_WORK -> List.of(VerbOption.BODY, VerbOption.ID, VerbOption.MOST, VerbOption.FORMAT);
-            case FAILURE_GROUPS -> List.of(VerbOption.PORT);
+            case FAILURE_GROUPS -> List.of(VerbOption.PORT, VerbOption.SPLIT);
             case FAILED_MESSAGES -> conditionsAnd(VerbOption.MOST_LISTED, VerbOption.CURSOR);
             case EXPORT_FAILED -> conditionsAnd(VerbOption.ALL, VerbOption.FORMAT);
             case RESEND_FAILED, MOVE_FAILED, DELETE_FAILED -> conditionsAnd(VerbOption.ALL, VerbOption.DRY_RUN,

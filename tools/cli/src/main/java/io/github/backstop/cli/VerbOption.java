@@ -18,6 +18,7 @@ enum VerbOption {
     ID("--id", "ID", "messageId", "Act on the message with this id. Default: all messages."),
     FORMAT("--format", "FORMAT", "format", "The format of an export: backstop (the default) or dmpmqmsg."),
     PORT("--port", "PORT", "port", "Only those of this listener port."),
+    SPLIT("--split", "", "split", "Split each group by SQL state, error code and message pattern."),
     QUEUE("--queue", "QUEUE", "queue", "Only messages that are on this queue."),
     FAILED_PLACE("--place", "PLACE", "place", "BACKOUT or DEAD_LETTER. Default: both."),
     GROUP("--group", "GROUP", "group", "Only messages with this cause: an id from failure-groups."),
@@ -87,7 +88,7 @@ enum VerbOption {
             case MOST_LISTED -> value.matches("0*([1-9]\\d{0,2}|1000)");
             case MOST, BODY -> value.matches("\\d{1,6}");
             case PER_SECOND -> value.matches("\\d{1,6}(\\.\\d{1,6})?");
-            case DRY_RUN, ALL -> value.equals("true");
+            case DRY_RUN, ALL, SPLIT -> value.equals("true");
             default -> !value.isEmpty();
         };
     }

@@ -292,4 +292,13 @@ class BackstopCommandTest {
         status = 409;
         assertThat(run(command, "LP")).isEqualTo(ExitCode.REFUSED);
     }
+
+    @Test
+    void splitsGroupsAndErasesAHistory() throws Exception {
+        assertThat(run("failure-groups", "--split")).isEqualTo(ExitCode.DONE);
+        assertThat(asked).containsExactly("GET /backstop/api/failure-groups?split=true");
+
+        assertThat(run("erase-history", "m1")).isEqualTo(ExitCode.DONE);
+        assertThat(asked.get(asked.size() - 1)).startsWith("POST /backstop/api/erase-history?id=m1 t0ken");
+    }
 }

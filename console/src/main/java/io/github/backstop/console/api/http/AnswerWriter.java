@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.console.privacy.LimitedView;
+import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.text.PlainText;
 import io.github.backstop.console.web.ApiAnswer;
 import io.github.backstop.port.text.SafeText;
@@ -38,7 +40,8 @@ public class AnswerWriter implements ContainerResponseFilter {
         return ApiAnswer.wantsText(request) ? TEXT : JSON;
     }
 
-    static byte[] bytes(Object answer, HttpServletRequest request) {
+    static byte[] bytes(Object whole, HttpServletRequest request) {
+        Object answer = LimitedView.of(whole, Caller.of(request).operator());
         return (ApiAnswer.wantsText(request) ? PlainText.of(RecordJson.object(TextViews.of(answer)))
                 : SafeText.line(RecordJson.object(answer))).getBytes(StandardCharsets.UTF_8);
     }

@@ -42,6 +42,9 @@ public final class ProgressHeaders {
             }
         } else if (answer instanceof FailureGroups groups) {
             headers.add(OUTCOME, groups.freshness().indexing() ? "running" : "done");
+            if (groups.groups().stream().anyMatch(group -> group.variants() > 1)) {
+                headers.add(NOTICE, notice("Some groups hold different errors. To list each: --split"));
+            }
             warn(groups.freshness(), headers);
         } else if (answer instanceof MessagePage page) {
             addPage(page, headers);
@@ -59,9 +62,10 @@ public final class ProgressHeaders {
         JobState state = page.search().map(SearchProgress::state)
                 .orElse(page.freshness().indexing() ? JobState.RUNNING : JobState.DONE);
         headers.add(OUTCOME, outcome(state.name(), 0));
-        page.search().filter(search -> state != JobState.DONE).ifPresent(search -> headers.add(NOTICE,
-                notice("Search %s is %s: read %,d of %,d messages. %s", search.id(), state, search.scanned(),
-                        search.total(), search.problem())));
+        page.search().filter(search -> state != JobState.DONE || !search.problem().isEmpty())
+                .ifPresent(search -> headers.add(NOTICE,
+                        notice("Search %s is %s: read %,d of %,d messages. %s", search.id(), state, search.scanned(),
+                                search.total(), search.problem())));
         if (state != JobState.RUNNING && page.messages().size() < page.total()) {
             headers.add(NOTICE, notice("Showing %,d of %,d messages.%s", page.messages().size(), page.total(),
                     page.next().isEmpty() ? "" : " Next page: --cursor=" + page.next()));

@@ -3,9 +3,11 @@ package io.github.backstop.console.api.http;
 
 import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
+import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.Variant;
 import io.github.backstop.console.journal.JournalEntry;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.function.Function;
 /** Chooses the columns for answers that are too wide or too deeply nested for a terminal. */
 final class TextViews {
 
-    public record GroupRow(String id, long count, Instant newest, String ports, String cause) { }
+    public record GroupRow(String id, long count, Instant newest, String ports, String cause, String variant) { }
 
     public record MessageRow(String id, Instant time, String queue, String origin, String cause) { }
 
@@ -31,7 +33,8 @@ final class TextViews {
     static Object of(Object answer) {
         if (answer instanceof FailureGroups groups) {
             return table(groups.groups(), group -> new GroupRow(group.id(), group.count(), group.newest(),
-                    String.join(",", group.ports()), joined(group.cause().title(), " at ", group.cause().frame())));
+                    String.join(",", group.ports()), joined(group.cause().title(), " at ", group.cause().frame()),
+                    variant(group)));
         } else if (answer instanceof MessagePage page) {
             return table(page.messages(), message -> new MessageRow(message.id(), message.time(), message.queue(),
                     message.origin(), cause(message.cause().title(), message.detail())));
@@ -48,6 +51,12 @@ final class TextViews {
 
     private static <T> Map<String, List<Record>> table(List<T> items, Function<T, Record> row) {
         return Map.of("rows", items.stream().map(row).toList());
+    }
+
+    private static String variant(FailureGroup group) {
+        Variant variant = group.cause().variant();
+        return group.variants() > 1 ? group.variants() + " variants"
+                : variant.codes().isEmpty() ? variant.pattern() : joined(variant.codes(), ": ", variant.pattern());
     }
 
     /** The detail usually starts with the exception's class already. */

@@ -18,6 +18,8 @@ import io.github.backstop.console.failures.queues.QueueSession;
 import io.github.backstop.console.failures.queues.SessionGroup;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.MessageKey;
+import io.github.backstop.console.privacy.Originals;
+import io.github.backstop.port.internal.privacy.Privacy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
@@ -37,6 +39,10 @@ public final class QueueContents implements MessageContents {
         Optional<String> next(QueueSession session) throws E;
     }
 
+    private interface Reader {
+        Optional<MessageContent> read(QueueSession session, String queue, String name, int bodyBytes);
+    }
+
     public QueueContents(Indexer indexer, Selector selector, PortDirectory ports, Journal journal) {
         this.indexer = indexer;
         this.selector = selector;
@@ -46,11 +52,23 @@ public final class QueueContents implements MessageContents {
 
     @Override
     public MessageDetail read(String id, int bodyBytes, Requester requester) {
+        return read(id, bodyBytes, requester, MaskedContent::read);
+    }
+
+    @Override
+    public MessageDetail readOriginal(String id, Requester requester) {
+        requester.requireOperator("edit messages");
+        Originals.require("edit messages");
+        requireMq(indexer.queueOf(selector.one(id)).reader().route(), "Editing");
+        return read(id, MAX_BODY_BYTES, requester, QueueSession::read);
+    }
+
+    private MessageDetail read(String id, int bodyBytes, Requester requester, Reader reader) {
         checkLength(bodyBytes);
         IndexedMessage row = selector.one(id);
         TrackedQueue queue = indexer.queueOf(row);
         try (QueueSession session = ports.open(queue.reader().route(), 0); AuditTrail audit = audit(requester)) {
-            MessageContent content = session.read(queue.readerName(), row.message().id(),
+            MessageContent content = reader.read(session, queue.readerName(), row.message().id(),
                     requester.operator() ? bodyBytes : 0).orElseThrow(() -> Selector.notFound(id));
             if (content.body().hasRemaining()) {
                 audit.add(row.message(), "read the body on " + row.message().queue());
@@ -63,8 +81,12 @@ public final class QueueContents implements MessageContents {
     @Override
     public void download(String id, OutputStream out, Requester requester) throws IOException {
         requester.requireOperator("download message bodies");
+        Originals.require("download message bodies");
         IndexedMessage row = selector.one(id);
         TrackedQueue queue = indexer.queueOf(row);
+        if (Privacy.ofThisServer().masksAnything()) {
+            requireMq(queue.reader().route(), "Downloading past masking rules"); // such a port only shows masked text
+        }
         try (QueueSession session = ports.open(queue.reader().route(), 0); AuditTrail audit = audit(requester)) {
             audit.add(row.message(), "requested a download from " + row.message().queue());
             if (!session.download(queue.readerName(), row.message().id(), out)) {
@@ -76,6 +98,7 @@ public final class QueueContents implements MessageContents {
     @Override
     public int export(Selection selection, String format, OutputStream out, Requester requester) throws IOException {
         requester.requireOperator("export messages");
+        Originals.require("export messages");
         checkFormat(format);
         SelectedMessages selected = selector.select(selection, requester);
         selected.rows().forEach(row -> requireMq(indexer.queueOf(row).reader().route(), "Export"));
@@ -97,6 +120,7 @@ public final class QueueContents implements MessageContents {
     @Override
     public int exportQueue(QueueRange range, String format, OutputStream out, Requester requester) throws IOException {
         requester.requireOperator("export messages");
+        Originals.require("export messages");
         checkFormat(format);
         return visit(range, "exported from ", requester,
                 session -> session.export(range.queue(), range.messageId(), format, out));
@@ -107,7 +131,7 @@ public final class QueueContents implements MessageContents {
         requester.requireOperator("browse any queue");
         checkLength(bodyBytes);
         return visit(range, "browsed on ", requester, session -> {
-            Optional<MessageContent> content = session.read(range.queue(), range.messageId(), bodyBytes);
+            Optional<MessageContent> content = MaskedContent.read(session, range.queue(), range.messageId(), bodyBytes);
             content.ifPresent(each);
             return content.map(MessageContent::id);
         });

@@ -3,6 +3,7 @@ package io.github.backstop.console.failures.index;
 
 import io.github.backstop.console.failures.Cause;
 import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.console.failures.Variant;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -18,7 +19,8 @@ public record IndexedMessage(int number, String queueKey, Instant indexedAt, Str
                 message.correlationId(), message.queueManager(), message.queue(), message.deadLetter(), message.port(),
                 message.origin(), message.resendTarget(), message.time().toEpochMilli(), message.length(),
                 message.format(), cause.exceptionClass(), cause.frame(), cause.reasonCode(), cause.reason(),
-                cause.advice(), message.detail()).map(Object::toString).toArray(String[]::new);
+                cause.advice(), cause.variant().sqlState(), cause.variant().errorCode(), cause.variant().pattern(),
+                message.detail()).map(Object::toString).toArray(String[]::new);
     }
 
     static IndexedMessage decode(int number, String[] fields) {
@@ -26,7 +28,8 @@ public record IndexedMessage(int number, String queueKey, Instant indexedAt, Str
         return new IndexedMessage(number, in.next(), instant(in.next()), in.next(), new FailedMessage(in.next(),
                 in.next(), in.next(), in.next(), in.next(), Boolean.parseBoolean(in.next()), in.next(), in.next(),
                 in.next(), instant(in.next()), Integer.parseInt(in.next()), in.next(),
-                new Cause(in.next(), in.next(), Integer.parseInt(in.next()), in.next(), in.next()), in.next()));
+                new Cause(in.next(), in.next(), Integer.parseInt(in.next()), in.next(), in.next(),
+                        new Variant(in.next(), in.next(), in.next())), in.next()));
     }
 
     private static Instant instant(String millis) {

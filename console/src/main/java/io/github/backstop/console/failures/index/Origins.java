@@ -8,6 +8,7 @@ import io.github.backstop.console.failures.queues.QueueSession;
 import io.github.backstop.console.failures.queues.ScannedMessage;
 import io.github.backstop.console.journal.Failure;
 import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.port.internal.origin.OriginEvidence;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,10 @@ final class Origins {
         static Origin of(PortQueues port) {
             return new Origin(port.port(), port.input().name(), port.input().name());
         }
+
+        Optional<Origin> ifKnown() {
+            return equals(UNKNOWN) ? Optional.empty() : Optional.of(this);
+        }
     }
 
     private final FailureQueue queue;
@@ -37,24 +42,16 @@ final class Origins {
     }
 
     Origin of(ScannedMessage message, Optional<JournalEntry> failure, QueueSession session) {
-        Optional<Origin> recorded = failure.map(entry -> recorded(entry, session))
-                .filter(origin -> !origin.equals(Origin.UNKNOWN));
         ScannedMessage.DeadLetterInfo dead = message.deadLetter();
         String destination = dead == null ? "" : dead.queue();
-        if (!destination.isEmpty() && !(isLocal(dead) && isBackoutQueue(destination))) {
-            Origin addressed = addressed(dead);
-            return recorded.filter(origin -> agree(origin, addressed)).orElse(addressed);
-        }
+        boolean isAddressed = !destination.isEmpty() && !(isLocal(dead) && isBackoutQueue(destination));
         // IBM's client writes the backout queue as the destination of a message that had none.
         String claimed = isBackoutQueue(message.jmsDestination()) ? "" : message.jmsDestination();
-        if (recorded.isPresent()) {
-            // Copies of one message can fail on two queues, and the journal cannot tell them apart.
-            boolean disputed = queue.consumerOf(claimed).map(Origin::of)
-                    .filter(other -> !agree(other, recorded.get())).isPresent();
-            return disputed ? Origin.UNKNOWN : recorded.get();
-        }
-        Origin named = named(claimed, session);
-        return named.equals(Origin.UNKNOWN) ? onlyUserOf(destination.isEmpty() ? queue.name() : destination) : named;
+        return new OriginEvidence<>(isAddressed ? Optional.of(addressed(dead)) : Optional.<Origin>empty(),
+                failure.flatMap(entry -> recorded(entry, session).ifKnown()), queue.consumerOf(claimed).map(Origin::of),
+                () -> named(claimed, session).ifKnown(),
+                () -> onlyUserOf(destination.isEmpty() ? queue.name() : destination).ifKnown())
+                .origin(this::agree).orElse(Origin.UNKNOWN);
     }
 
     private boolean agree(Origin one, Origin other) {

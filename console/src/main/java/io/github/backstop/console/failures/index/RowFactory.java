@@ -24,6 +24,7 @@ final class RowFactory {
     private final boolean backoutQueue;
     private final Origins origins;
     private final Set<Cause> causes = new HashSet<>();
+    private final Variants variants = new Variants();
 
     RowFactory(FailureQueue queue) {
         this.queue = queue;
@@ -35,6 +36,7 @@ final class RowFactory {
     /** Before a full scan, so that causes that have gone stop counting towards the limit. */
     void forgetCauses() {
         causes.clear();
+        variants.forget();
     }
 
     FailedMessage row(ScannedMessage message, Optional<JournalEntry> entry, QueueSession session) {
@@ -57,7 +59,8 @@ final class RowFactory {
         if (causes.size() < MAX_CAUSES) {
             causes.add(cause);
         }
-        return causes.contains(cause) ? cause : OTHER;
+        return !causes.contains(cause) ? OTHER : exception.isEmpty() ? cause
+                : variants.split(cause, failure.map(Failure::trace).orElse("exception: " + message.detail()));
     }
 
     private static String cut(String text) {

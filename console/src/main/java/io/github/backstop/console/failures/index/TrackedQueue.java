@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,7 @@ public final class TrackedQueue {
 
     private final IndexContext context;
     private final Denials denials = new Denials();
+    private final AtomicBoolean expired = new AtomicBoolean();
     private volatile FailureQueue queue;
     private volatile PortQueues reader;
     private volatile Optional<Instant> checkedAt = Optional.empty();
@@ -83,6 +85,9 @@ public final class TrackedQueue {
     private void update(QueueSession session, String name, boolean urgent) {
         Instant start = context.clock().instant();
         int depth = session.depth(name);
+        if (expired.getAndSet(false)) {
+            fullScanDue = Instant.MIN;
+        }
         boolean mayScan = urgent || depth == 0 || !start.isBefore(restUntil);
         boolean due = !start.isBefore(fullScanDue) || (causesMissing && context.journal().status().available());
         if ((due && mayScan) || !readNew(session, name, depth)) {
@@ -132,6 +137,11 @@ public final class TrackedQueue {
         if (scan.causeMissing() && fullScanDue.isAfter(now.plus(LATE_CAUSES))) {
             fullScanDue = now.plus(LATE_CAUSES);
         }
+    }
+
+    /** Makes the next pass read every message and its cause again. */
+    public void expire() {
+        expired.set(true);
     }
 
     void forget() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
+import io.github.backstop.console.failures.Cause;
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureGroup;
@@ -11,6 +12,7 @@ import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.console.failures.Variant;
 import io.github.backstop.console.failures.index.Bucket;
 import io.github.backstop.console.failures.index.IndexFilter;
 import io.github.backstop.console.failures.index.Indexer;
@@ -74,22 +76,33 @@ public final class IndexedFailedMessages implements FailedMessages {
 
     @Override
     public FailureGroups groups(String port) {
+        return groups(port, Cause::groupId);
+    }
+
+    @Override
+    public FailureGroups variants(String port) {
+        return groups(port, Cause::variantId);
+    }
+
+    private FailureGroups groups(String port, Function<Cause, String> id) {
         MessageIndex index = indexer.current();
         Freshness freshness = indexer.freshness();
         Predicate<Bucket> wanted = selector.filter(MessageQuery.of(port, "")).buckets();
         return new FailureGroups(index.totals().stream().filter(totals -> wanted.test(totals.bucket()))
-                .collect(Collectors.groupingBy(totals -> totals.bucket().cause().groupId())).values().stream()
-                .map(IndexedFailedMessages::group)
+                .collect(Collectors.groupingBy(totals -> id.apply(totals.bucket().cause()))).entrySet().stream()
+                .map(parts -> group(parts.getKey(), parts.getValue()))
                 .sorted(Comparator.comparingLong(FailureGroup::count).reversed().thenComparing(FailureGroup::id))
                 .toList(), freshness);
     }
 
-    private static FailureGroup group(List<Bucket.Totals> parts) {
+    private static FailureGroup group(String id, List<Bucket.Totals> parts) {
         FailedMessage newest = parts.stream().map(Bucket.Totals::newest).max(Comparator.comparing(FailedMessage::time))
                 .orElseThrow();
-        return new FailureGroup(newest.cause().groupId(), newest.cause(), sum(parts, any -> true),
+        int variants = names(parts, bucket -> bucket.cause().variantId()).size();
+        Cause cause = variants == 1 ? newest.cause() : newest.cause().with(Variant.NONE);
+        return new FailureGroup(id, cause, sum(parts, any -> true),
                 parts.stream().map(Bucket.Totals::oldest).min(Comparator.naturalOrder()).orElseThrow(), newest.time(),
-                newest.detail(), names(parts, Bucket::port), names(parts, Bucket::queue));
+                newest.detail(), names(parts, Bucket::port), names(parts, Bucket::queue), variants);
     }
 
     private static List<String> names(List<Bucket.Totals> parts, Function<Bucket, String> name) {
@@ -125,6 +138,13 @@ public final class IndexedFailedMessages implements FailedMessages {
     @Override
     public void cancelSearch(String searchId, Requester requester) {
         searches.cancel(searchId, requester);
+    }
+
+    @Override
+    public void forgetCauses() {
+        indexer.queues().forEach(TrackedQueue::expire);
+        searches.forgetFinished();
+        refresh();
     }
 
     @Override

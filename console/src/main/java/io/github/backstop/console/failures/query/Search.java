@@ -19,10 +19,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** One pass over the queues for a property or for text. It keeps one bit per row. */
@@ -36,6 +37,7 @@ final class Search {
     private final Indexer indexer;
     private final MessageIndex index;
     private final ContentFilter content;
+    private final ExceptionSearch exceptions;
     // guarded by this
     private final BitSet matches = new BitSet();
     private JobState state = JobState.RUNNING;
@@ -45,7 +47,8 @@ final class Search {
     private String problem = "";
     private Instant ended = Instant.MIN;
 
-    Search(Indexer indexer, ContentFilter content) {
+    Search(Indexer indexer, ContentFilter content, ExceptionSearch exceptions) {
+        this.exceptions = exceptions;
         this.indexer = indexer;
         this.content = content;
         index = indexer.index();
@@ -65,7 +68,8 @@ final class Search {
                     unread.add("Cannot search " + queue.queue().name() + ": " + e.getMessage() + ".");
                 }
             }
-            end(unread.isEmpty() ? JobState.DONE : JobState.FAILED, String.join(" ", unread));
+            end(unread.isEmpty() ? JobState.DONE : JobState.FAILED,
+                    (String.join(" ", unread) + " " + exceptions.problem()).strip());
         } catch (RuntimeException e) {
             end(JobState.FAILED, FailuresMessage.report("a search", e));
         } finally {
@@ -84,33 +88,48 @@ final class Search {
 
     private void scan(TrackedQueue queue, SessionGroup sessions) {
         QueueSession session = sessions.of(queue.reader().route());
+        boolean hasText = !content.text().isEmpty();
+        boolean textOnly = content.property().isEmpty() && content.body().isEmpty();
+        read(queue, session, content, batch -> {
+            count(batch.size());
+            batch.stream().filter(message -> message.matches() && !exceptions.wouldReveal(message))
+                    .forEach(message -> add(queue, message, row -> true));
+            if (textOnly) {
+                addByException(queue, batch);
+            }
+        });
+        if (hasText && !textOnly) {
+            // The adapter gives one answer for all conditions, so ask which messages meet the others.
+            read(queue, session, new ContentFilter(content.property(), content.body(), "", false),
+                    batch -> addByException(queue, batch.stream().filter(ScannedMessage::matches).toList()));
+        }
+    }
+
+    private void read(TrackedQueue queue, QueueSession session, ContentFilter filter,
+            Consumer<List<ScannedMessage>> each) {
         session.seek(queue.readerName(), "");
         // Twice the depth allows for arrivals of higher priority, yet ends on a queue that keeps filling.
         for (long left = 2L * session.depth(queue.readerName()); left > 0 && isRunning();) {
-            List<ScannedMessage> batch = session.scan(queue.readerName(), content);
-            batch.forEach(message -> examine(queue.queue().key(), message));
+            List<ScannedMessage> batch = session.scan(queue.readerName(), filter);
+            each.accept(batch);
             left = batch.isEmpty() ? 0 : left - batch.size();
         }
     }
 
-    private synchronized void examine(String queueKey, ScannedMessage message) {
+    private void addByException(TrackedQueue queue, List<ScannedMessage> batch) {
+        exceptions.load(batch);
+        batch.forEach(message -> add(queue, message,
+                number -> index.get(number).filter(row -> exceptions.matches(message, row.message())).isPresent()));
+    }
+
+    private synchronized void count(int messages) {
+        scanned += isRunning() ? messages : 0;
+    }
+
+    private synchronized void add(TrackedQueue queue, ScannedMessage message, Predicate<Integer> condition) {
         if (isRunning()) {
-            scanned++;
-            if (message.matches() || isTextOnly()) {
-                index.numberOf(queueKey, message.name()).filter(number -> message.matches() || inException(number))
-                        .ifPresent(matches::set);
-            }
+            index.numberOf(queue.queue().key(), message.name()).filter(condition).ifPresent(matches::set);
         }
-    }
-
-    private boolean isTextOnly() {
-        return content.property().isEmpty() && content.body().isEmpty();
-    }
-
-    private boolean inException(int number) {
-        return index.get(number).map(row -> row.message().cause().title() + '\n' + row.message().detail())
-                .filter(text -> text.toLowerCase(Locale.ROOT).contains(content.text().toLowerCase(Locale.ROOT)))
-                .isPresent();
     }
 
     synchronized void end(JobState how, String why) {
@@ -140,7 +159,7 @@ final class Search {
 
     /** Returns whether another search would find nothing more. */
     synchronized boolean isUpToDate() {
-        return isRunning() || (state == JobState.DONE && arrivals == index.arrivals());
+        return isRunning() || (state == JobState.DONE && problem.isEmpty() && arrivals == index.arrivals());
     }
 
     synchronized BitSet matches() {

@@ -11,6 +11,7 @@ import io.github.backstop.console.failures.queues.PortDirectory;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.OperatorAction;
+import io.github.backstop.console.privacy.ViewerLimit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,10 @@ public final class Searches implements AutoCloseable {
         if (!query.body().isEmpty()) {
             requester.requireOperator("search message bodies");
         }
+        boolean limited = ViewerLimit.appliesTo(requester.operator());
+        if (limited && ViewerLimit.isExceptionText(query.property().split("=", 2)[0])) {
+            requester.requireOperator("search exception texts");
+        }
         Key key = new Key(query, requester);
         Search known = searches.get(key);
         if (known != null && known.isFor(indexer.index()) && (known.isUpToDate() || reusable.test(known))) {
@@ -57,8 +62,8 @@ public final class Searches implements AutoCloseable {
             // The text may itself be confidential, and viewers can read the audit.
             journal.audit(new OperatorAction(requester.name(), query.port(), "", "searched message bodies", List.of()));
         }
-        Search search = new Search(indexer,
-                new ContentFilter(query.property(), query.body(), query.text(), textInBody));
+        Search search = new Search(indexer, new ContentFilter(query.property(), query.body(), query.text(), textInBody),
+                new ExceptionSearch(journal, query.text(), limited));
         threads.execute(() -> search.run(ports, filter));
         searches.put(key, search);
         return search;
@@ -70,6 +75,10 @@ public final class Searches implements AutoCloseable {
             throw new PortRefusedException(MAX_RUNNING_PER_ROLE + " searches are running. Wait, or cancel one.");
         }
         searches.values().removeIf(search -> searches.size() >= MAX_KEPT && !search.isRunning());
+    }
+
+    synchronized void forgetFinished() {
+        searches.values().removeIf(search -> !search.isRunning());
     }
 
     synchronized void cancel(String id, Requester requester) {

@@ -129,7 +129,8 @@ public final class Selector {
         Set<String> named = keys(queue -> query.queue().isEmpty() || queue.hasName(query.queue()));
         IndexFilter filter = new IndexFilter(ofPort(query.port()).and(bucket -> named.contains(bucket.queueKey())
                 && (query.place().isEmpty() || bucket.deadLetter() == query.place().equals("DEAD_LETTER"))
-                && (query.group().isEmpty() || bucket.cause().groupId().equals(query.group()))),
+                && (query.group().isEmpty() || bucket.cause().groupId().equals(query.group())
+                        || bucket.cause().variantId().equals(query.group()))),
                 query.from(), query.to(), Optional.empty());
         if (!query.messageId().isEmpty()) {
             filter = filter.within(indexer.index().withIdPrefix(query.messageId()));

@@ -11,6 +11,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The parameters of a URL that select failed messages. They have the same names as in the REST API. */
 public record Criteria(Link link) {
@@ -42,7 +43,8 @@ public record Criteria(Link link) {
     }
 
     Optional<FailureGroup> group(FailedMessages messages) {
-        return hasAny("group") ? messages.groups(link.get("port")).groups().stream()
+        return hasAny("group") ? Stream.of(messages.variants(link.get("port")), messages.groups(link.get("port")))
+                .flatMap(found -> found.groups().stream())
                 .filter(group -> group.id().equals(link.get("group"))).findFirst() : Optional.empty();
     }
 

@@ -45,7 +45,8 @@ public class FailuresServlet extends ViewServlet {
     @Override
     protected View view(Visit visit) {
         if (visit.link().path().equals("failures")) {
-            return new View("failure/groups", new Groups(visit, messages.groups(visit.get("port")), journal.status()));
+            return new View("failure/groups",
+                    new Groups(visit, messages.variants(visit.get("port")), journal.status()));
         }
         Criteria criteria = Criteria.of(visit);
         return new View("failure/messages", new Listing(visit, criteria, criteria.group(messages),

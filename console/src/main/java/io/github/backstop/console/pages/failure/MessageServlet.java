@@ -65,7 +65,7 @@ public class MessageServlet extends ViewServlet {
         if (!jobs.isEditEnabled()) {
             throw new SecurityException("Editing is turned off. Set the system property backstop.messages.edit=true.");
         }
-        MessageDetail detail = contents.read(visit.get("id"), MessageContents.MAX_BODY_BYTES, visit.requester());
+        MessageDetail detail = contents.readOriginal(visit.get("id"), visit.requester());
         return new Editor(visit, detail.message(), EditableText.of(detail.content()));
     }
 }

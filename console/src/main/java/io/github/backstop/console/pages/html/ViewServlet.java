@@ -3,6 +3,7 @@ package io.github.backstop.console.pages.html;
 
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.privacy.LimitedView;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -26,11 +27,13 @@ public abstract class ViewServlet extends HttpServlet {
 
     @Override
     public final void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        View view = viewOrProblem(Visit.of(request));
+        Visit visit = Visit.of(request);
+        View view = viewOrProblem(visit);
         if (view.model() instanceof Problem problem) {
             response.setStatus(problem.status());
         }
-        Templates.send(response, view);
+        Templates.send(response, new View(view.template(),
+                (Record) LimitedView.of(view.model(), visit.operator())));
     }
 
     private View viewOrProblem(Visit visit) {

@@ -9,6 +9,7 @@ import io.github.backstop.console.ports.PortActivity;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.PrivacyRules;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -20,11 +21,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PortsServletTest {
 
     private static Journal journal;
+
+    @RegisterExtension
+    final PrivacyRules rules = new PrivacyRules();
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final PortsServlet page = new PortsServlet();
@@ -255,6 +262,17 @@ class PortsServletTest {
         page.doGet(http.request(), http.response());
 
         assertThat(http.body.toString()).contains("Paused by an outage").doesNotContain("data-action");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/port", "/port/message"})
+    void aLimitedViewerSeesTheClassButNotTheText(String path) throws Exception {
+        rules.set("limit viewers");
+        FakePort.full("orders").in(server);
+        Http http = Http.get(path, null).parameter("name", "orders").parameter("id", "ID:4711").as(Http.VIEWER);
+        page.doGet(http.request(), http.response());
+
+        assertThat(http.body.toString()).contains("NoStock: (text hidden)").doesNotContain("sold out");
     }
 
     private String part(String servletPath, String place) throws Exception {

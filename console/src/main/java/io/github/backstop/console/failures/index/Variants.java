@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.index;
+
+import io.github.backstop.console.failures.Cause;
+import io.github.backstop.console.failures.Variant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Splits the causes on one queue. A text that quotes the message would give a variant for each, so they are limited. */
+final class Variants {
+    private static final int MAX_CODES = 20;
+    private static final int MAX_PATTERNS = 8;
+    private static final int MAX_WORDS = 10;
+    private static final int MAX_LENGTH = 120;
+    /** The line that the adapter's ExceptionChain writes below an exception. */
+    private static final Pattern CODES =
+            Pattern.compile("(?m)^\t\\[(?:SQL state ([\\w.-]+))?(?:, )?(?:error code ([\\w.-]+))?]$");
+    /** Quoted values, everything from the start of a document or list, and words with a digit or mask. */
+    private static final Pattern VALUES = Pattern.compile("\"[^\"]*+\"?|(?<!\\w)'[^']*+'?|\\([^)]*+\\)?|[{\\[<].*"
+            + "|(?<![^\\s=:,;])[^\\s=:,;\\d@*\"'({\\[<]*+[\\d@*][^\\s=:,;]*+");
+
+    private final Map<Cause, Set<Variant>> codes = new HashMap<>();
+    private final Map<Cause, Set<Variant>> patterns = new HashMap<>();
+
+    void forget() {
+        codes.clear();
+        patterns.clear();
+    }
+
+    /** @param trace the exception chain in the form of a stack trace */
+    Cause split(Cause group, String trace) {
+        Variant whole = of(trace);
+        Variant coded = new Variant(whole.sqlState(), whole.errorCode(), Variant.OTHER_TEXTS);
+        if (!admits(codes, group, coded, MAX_CODES)) {
+            return group.with(new Variant("", "", Variant.OTHER_TEXTS));
+        }
+        return group.with(admits(patterns, group.with(coded), whole, MAX_PATTERNS) ? whole : coded);
+    }
+
+    private static boolean admits(Map<Cause, Set<Variant>> known, Cause key, Variant variant, int limit) {
+        Set<Variant> variants = known.computeIfAbsent(key, any -> new HashSet<>());
+        if (variants.size() < limit) {
+            variants.add(variant);
+        }
+        return variants.contains(variant);
+    }
+
+    /** Takes the codes that are nearest to the root cause. */
+    static Variant of(String trace) {
+        String state = "";
+        String code = "";
+        for (MatchResult found : CODES.matcher(trace).results().toList()) {
+            state = found.group(1) == null ? "" : found.group(1);
+            code = found.group(2) == null ? "" : found.group(2);
+        }
+        String root = trace.substring(trace.lastIndexOf("\nCaused by: ") + 1).lines().findFirst().orElse("")
+                .replaceFirst("^Caused by: ", "");
+        int colon = root.indexOf(": ");
+        return new Variant(state, code, colon < 0 ? "" : pattern(root.substring(colon + 2)));
+    }
+
+    private static String pattern(String message) {
+        String words = Pattern.compile("\\s+").splitAsStream(VALUES.matcher(message).replaceAll("*").strip())
+                .limit(MAX_WORDS).collect(Collectors.joining(" ")).replaceAll("\\*(?:[\\s:,;]*+\\*)++", "*");
+        return words.codePoints().limit(MAX_LENGTH)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+    }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.query;
+
+import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.console.failures.queues.ScannedMessage;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.journal.MessageKey;
+import io.github.backstop.console.privacy.ViewerLimit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Looks for a text in each message's latest failure. The index has only its start, so the journal is asked. */
+final class ExceptionSearch {
+    private final Journal journal;
+    private final String wanted;
+    private final boolean limited;
+    private Map<MessageKey, JournalEntry> causes = Map.of();
+    private boolean incomplete;
+
+    /** @param limited whether the user may see only classes and frames */
+    ExceptionSearch(Journal journal, String text, boolean limited) {
+        this.journal = journal;
+        this.wanted = text.toLowerCase(Locale.ROOT);
+        this.limited = limited;
+    }
+
+    /** Call it for each batch, before {@link #matches}. */
+    void load(List<ScannedMessage> batch) {
+        causes = Map.of();
+        try {
+            if (!incomplete) {
+                causes = journal.causes(batch.stream().map(ExceptionSearch::key).toList());
+            }
+        } catch (JournalUnavailableException down) {
+            incomplete = true;
+        }
+    }
+
+    boolean matches(ScannedMessage message, FailedMessage row) {
+        Stream<String> stored = Optional.ofNullable(causes.get(key(message))).flatMap(JournalEntry::failure).stream()
+                .flatMap(failure -> Stream.of(failure.bean(), failure.frame(),
+                        limited ? ViewerLimit.classesAndFrames(failure.trace()) : failure.trace()));
+        return Stream.concat(Stream.of(row.cause().title(), row.cause().frame(), limited ? "" : row.detail()), stored)
+                .anyMatch(this::isIn);
+    }
+
+    /** Returns whether the adapter's match may stem from the exception's text, which a moved message can carry. */
+    boolean wouldReveal(ScannedMessage message) {
+        return limited && !wanted.isEmpty() && isIn(message.detail());
+    }
+
+    /** Returns what was left out, or an empty string. */
+    String problem() {
+        return incomplete ? "The journal is unavailable, so only the start of each exception was searched." : "";
+    }
+
+    private boolean isIn(String text) {
+        return text.toLowerCase(Locale.ROOT).contains(wanted);
+    }
+
+    private static MessageKey key(ScannedMessage message) {
+        return new MessageKey(message.messageId(), message.fingerprint());
+    }
+}

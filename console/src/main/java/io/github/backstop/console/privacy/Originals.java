@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.privacy;
+
+import io.github.backstop.port.internal.privacy.Privacy;
+
+/** Guards the actions that need a message exactly as it is. A masked export would be imported as a damaged message. */
+public final class Originals {
+    private Originals() {
+    }
+
+    /** Throws SecurityException if the privacy rules forbid it. */
+    public static void require(String action) {
+        if (!Privacy.ofThisServer().allowsOriginals()) {
+            throw new SecurityException("Masking rules are in force, so nobody may " + action + ". To let operators "
+                    + "do so, add the line 'allow originals' to the file that " + Privacy.PROPERTY + " names.");
+        }
+    }
+}

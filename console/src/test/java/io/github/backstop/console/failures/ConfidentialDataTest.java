@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.journal.HistoryQuery;
+import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.privacy.LimitedView;
+import io.github.backstop.console.testing.PrivacyRules;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The bean quotes the body in its exception, and the body holds a card number. */
+class ConfidentialDataTest extends Incident {
+    private static final String CARD = "4111111111111111";
+    private static final String PART = "41111111";
+
+    @RegisterExtension
+    final PrivacyRules rules = new PrivacyRules();
+
+    @Test
+    void aMaskedValueIsNeitherShownNorFoundNorStored() throws Exception {
+        rules.set("mask card-numbers", "mask field pin");
+        FailedMessage row = failOne();
+        Ports ports = new Ports(MBEANS);
+        sender.put("DLQ", Sender.dead(2053, "ORDERS", "QM1", 1, Sender.jms("ORDERS", "<pin>" + PART + "</pin>", CARD)));
+        String dead = list(MessageQuery.ALL).stream().filter(FailedMessage::deadLetter).findFirst().orElseThrow().id();
+
+        assertThat(bodies("BOQ")).containsExactly("card ****************");
+        assertThat(contents.read(row.id(), 17, OPERATOR).content().bytes()).asString(StandardCharsets.UTF_8)
+                .as("a preview that ends inside the number").isEqualTo("card ************");
+        assertThat(new DeadLetters(MBEANS).show("LP.ORDERS", dead, 12)).contains("usr.pin: ********", "2a")
+                .doesNotContain(PART);
+        assertThat(everything(row, ports).toString()).contains("cannot parse: card ****").doesNotContain(PART);
+        assertThat(ports.message("LP.ORDERS", "BACKOUT", row.id(), 17).orElseThrow().toString())
+                .contains("body=card ************,").doesNotContain(PART);
+        for (MessageQuery query : List.of(text(CARD), MessageQuery.ALL.withContent("pin=" + PART, "", ""),
+                MessageQuery.ALL.withContent("", PART, ""))) {
+            assertThat(list(query)).as(query.toString()).isEmpty();
+        }
+        assertThat(list(text("card"))).hasSize(1);
+
+        rules.set("mask field other");
+        assertThat(journal.history(HistoryQuery.latest(100)).toString()).doesNotContain(PART);
+        assertThat(bodies("BOQ")).as("the message itself").containsExactly("card " + CARD);
+    }
+
+    @Test
+    void aNewRuleCoversOldEntriesAndOriginalsNeedTheirOwnRule() throws Exception {
+        FailedMessage row = failOne();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        rules.set("mask card-numbers");
+        assertThat(journal.history(HistoryQuery.latest(100)).toString()).contains("card ****").doesNotContain(PART);
+        assertThatThrownBy(() -> contents.download(row.id(), out, OPERATOR)).isInstanceOf(SecurityException.class);
+        assertThatThrownBy(() -> contents.readOriginal(row.id(), OPERATOR)).isInstanceOf(SecurityException.class);
+        assertThatThrownBy(() -> contents.export(EVERYTHING, "backstop", out, OPERATOR))
+                .hasMessageContaining("allow originals");
+
+        rules.set("mask card-numbers", "allow originals");
+        contents.download(row.id(), out, OPERATOR);
+        assertThat(out).hasToString("card " + CARD);
+        assertThat(contents.readOriginal(row.id(), OPERATOR).content().bytes()).isEqualTo(out.toByteArray());
+    }
+
+    @Test
+    void limitedViewersGetClassesAndFramesAndCannotSearchTheRest() throws Exception {
+        rules.set("limit viewers");
+        FailedMessage row = failOne();
+        List<Object> everything = everything(row, new Ports(MBEANS));
+
+        assertThat(LimitedView.of(everything, false).toString()).contains("IllegalStateException: (text hidden)",
+                "at io.github.backstop.console.failures.ConfidentialDataTest").doesNotContain("cannot parse");
+        assertThat(LimitedView.of(everything, true).toString()).contains("cannot parse: card " + CARD);
+        assertThat(list(text("cannot parse"), VIEWER)).isEmpty();
+        assertThat(list(text("IllegalState"), VIEWER)).hasSize(1);
+        assertThat(list(text("cannot parse"), OPERATOR)).hasSize(1);
+    }
+
+    @Test
+    void anErasedCauseLeavesTheListAndTheSearch() throws Exception {
+        FailedMessage row = failOne();
+        assertThat(list(text("cannot parse"))).hasSize(1);
+
+        assertThat(journal.erase(row.messageId(), OPERATOR.name())).isEqualTo(1);
+        messages.forgetCauses();
+
+        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::detail).containsExactly("");
+        assertThat(list(text("cannot parse"))).isEmpty();
+        assertThat(journal.history(HistoryQuery.latest(9).messageId(row.messageId()))).extracting(JournalEntry::text)
+                .containsExactly("erased the history (1 entry)");
+    }
+
+    private FailedMessage failOne() throws Exception {
+        failure = body -> new IllegalStateException("cannot parse: " + body);
+        startedPort("ORDERS", 5);
+        sender.put("ORDERS", Sender.jms("ORDERS", "<pin>" + PART + "</pin>", "card " + CARD));
+        awaitDepth("BOQ", 1);
+        return list(MessageQuery.ALL).get(0);
+    }
+
+    private List<Object> everything(FailedMessage row, Ports ports) {
+        return List.of(row, messages.variants(""), contents.read(row.id(), 0, VIEWER), ports.list(),
+                journal.history(HistoryQuery.latest(100)),
+                Arrays.stream(ports.history("LP.ORDERS")).map(event -> event.get("text")).toList());
+    }
+
+    private static MessageQuery text(String text) {
+        return MessageQuery.ALL.withContent("", "", text);
+    }
+}
