@@ -86,6 +86,7 @@ class DistributionIT {
         Site home = Site.prepare("quick-start", "", mqPort, List.of());
         home.write(Files.readString(setup("liberty.xml")).replace("\"9080\"", "\"" + httpPort + "\""),
                 Liberty.SERVER + "server.xml");
+        home.write(Files.readString(setup("bootstrap.properties")), Liberty.SERVER + "bootstrap.properties");
         home.write("BACKSTOP_HOME=" + site.directory() + "\nOPERATOR_PASSWORD=" + PASSWORD + "\n",
                 Liberty.SERVER + "server.env");
         try (ServerProcess server = new Liberty().launch(home)) {
@@ -99,6 +100,8 @@ class DistributionIT {
                 .orElseThrow();
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(run(readme("bin/backstop ports")))
                 .contains("LP.ORDERS", "STOPPED", "POISON", poison));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Http.get(httpPort, "/backstop/health/ready"))
+                .contains("UP").doesNotContain("DOWN"));
 
         assertThat(run(readme("bin/backstop move").replace("ID:414d51...", poison))).contains("ORDERS.BOQ");
         run(readme("bin/backstop start"));
