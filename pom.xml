@@ -69,8 +69,11 @@
     <ibm-mq-javax-client.version>10.0.1.0</ibm-mq-javax-client.version>
     <!-- Never shipped: the client of the second test pass, for users who put a 9.4 client into the archives. -->
     <ibm-mq-client.next.version>9.4.5.0</ibm-mq-client.next.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <artemis-journal.version>2.50.0</artemis-journal.version>
+    <bcel.version>6.14.0</bcel.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <payara-embedded.version>6.2024.8</payara-embedded.version>
@@ -104,6 +107,8 @@
     <maven-war-plugin.version>3.4.0</maven-war-plugin.version>
     <maven-ejb-plugin.version>3.2.1</maven-ejb-plugin.version>
     <maven-ear-plugin.version>3.3.0</maven-ear-plugin.version>
+    <!-- The WAR plugin's own, older archiver lets the builder's umask into the archive. -->
+    <plexus-archiver.version>4.9.2</plexus-archiver.version>
     <maven-rar-plugin.version>3.0.0</maven-rar-plugin.version>
     <maven-shade-plugin.version>3.6.0</maven-shade-plugin.version>
     <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
@@ -230,6 +235,22 @@
           </exclusion>
         </exclusions>
       </dependency>
+      <!-- jakartaee-migration brings versions of the first two that have published flaws. BCEL needs the third. -->
+      <dependency>
+        <groupId>org.apache.bcel</groupId>
+        <artifactId>bcel</artifactId>
+        <version>${bcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
@@ -355,6 +376,13 @@
         <plugin>
           <artifactId>maven-war-plugin</artifactId>
           <version>${maven-war-plugin.version}</version>
+          <dependencies>
+            <dependency>
+              <groupId>org.codehaus.plexus</groupId>
+              <artifactId>plexus-archiver</artifactId>
+              <version>${plexus-archiver.version}</version>
+            </dependency>
+          </dependencies>
           <configuration>
             <recompressZippedFiles>false</recompressZippedFiles>
             <!-- or classes that were moved since the last build stay in the archive -->

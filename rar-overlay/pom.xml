@@ -316,13 +316,21 @@
             </goals>
             <configuration>
               <target>
-                <jar destfile="${rar.file}" update="false" compress="false"
-                     modificationtime="${project.build.outputTimestamp}">
+                <!-- Ant writes local time. It reads this form as local too, so the machine's zone does not show. -->
+                <loadresource property="rar.time">
+                  <string value="${project.build.outputTimestamp}"/>
+                  <filterchain>
+                    <replaceregex pattern="(\d+)-(\d+)-(\d+)T.*" replace="\2/\3/\1 12:00 AM"/>
+                  </filterchain>
+                </loadresource>
+                <jar destfile="${rar.file}" update="false" compress="false" modificationtime="${rar.time}">
                   <zipfileset file="${project.build.directory}/descriptor/ra.xml" fullpath="META-INF/ra.xml"/>
                   <zipfileset dir="${project.basedir}/src/main/rar"/>
                   <zipfileset dir="${project.basedir}/../" includes="LICENSE" prefix="META-INF"/>
                   <fileset file="${project.build.directory}/${project.build.finalName}.jar"/>
-                  <fileset dir="${rar.directory}" includes="*.jar"/>
+                  <sort>
+                    <fileset dir="${rar.directory}" includes="*.jar"/>
+                  </sort>
                 </jar>
                 <attachartifact file="${rar.file}" type="rar"/>
               </target>

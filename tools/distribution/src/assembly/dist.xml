@@ -5,6 +5,7 @@
   <formats>
     <format>zip</format>
   </formats>
+  <!-- Each needs a fileMode, or the builder's umask changes the checksum. -->
   <files>
     <file>
       <source>src/dist/bin/backstop</source>
@@ -15,27 +16,33 @@
     <file>
       <source>src/dist/bin/backstop.cmd</source>
       <outputDirectory>bin</outputDirectory>
+      <fileMode>0644</fileMode>
       <lineEnding>dos</lineEnding>
     </file>
     <file>
       <source>${project.basedir}/../../rar-overlay/target/backstop.rar</source>
       <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../ear/target/backstop.ear</source>
       <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../ear/target/backstop-no-rar.ear</source>
       <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../console/target/backstop-console.war</source>
       <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../examples/sample-bean/target/sample.jar</source>
       <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
   </files>
   <fileSets>
