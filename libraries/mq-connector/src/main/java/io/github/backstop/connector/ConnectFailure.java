@@ -6,6 +6,7 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.constants.MQConstants;
 import io.github.backstop.connector.internal.LinkedCauses;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,8 +50,16 @@ public final class ConnectFailure extends MQException {
             }
         }
         return MQConstants.lookupReasonCode(reason).matches(".*(JSSE|SSL|CIPHER).*")
-                ? Optional.of(new ConnectFailure(reason, "the TLS connection failed: " + root(thrown)))
-                : Optional.empty();
+                ? Optional.of(ofTls(reason, causes.get(causes.size() - 1))) : Optional.empty();
+    }
+
+    /** The cause tells a socket that broke from a certificate that was refused, which have the same reason. */
+    private static ConnectFailure ofTls(int reason, Throwable root) {
+        ConnectFailure failure = new ConnectFailure(reason, "the TLS connection failed: " + root(root));
+        if (root instanceof IOException) {
+            failure.initCause(root);
+        }
+        return failure;
     }
 
     static ConnectFailure ofTable(int reason, Route.Table table, Throwable thrown) {

@@ -69,7 +69,7 @@ record UnwantedMessages(DeliveryLoop loop, DescriptorBrowser marks, JmsLookup lo
             return false;
         }
         for (String selector : wanted.get()) {
-            if (lookup.shows(1, id, selector)) {
+            if (!lookup.showsNone(id, selector)) {
                 return false;
             }
         }

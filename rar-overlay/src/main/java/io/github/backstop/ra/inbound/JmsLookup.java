@@ -32,6 +32,15 @@ public record JmsLookup(Session session, Queue queue) {
         return shows(count, selector(messageId, condition));
     }
 
+    /** The opposite of showing one, except that it is false too if the heap had no room for a message. */
+    public boolean showsNone(String messageId, String condition) throws JMSException {
+        try (QueueBrowser browser = session.createBrowser(queue, selector(messageId, condition))) {
+            return !browser.getEnumeration().hasMoreElements();
+        } catch (OutOfMemoryError | StackOverflowError unknown) {
+            return false;
+        }
+    }
+
     /** As {@link #shows(int, String, String)}, for a complete selector. */
     boolean shows(int count, String selector) throws JMSException {
         try (QueueBrowser browser = session.createBrowser(queue, selector)) {

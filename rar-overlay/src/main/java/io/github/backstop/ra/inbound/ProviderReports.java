@@ -107,7 +107,7 @@ public final class ProviderReports implements ExceptionListener {
     }
 
     private void died(MqFailure failure, Throwable thrown) {
-        switch (failure.isStaleHandle() || isSecretOutdated(failure) ? MqFailure.Kind.CONNECTION_LOST
+        switch (failure.isPassing() || isSecretOutdated(failure) ? MqFailure.Kind.CONNECTION_LOST
                 : failure.kind()) {
             case CONNECTION_LOST -> connectionLost(thrown);
             // a message that can be neither read nor moved would come again without end

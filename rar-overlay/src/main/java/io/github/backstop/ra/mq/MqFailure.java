@@ -23,6 +23,11 @@ public record MqFailure(Kind kind, int reason, String text) {
             MQConstants.MQRC_MAX_CONNS_LIMIT_REACHED, MQConstants.MQRC_RECONNECT_FAILED,
             MQConstants.MQRC_RECONNECT_TIMED_OUT, MQConstants.MQRC_RECONNECT_QMID_MISMATCH,
             MQConstants.MQRC_CALL_INTERRUPTED);
+    /** The queue manager is short of storage or log space, or on z/OS of its coupling facility or Db2. */
+    private static final Set<Integer> SHORTAGE = Set.of(MQConstants.MQRC_BACKED_OUT,
+            MQConstants.MQRC_STORAGE_NOT_AVAILABLE, MQConstants.MQRC_RESOURCE_PROBLEM,
+            MQConstants.MQRC_STORAGE_MEDIUM_FULL, MQConstants.MQRC_CF_NOT_AVAILABLE, MQConstants.MQRC_CF_STRUC_IN_USE,
+            MQConstants.MQRC_CF_STRUC_FAILED, MQConstants.MQRC_DB2_NOT_AVAILABLE);
     /** MQRC_GET_INHIBITED: the queue, not the connection. */
     public static final int GET_INHIBITED = 2016;
     /** MQRC_OPERATION_NOT_ALLOWED. */
@@ -66,6 +71,12 @@ public record MqFailure(Kind kind, int reason, String text) {
         boolean handshakeCut = socketFailed && reason == MQConstants.MQRC_JSSE_ERROR;
         return new MqFailure(handshakeCut ? Kind.CONNECTION_LOST : kind(reason, codes), reason,
                 LinkedCauses.appendTo(text(thrown, reason), thrown) + remedy(reason));
+    }
+
+    /** Returns whether the same call may succeed later on a new connection, with nothing repaired by hand. */
+    public boolean isPassing() {
+        return kind == Kind.CONNECTION_LOST
+                || (kind == Kind.CONSUMER_FAILED && (isStaleHandle() || SHORTAGE.contains(reason)));
     }
 
     /** Returns whether the queue was redefined or deleted since it was opened. Opening it again may succeed. */

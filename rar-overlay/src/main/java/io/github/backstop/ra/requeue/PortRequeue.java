@@ -267,7 +267,7 @@ final class PortRequeue implements Requeue {
     private void failed(String messageId, MQException e) {
         MqFailure failure = MqFailure.of(e);
         AdapterMessage.NOT_MOVED.log(origin.port(), messageId, failure.text());
-        if (failure.kind() == MqFailure.Kind.CONNECTION_LOST) {
+        if (failure.isPassing()) {
             activation.connectionLost(e);
         } else {
             // it would come again and again, held back each time

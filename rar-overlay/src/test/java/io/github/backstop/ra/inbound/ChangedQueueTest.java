@@ -4,18 +4,38 @@ package io.github.backstop.ra.inbound;
 import static io.github.backstop.ra.inbound.Consumers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.record.Verb;
+import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An administrator points a running port's alias at another queue. */
+/** Faults of a running port's queue that pass by themselves. */
 @Tag("client")
 class ChangedQueueTest {
 
     @ParameterizedTest
-    @EnumSource
+    @CsvSource({"NON_ASF, " + CMQC.MQRC_RESOURCE_PROBLEM, "MARKING, " + CMQC.MQRC_CF_STRUC_FAILED})
+    void aShortageAtTheQueueManagerIsRetried(Consumers consumer, int reason) throws Exception {
+        TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
+        try (Site site = new Site("DEFINE QLOCAL(Q1)")) {
+            site.start("port", bean, consumer.with(spec -> spec.setRecoveryRetries("1000")));
+
+            site.queueManager().faults().fail(Verb.MQGET, "Q1", reason);
+            site.send("good");
+            Ports.awaitState("port", "RECOVERING");
+            site.queueManager().faults().healAll();
+
+            soon().until(() -> bean.bodies().contains("good"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "NON_ASF", "MARKING"})
     void thePortReadsTheNewQueueWithItsThreshold(Consumers consumer) throws Exception {
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
             if (message.getBody(String.class).startsWith("bad")) {

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static io.github.backstop.ra.inbound.Consumers.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Messages of several megabytes, in a server whose heap is small. */
+class LargeMessageTest {
+    @TempDir
+    static Path home;
+    private static SmallHeap server;
+
+    private final Site site = new Site("""
+            ALTER QMGR MAXMSGL(104857600)
+            ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) MAXMSGL(104857600)
+            DEFINE QLOCAL(BOQ) MAXMSGL(104857600)
+            DEFINE QLOCAL(Q1) MAXMSGL(104857600) BOTHRESH(2) BOQNAME(BOQ)""");
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        server = new SmallHeap(home);
+    }
+
+    @AfterAll
+    static void stopServer() {
+        server.close();
+    }
+
+    @AfterEach
+    void stopPort() throws Exception {
+        try (site) {
+            server.ask("stop");
+            server.log().clear();
+        }
+    }
+
+    /** The sizes make one large allocation fail. If the last bytes of the heap go, any thread may die. */
+    @ParameterizedTest
+    @CsvSource({"NON_ASF, 16, 44", "MARKING, 20, 17"})
+    void aMessageWaitsForRoomOnTheHeapAndIsNotPoison(Consumers consumer, int megabytes, int free) throws Exception {
+        server.ask("start " + site.queueManager().port() + " " + consumer + " 0");
+        server.ask("leave " + free);
+
+        site.send("x".repeat(megabytes * SmallHeap.MEGABYTE));
+
+        soon().untilAsserted(() -> assertThat(server.log()).anyMatch(line -> line.contains("BSTP1910W"))
+                .anyMatch(line -> line.contains("BSTP0360W") && line.contains("OutOfMemoryError")));
+        assertThat(site.backoutCounts("Q1")).singleElement().isIn(0, 1);
+        server.ask("free");
+        soon().untilAsserted(() -> assertThat(site.depth("Q1")).as("%s", server.log()).isZero());
+        assertThat(server.ask("processed")).isEqualTo("1");
+        assertThat(site.depth("BOQ")).isZero();
+        assertThat(server.log()).noneMatch(line -> line.contains("BSTP0371W") || line.contains("CONSUMER_FAILED"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "NON_ASF", "MARKING"})
+    void idleSessionsGiveTheirBuffersBack(Consumers consumer) throws Exception {
+        server.ask("start " + site.queueManager().port() + " " + consumer + " 300");
+        int before = Integer.parseInt(server.ask("used"));
+
+        site.send(Collections.nCopies(5, "x".repeat(4 * SmallHeap.MEGABYTE)).toArray(String[]::new));
+
+        soon().until(() -> site.depth("Q1") == 0);
+        soon().pollInSameThread().pollInterval(Duration.ofMillis(300)).untilAsserted(() ->
+                assertThat(Integer.parseInt(server.ask("used"))).isLessThan(before + 10));
+        site.send("after");
+        soon().pollInSameThread().until(() -> server.ask("processed").equals("6"));
+    }
+}
