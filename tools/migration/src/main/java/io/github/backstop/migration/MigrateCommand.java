@@ -3,6 +3,7 @@ package io.github.backstop.migration;
 
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.UnreadableCellException;
+import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.Output;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,14 +24,16 @@ import picocli.CommandLine.Spec;
 
 /** The {@code migrate} command. It returns 0 if the files were written, with or without findings, and 1 if not. */
 @Command(name = "migrate", mixinStandardHelpOptions = true, versionProvider = MigrateCommand.Version.class,
-        description = {"Migrate a WebSphere cell to Payara, WildFly and Open Liberty.",
-            "Writes scripts, converted applications and a report for each server. The cell is not changed."})
+        description = {"Migrate a WebSphere cell, an application, or a configuration of IBM's adapter to Backstop.",
+            "Writes scripts for Payara, WildFly and Open Liberty, converted applications, and a report with a verdict "
+                + "for each. The input is not changed."})
 public final class MigrateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "CELL",
-            description = "A WebSphere profile, a cell directory, or a .car or .zip archive of either.")
+            description = "A WebSphere profile, a cell directory, or a .car or .zip archive of either; an EAR, WAR or "
+                    + "EJB jar; a Liberty server.xml; or a WildFly XML or CLI file.")
     private Path cell;
 
     @Parameters(index = "1", paramLabel = "OUTPUT", description = "The directory to write to.")
@@ -38,6 +42,11 @@ public final class MigrateCommand implements Callable<Integer> {
     @Option(names = "--ear", paramLabel = "FILE", description = "An EAR, EJB jar or WAR to convert, if the cell does "
             + "not hold it or you have a newer build. Repeat it for several.")
     private List<Path> archives = new ArrayList<>();
+
+    @Option(names = "--target", paramLabel = "NAMESPACE", converter = NamespaceName.class, description = "jakarta, or "
+            + "javax to leave classes untouched. Default: jakarta, but a Liberty or WildFly configuration "
+            + "keeps its own.")
+    private Namespace target;
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
@@ -77,7 +86,8 @@ public final class MigrateCommand implements Callable<Integer> {
     }
 
     private void migrate(Summary summary) throws UnreadableCellException, IOException {
-        List<ServerPlan> plans = Planner.of(Cell.read(cell, archives));
+        Cell read = Cell.read(cell, archives);
+        List<ServerPlan> plans = target == null ? Planner.of(read) : Planner.of(read, target);
         for (Path archive : archives) {
             if (plans.stream().flatMap(plan -> plan.applications().stream())
                     .flatMap(application -> application.archive().stream())
@@ -89,6 +99,14 @@ public final class MigrateCommand implements Callable<Integer> {
         Output output = new Output(directory, summary::converting);
         for (ServerPlan plan : plans) {
             summary.written(plan, output.write(plan));
+        }
+    }
+
+    static final class NamespaceName implements CommandLine.ITypeConverter<Namespace> {
+        @Override
+        public Namespace convert(String name) {
+            return Stream.of(Namespace.values()).filter(one -> one.toString().equalsIgnoreCase(name)).findFirst()
+                    .orElseThrow(() -> new CommandLine.TypeConversionException(name + " is neither jakarta nor javax"));
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration;
 
+import io.github.backstop.migration.internal.Verdict;
 import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.Placeholder;
@@ -8,6 +9,7 @@ import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.Counts;
+import io.github.backstop.migration.write.internal.Advice;
 import io.github.backstop.port.text.SafeText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -38,6 +40,9 @@ final class Summary {
                 .put("destinations", plan.destinations().stream().map(DestinationPlan::jndiName).toList())
                 .put("dataSources", plan.dataSources().stream().map(DataSourcePlan::jndiName).toList())
                 .put("secrets", plan.placeholders().stream().map(Placeholder::variable).toList())
+                .put("target", plan.namespace().toString())
+                .put("verdicts", plan.verdicts().stream().map(Summary::verdict).toList())
+                .put("suggestions", Advice.suggestions(plan))
                 .put("findings", plan.findings().stream().map(finding -> message(finding.kind().id(), finding.text())
                         .put("file", finding.source().file().toString()).put("line", finding.source().line()))
                         .toList()));
@@ -45,6 +50,7 @@ final class Summary {
             print(out, "BSTP0522I server " + plan.server().path() + ": " + Counts.ports(plan)
                     + ", written to " + directory);
             plan.findings().forEach(finding -> print(out, finding.line()));
+            Advice.lines(plan).forEach(line -> print(out, line));
         }
     }
 
@@ -62,6 +68,12 @@ final class Summary {
         if (json) {
             print(out, new JSONObject().put("servers", servers).put("error", message(id, text)).toString());
         }
+    }
+
+    private static JSONObject verdict(Verdict verdict) {
+        return new JSONObject().put("application", verdict.application()).put("server", verdict.server().toString())
+                .put("runs", verdict.runs()).put("changes", verdict.changes().stream().map(change ->
+                        new JSONObject().put("file", change.file().toString()).put("text", change.text())).toList());
     }
 
     private static JSONObject message(String id, String text) {

@@ -110,7 +110,7 @@ class ResourcesTest {
 
         assertThat(cell.migrate()).contains("BSTP0706W");
         assertThat(cell.written("wildfly.cli") + cell.descriptor("jboss-ejb3.xml"))
-                .contains("$_{user.name}", "$_{user.home}").doesNotContain("${");
+                .contains("$_{user.name}", "$_{user.home}").doesNotContain("${user");
         assertThat(cell.written("payara.sh") + cell.descriptor("glassfish-ejb-jar.xml")
                 + cell.written("liberty-server.xml")).contains("$_{user.name}").doesNotContain("${user");
     }
@@ -127,7 +127,8 @@ class ResourcesTest {
                 entry("initialState", "STOPPED"), entry("destinationLookup", "jms/ClaimsIn"),
                 entry("connectionFactoryLookup", plan.pools().get(1).jndiName()));
         assertThat(plan.pools().get(1).properties())
-                .containsExactly(entry("hostName", "127.0.0.1"), entry("queueManager", "QM1"));
+                .containsExactly(entry("hostName", "127.0.0.1"), entry("queueManager", "QM1"),
+                        entry("applicationSessions", "WEBSPHERE"));
     }
 
     @Test

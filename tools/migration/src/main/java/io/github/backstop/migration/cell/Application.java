@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.ArchiveContents;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,11 +13,21 @@ import java.util.Optional;
  * @param resources those defined for this application alone, as an enhanced EAR does
  */
 public record Application(String name, Optional<Archive> archive, List<ModuleConfig> modules, List<String> targets,
-                          List<Resource> resources) {
+                          List<Resource> resources, ArchiveContents contents) {
+
+    /** An application whose code is unknown. */
+    public Application(String name, Optional<Archive> archive, List<ModuleConfig> modules, List<String> targets,
+                       List<Resource> resources) {
+        this(name, archive, modules, targets, resources, new ArchiveContents());
+    }
+
+    Application with(List<ModuleConfig> others) {
+        return new Application(name, archive, others, targets, resources, contents);
+    }
 
     /** Returns the application with only the modules that are mapped to the server. */
     Application on(ServerConfig server) {
-        return new Application(name, archive, modules.stream().map(module -> server.isAmong(module.targets())
-                ? module : module.mappedElsewhere()).toList(), targets, resources);
+        return with(modules.stream().map(module -> server.isAmong(module.targets())
+                ? module : module.mappedElsewhere()).toList());
     }
 }

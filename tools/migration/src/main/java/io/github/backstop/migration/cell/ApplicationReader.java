@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.ArchiveContents;
+import io.github.backstop.migration.internal.ClassFile;
+import io.github.backstop.migration.internal.Origin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +28,7 @@ final class ApplicationReader {
     private final Map<String, List<String>> moduleTargets = new HashMap<>();
     private final List<Resource> resources = new ArrayList<>();
     private Map<String, ModuleFiles> packed = Map.of();
+    private ArchiveContents contents = new ArchiveContents();
     private Archive archive;
     private boolean archiveWins;
 
@@ -64,17 +68,18 @@ final class ApplicationReader {
                 .anyMatch(object -> object.get("useMetadataFromBinaries").equals("true"));
     }
 
-    void useArchive(Archive found, Map<String, ModuleFiles> modules) {
+    void useArchive(Archive found, ArchiveReader.Packed read) {
         archive = found;
-        packed = modules;
+        packed = read.modules();
+        contents = read.contents();
     }
 
-    boolean hasModules(Set<String> paths) {
+    boolean hasModules(ArchiveReader.Packed other) {
         Set<String> own = (deployed.isEmpty() ? packed : deployed).keySet();
-        return !own.isEmpty() && paths.containsAll(own);
+        return !own.isEmpty() && other.modules().keySet().containsAll(own);
     }
 
-    Application read() throws UnreadableCellException {
+    Application read(Origin.Type origin) throws UnreadableCellException {
         Map<String, ModuleFiles> merged = new TreeMap<>(packed);
         for (Map.Entry<String, ModuleFiles> module : deployed.entrySet()) {
             ModuleFiles inArchive = merged.putIfAbsent(module.getKey(), module.getValue());
@@ -85,14 +90,16 @@ final class ApplicationReader {
                 inArchive.descriptors.putAll(module.getValue().descriptors);
             }
         }
-        merged.entrySet().removeIf(library -> library.getValue().descriptors.isEmpty()
-                && library.getValue().annotatedBeans.isEmpty() && !ModuleConfig.isWeb(library.getKey()));
+        List<ClassFile.Declarations> libraries = merged.keySet().stream()
+                .filter(path -> merged.get(path).isLibrary(path))
+                .toList().stream().flatMap(path -> merged.remove(path).classes.stream()).toList();
+        merged.values().forEach(module -> module.libraryClasses.addAll(libraries));
         List<ModuleConfig> modules = new ArrayList<>();
         for (Map.Entry<String, ModuleFiles> module : merged.entrySet()) {
             List<String> own = moduleTargets.getOrDefault(module.getKey(), List.of());
-            modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own.isEmpty() ? targets : own)
-                    .read());
+            modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own.isEmpty() ? targets : own,
+                    origin).read());
         }
-        return new Application(name, Optional.ofNullable(archive), modules, targets, resources);
+        return new Application(name, Optional.ofNullable(archive), modules, targets, resources, contents);
     }
 }

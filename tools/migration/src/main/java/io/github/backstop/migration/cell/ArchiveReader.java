@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.ArchiveContents;
+import io.github.backstop.migration.internal.ClassFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +22,11 @@ final class ArchiveReader {
     private static final Pattern NESTED = Pattern.compile("(?i).*\\.([jwe]ar|zip)");
     private static final Pattern ESCAPING = Pattern.compile("^[/\\\\]|^\\w:|(^|[/\\\\])\\.\\.([/\\\\]|$)|\\x00");
 
+    /** The modules and libraries by their paths. A single module has its file name as its path. */
+    record Packed(Map<String, ModuleFiles> modules, ArchiveContents contents) { }
+
     private final Path shown;
+    private final ArchiveContents contents = new ArchiveContents();
     private final Map<String, ModuleFiles> modules = new TreeMap<>();
     private final byte[] buffer = new byte[65_536];
     private long unpacked;
@@ -30,23 +36,22 @@ final class ArchiveReader {
         this.shown = shown;
     }
 
-    /** Returns the modules and libraries by their paths. A single module has its file name as its path. */
-    static Map<String, ModuleFiles> read(Path shown, Path file, boolean isModule) throws UnreadableCellException {
+    static Packed read(Path shown, Path file, boolean isModule) throws UnreadableCellException {
         ArchiveReader reader = new ArchiveReader(shown);
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Limits.checkSize(shown, Files.size(file), Limits.ARCHIVE_BYTES);
-            reader.scan(shown, in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
+            reader.scan(shown, "", in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
         } catch (IOException | InvalidPathException e) {
             throw new UnreadableCellException(shown + ": cannot be read as an archive: " + e.getMessage());
         }
         if (reader.entries == 0) {
             throw new UnreadableCellException(shown + ": cannot be read as an archive: it has no entries");
         }
-        return reader.modules;
+        return new Packed(reader.modules, reader.contents);
     }
 
     /** Depth 0 is the EAR, 1 a module, and more a library inside a module. */
-    private void scan(Path archive, InputStream in, String module, int depth)
+    private void scan(Path archive, String prefix, InputStream in, String module, int depth)
             throws IOException, UnreadableCellException {
         Limits.checkCount(shown, depth, Limits.ARCHIVE_DEPTH, "nested archives");
         if (depth == 1) {
@@ -60,15 +65,10 @@ final class ArchiveReader {
                 if (depth == 0 && ESCAPING.matcher(name).find()) {
                     throw new UnreadableCellException(shown + ": entry " + name + " points outside the archive");
                 }
-                Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(name);
                 if (NESTED.matcher(name).matches()) {
-                    scan(archive.resolve(name), zip, depth == 0 ? name : module, depth + 1);
-                } else if (descriptor.matches() && depth == (descriptor.group(1) == null ? 1 : 0)) {
-                    Path file = archive.resolve(name);
-                    files(depth == 0 ? descriptor.group(1) : module, archive).descriptors
-                            .put(descriptor.group(2), new Descriptor(file, bytes(file, zip)));
-                } else if (depth == 1 && name.endsWith(".class")) {
-                    files(module, archive).addClass(archive, bytes(archive, zip));
+                    scan(archive.resolve(name), prefix + name + "/", zip, depth == 0 ? name : module, depth + 1);
+                } else {
+                    file(archive, prefix, name, zip, module, depth);
                 }
                 for (int read = zip.read(buffer); read >= 0; read = zip.read(buffer)) {
                     count(read, 0);
@@ -77,14 +77,35 @@ final class ArchiveReader {
         }
     }
 
-    private ModuleFiles files(String module, Path archive) {
-        return modules.computeIfAbsent(module, path -> new ModuleFiles(archive));
+    private void file(Path archive, String prefix, String name, InputStream in, String module, int depth)
+            throws IOException, UnreadableCellException {
+        contents.entry(archive, prefix, name);
+        Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(name);
+        boolean isDescriptor = descriptor.matches() && depth == (descriptor.group(1) == null ? 1 : 0);
+        boolean isClass = depth > 0 && name.endsWith(".class");
+        boolean scanned = ArchiveContents.isRead(name);
+        boolean required = isDescriptor || (isClass && depth == 1);
+        if (!required && !scanned) {
+            return;
+        }
+        Path file = archive.resolve(name);
+        // a data file may be of any size, and is only searched
+        byte[] bytes = required ? Limits.read(file, in) : in.readNBytes(Limits.FILE_BYTES);
+        count(bytes.length, 0);
+        if (scanned) {
+            contents.add(file, prefix, name, bytes);
+        }
+        if (isDescriptor) {
+            files(depth == 0 ? descriptor.group(1) : module, archive).descriptors
+                    .put(descriptor.group(2), new Descriptor(file, bytes));
+        } else if (isClass) {
+            ClassFile.read(file, bytes).filter(type -> scanned || !type.beanType().isEmpty())
+                    .ifPresent(files(module, archive).classes::add);
+        }
     }
 
-    private byte[] bytes(Path file, InputStream in) throws IOException, UnreadableCellException {
-        byte[] bytes = Limits.read(file, in);
-        count(bytes.length, 0);
-        return bytes;
+    private ModuleFiles files(String module, Path archive) {
+        return modules.computeIfAbsent(module, path -> new ModuleFiles(archive));
     }
 
     private void count(int read, long announced) throws UnreadableCellException {

@@ -29,6 +29,11 @@ public record BeanBinding(String application, String module, String bean, String
         this(application, module, bean, port, activationSpec, durable, subscription, targets, source, "", "", Map.of());
     }
 
+    BeanBinding boundTo(String specification, String newDestination, Map<String, String> newProperties) {
+        return new BeanBinding(application, module, bean, "", specification, durable, subscription, targets, source,
+                newDestination, alias, newProperties);
+    }
+
     /** Whether its application runs there. */
     public boolean runsOn(ServerConfig server) {
         return server.isAmong(targets);

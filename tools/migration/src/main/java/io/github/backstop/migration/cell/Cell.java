@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.Origin;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -19,15 +20,17 @@ public final class Cell {
     private final Map<String, Map<String, Resource>> resources;
     private final List<Application> applications;
     private final Security security;
+    private final Origin origin;
 
     /** @param resources by the path of each application server, then by JNDI name */
     Cell(String name, List<ServerConfig> servers, Map<String, Map<String, Resource>> resources,
-         List<Application> applications, Security security) {
+         List<Application> applications, Security security, Origin origin) {
         this.name = name;
         this.servers = List.copyOf(servers);
         this.resources = Map.copyOf(resources);
         this.applications = List.copyOf(applications);
         this.security = security;
+        this.origin = origin;
     }
 
     /**
@@ -40,10 +43,14 @@ public final class Cell {
 
     /**
      * Reads a cell together with packed applications. Each replaces the archive of the installed application that has
-     * the same name or the same modules. Any other counts as installed on every application server.
+     * the same name or the same modules. Any other counts as installed on every application server. An application
+     * alone, or a configuration of Liberty or WildFly, is read as a cell with one server.
      */
     public static Cell read(Path input, List<Path> applications) throws UnreadableCellException {
-        if (!Files.isRegularFile(input)) {
+        Optional<Cell> other = Inputs.read(input, applications);
+        if (other.isPresent()) {
+            return other.get();
+        } else if (!Files.isRegularFile(input)) {
             return new CellReader(input, CellDirectory.find(input, input)).read(applications);
         }
         try {
@@ -99,6 +106,10 @@ public final class Cell {
     public List<BeanBinding> beans(ServerConfig server) {
         return applications(server).stream().flatMap(application -> application.modules().stream())
                 .flatMap(module -> module.beans().stream()).toList();
+    }
+
+    public Origin origin() {
+        return origin;
     }
 
     public Security security() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.Origin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,8 @@ final class CellReader {
             }
         }
         return new Cell(name(directory.getFileName() == null ? input : directory), servers, resourcesByServer,
-                applications(archives), xml(directory, "security.xml").map(Security::new).orElseGet(Security::new));
+                applications(archives), xml(directory, "security.xml").map(Security::new).orElseGet(Security::new),
+                Origin.CELL);
     }
 
     private void clusters() throws UnreadableCellException {
@@ -139,20 +141,20 @@ final class CellReader {
                 throw new UnreadableCellException(file + ": there is no such file");
             }
             Archive archive = new Archive(file, "");
-            Map<String, ModuleFiles> modules = ArchiveReader.read(file, file, archive.isModule());
+            ArchiveReader.Packed packed = ArchiveReader.read(file, file, archive.isModule());
             List<String> matches = readers.containsKey(name(file)) ? List.of()
-                    : readers.keySet().stream().filter(name -> readers.get(name).hasModules(modules.keySet())).toList();
+                    : readers.keySet().stream().filter(name -> readers.get(name).hasModules(packed)).toList();
             String name = matches.isEmpty() ? name(file) : matches.get(0);
             if (matches.size() > 1) {
                 throw new UnreadableCellException(file + ": matches " + matches + "; give it the name of one of them");
             } else if (!given.add(name)) {
                 throw new UnreadableCellException(file + ": another archive was already given for " + name);
             }
-            readers.computeIfAbsent(name, ApplicationReader::new).useArchive(archive, modules);
+            readers.computeIfAbsent(name, ApplicationReader::new).useArchive(archive, packed);
         }
         List<Application> applications = new ArrayList<>();
         for (ApplicationReader reader : readers.values()) {
-            applications.add(reader.read());
+            applications.add(reader.read(Origin.Type.CELL));
         }
         return applications;
     }

@@ -27,9 +27,13 @@ final class DataSourceReader {
         return values;
     }
 
+    static boolean hasCredentials(String url) {
+        return CREDENTIALS.matcher(url).find();
+    }
+
     /** Call it after resolving variables, because a variable can hold the whole URL. */
     static void hideCredentials(Map<String, String> values) {
         values.replaceAll((name, value) ->
-                name.startsWith("driver.") && CREDENTIALS.matcher(value).find() ? Resource.HIDDEN : value);
+                name.startsWith("driver.") && hasCredentials(value) ? Resource.HIDDEN : value);
     }
 }

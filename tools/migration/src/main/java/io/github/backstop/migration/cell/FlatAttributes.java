@@ -39,6 +39,10 @@ final class FlatAttributes {
         return flat.values;
     }
 
+    static boolean isSecret(String name, String value) {
+        return SECRET.matcher(name).find() || ENCODED.matcher(value).find();
+    }
+
     private void add(String prefix, XmlElement element, Set<String> skipped) {
         boolean property = (element.name().equals("resourceProperties") || element.name().equals("properties"))
                 && !element.get("name").isEmpty();
@@ -78,7 +82,6 @@ final class FlatAttributes {
             return;
         }
         int count = repeats.merge(name, 1, Integer::sum);
-        boolean secret = SECRET.matcher(name).find() || ENCODED.matcher(value).find();
-        values.put(count == 1 ? name : name + "#" + count, secret ? Resource.HIDDEN : value);
+        values.put(count == 1 ? name : name + "#" + count, isSecret(name, value) ? Resource.HIDDEN : value);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.Components;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +18,14 @@ import java.util.Set;
  */
 public record ModuleConfig(String path, List<BeanBinding> beans, List<Reference> references,
                            Map<String, Descriptor> bindings, Map<String, String> beanIds, Set<String> files,
-                           List<Note> notes, List<String> targets, Source source) {
+                           List<Note> notes, List<String> targets, Source source, Components components) {
+
+    /** A module whose code is unknown. */
+    public ModuleConfig(String path, List<BeanBinding> beans, List<Reference> references,
+                        Map<String, Descriptor> bindings, Map<String, String> beanIds, Set<String> files,
+                        List<Note> notes, List<String> targets, Source source) {
+        this(path, beans, references, bindings, beanIds, files, notes, targets, source, Components.NONE);
+    }
 
     /** Something in the module that needs the user's attention. */
     public record Note(Source source, String text) { }
@@ -28,6 +36,10 @@ public record ModuleConfig(String path, List<BeanBinding> beans, List<Reference>
 
     static boolean isWeb(String path) {
         return path.toLowerCase(Locale.ROOT).endsWith(".war");
+    }
+
+    ModuleConfig with(List<BeanBinding> others) {
+        return new ModuleConfig(path, others, references, bindings, beanIds, files, notes, targets, source, components);
     }
 
     ModuleConfig mappedElsewhere() {

@@ -2,9 +2,14 @@
 package io.github.backstop.migration.cell;
 
 import io.github.backstop.migration.cell.ModuleConfig.Note;
+import io.github.backstop.migration.internal.ClassFile;
+import io.github.backstop.migration.internal.Components;
+import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.internal.PropertyNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,36 +31,79 @@ final class ModuleReader {
     private final Map<String, XmlElement> declared = new LinkedHashMap<>();
     private final Map<String, String> beanIds = new HashMap<>();
     private final Map<String, Map<String, String>> activation = new TreeMap<>();
-    private final ReferenceReader references = new ReferenceReader(notes);
+    private final Map<String, String> mappedNames = new HashMap<>();
+    private final Origin.Type origin;
+    private final ReferenceReader references;
 
-    ModuleReader(String application, String path, ModuleFiles files, List<String> targets) {
+    ModuleReader(String application, String path, ModuleFiles files, List<String> targets, Origin.Type origin) {
         this.application = application;
         this.path = path;
         this.files = files;
         this.targets = targets;
+        this.origin = origin;
+        references = new ReferenceReader(notes, origin != Origin.Type.CELL);
     }
 
     ModuleConfig read() throws UnreadableCellException {
-        files.annotatedBeans.forEach((bean, properties) -> activation.put(bean, new LinkedHashMap<>(properties)));
+        Optional<XmlElement> ejbJar = parse("ejb-jar.xml");
+        Optional<XmlElement> web = parse("web.xml");
+        boolean isWeb = ModuleConfig.isWeb(path);
+        Optional<XmlElement> own = isWeb ? web : ejbJar;
+        boolean modern = own.map(root -> root.get("version").compareTo(isWeb ? "2.5" : "3.0") >= 0).orElse(true);
+        // a web module's metadata-complete does not cover its enterprise beans
+        boolean annotated = modern && ejbJar.filter(root -> root.get("metadata-complete").equals("true")).isEmpty();
+        ComponentReader components = new ComponentReader(references, isWeb, annotated);
+        files.classes.stream().filter(type -> annotated && !type.beanType().isEmpty())
+                .forEach(type -> annotatedBean(type, components));
         // WebSphere merges the annotations into this file, so they are known even without the archive
         parse("ejb-jar_merged.xml").ifPresent(this::activationProperties);
-        Optional<XmlElement> ejbJar = parse("ejb-jar.xml");
         ejbJar.ifPresent(this::declarations);
-        binding("ibm-ejb-jar-bnd", ejbJar, "3.0", "ejb-jar-bnd", "EJBJarBinding").ifPresent(this::ejbBindings);
-        Optional<XmlElement> web = parse("web.xml");
-        binding("ibm-web-bnd", web, "2.5", "web-bnd", "WebAppBinding").ifPresent(root -> {
-            references.destinations(root);
-            references.read("", "", root, web);
-        });
+        declared.forEach((name, bean) -> components.bean(name, bean.name(), bean.textOf("ejb-class")));
+        if (origin == Origin.Type.WILDFLY) {
+            parse("jboss-ejb3.xml").ifPresent(this::wildFlyBindings);
+            parse("jboss-web.xml").ifPresent(root -> references.wildFlyBindings("", root));
+        }
+        Set<String> withoutBindings = new LinkedHashSet<>(declared.keySet());
+        Optional<XmlElement> ejbBindings = binding("ibm-ejb-jar-bnd", ejbJar, "3.0", "ejb-jar-bnd", "EJBJarBinding");
+        ejbBindings.ifPresent(root -> ejbBindings(root, withoutBindings));
+        withoutBindings.forEach(name -> references.read(name, declared.get(name).name(), none(),
+                Optional.of(declared.get(name))));
+        XmlElement webBindings = binding("ibm-web-bnd", web, "2.5", "web-bnd", "WebAppBinding").orElse(none());
+        references.destinations(webBindings);
+        references.read("", "", webBindings, web);
         Set<String> unbound = new TreeSet<>(activation.keySet());
         beans.forEach(bean -> unbound.remove(bean.bean()));
         unbound.forEach(bean -> add(bean, "", "", "", "", files.source));
-        if (!files.ibmPackages.isEmpty()) {
-            notes.add(new Note(files.source, "uses " + files.ibmPackages + ", which the conversion to Jakarta EE does "
-                    + "not replace; change that code"));
-        }
+        Components found = components.read(files, modern);
         return new ModuleConfig(path, beans, references.list(), bindings, beanIds,
-                Set.copyOf(files.descriptors.keySet()), notes, targets, files.source);
+                Set.copyOf(files.descriptors.keySet()), notes, targets, files.source, found);
+    }
+
+    private XmlElement none() {
+        return new XmlElement("", files.source);
+    }
+
+    private void annotatedBean(ClassFile.Declarations type, ComponentReader components) {
+        components.bean(type.beanName(), type.beanType(), type.name());
+        if (type.beanType().equals("message-driven")) {
+            Map<String, String> own = activation.computeIfAbsent(type.beanName(), key -> new LinkedHashMap<>());
+            type.activation().forEach((name, value) -> own.put(PropertyNames.canonical(name), value));
+            mappedNames.put(type.beanName(), type.mappedName());
+            if (origin == Origin.Type.WILDFLY && !type.adapter().isEmpty()) {
+                own.put("resourceAdapter", type.adapter());
+            }
+        }
+    }
+
+    private void wildFlyBindings(XmlElement root) {
+        activationProperties(root);
+        root.descendants("resource-adapter-binding").forEach(binding -> activation.forEach((bean, own) -> {
+            if (List.of("*", bean).contains(binding.textOf("ejb-name"))) {
+                own.put("resourceAdapter", binding.textOf("resource-adapter-name"));
+            }
+        }));
+        root.children("enterprise-beans").flatMap(all -> all.children.stream())
+                .forEach(bean -> references.wildFlyBindings(bean.textOf("ejb-name"), bean));
     }
 
     private Optional<XmlElement> parse(String name) throws UnreadableCellException {
@@ -68,10 +116,6 @@ final class ModuleReader {
         ejbJar.children("enterprise-beans").flatMap(all -> all.children.stream()).forEach(bean -> {
             declared.put(bean.textOf("ejb-name"), bean);
             beanIds.put(bean.get("id"), bean.textOf("ejb-name"));
-            if (bean.name().equals("entity")) {
-                notes.add(new Note(bean.source(), "has entity bean " + bean.textOf("ejb-name")
-                        + ", which WildFly and Liberty cannot run; replace it, with Jakarta Persistence for example"));
-            }
         });
         beanIds.remove("");
     }
@@ -83,7 +127,7 @@ final class ModuleReader {
             bean.descendants("destination-type").forEach(old -> own.put("destinationType", old.text()));
             bean.descendants("message-selector").forEach(old -> own.put("messageSelector", old.text()));
             bean.descendants("activation-config-property").forEach(property -> own.put(
-                    property.textOf("activation-config-property-name"),
+                    PropertyNames.canonical(property.textOf("activation-config-property-name")),
                     property.textOf("activation-config-property-value")));
         });
     }
@@ -108,7 +152,7 @@ final class ModuleReader {
         return Optional.of(root.get().requireRoot(name, xmi ? xmiRoot : xmlRoot));
     }
 
-    private void ejbBindings(XmlElement root) {
+    private void ejbBindings(XmlElement root, Set<String> withoutBindings) {
         references.destinations(root);
         for (XmlElement binding : root.children) {
             boolean xmi = binding.name().equals("ejbBindings");
@@ -127,6 +171,7 @@ final class ModuleReader {
                         binding.get("jca-adapter", "activation-spec-auth-alias"), binding.source());
             }
             if (!name.isEmpty()) {
+                withoutBindings.remove(name);
                 Optional<XmlElement> declaration = Optional.ofNullable(declared.get(name));
                 references.read(name, declaration.orElse(binding).name(), binding, declaration);
             }
@@ -134,9 +179,14 @@ final class ModuleReader {
     }
 
     private void add(String bean, String port, String specification, String destination, String alias, Source source) {
-        Map<String, String> properties = FlatAttributes.of(activation.getOrDefault(bean, Map.of()));
+        Map<String, String> own = activation.getOrDefault(bean, Map.of());
+        // WildFly's reader masks the secrets, once it has expanded their expressions
+        Map<String, String> properties = origin == Origin.Type.WILDFLY ? own : FlatAttributes.of(own);
+        boolean mapped = origin == Origin.Type.ARCHIVE && destination.isEmpty() && !own.containsKey("destination")
+                && !own.containsKey("destinationLookup");
         beans.add(new BeanBinding(application, path, bean, port, specification,
                 "Durable".equalsIgnoreCase(properties.get("subscriptionDurability")),
-                properties.getOrDefault("subscriptionName", ""), targets, source, destination, alias, properties));
+                properties.getOrDefault("subscriptionName", ""), targets, source,
+                mapped ? mappedNames.getOrDefault(bean, "") : destination, alias, properties));
     }
 }

@@ -2,6 +2,9 @@
 package io.github.backstop.migration.cell;
 
 import io.github.backstop.migration.cell.ModuleConfig.Note;
+import io.github.backstop.migration.internal.Change;
+import io.github.backstop.migration.internal.ClassFile;
+import io.github.backstop.migration.internal.JndiNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,14 +26,75 @@ final class ReferenceReader {
         String name() {
             return element.textOf(type.nameElement());
         }
+
+        String javaType() {
+            return element.textOf("res-type") + element.textOf("resource-env-ref-type")
+                    + element.textOf("message-destination-type");
+        }
     }
 
     private final List<Note> notes;
     private final List<Reference> references = new ArrayList<>();
     private final Map<String, String> destinations = new HashMap<>();
+    private final Map<List<String>, String> wildFlyNames = new HashMap<>();
+    private final Map<List<String>, Integer> positions = new HashMap<>();
+    private final Map<List<String>, XmlElement> withoutBinding = new LinkedHashMap<>();
+    private final Map<String, String> types = new TreeMap<>();
+    private final boolean defaultBindings;
 
-    ReferenceReader(List<Note> notes) {
+    /** @param defaultBindings whether a reference without a binding stands for the resource of its own name */
+    ReferenceReader(List<Note> notes, boolean defaultBindings) {
         this.notes = notes;
+        this.defaultBindings = defaultBindings;
+    }
+
+    /** Returns the Java types of the resources, by JNDI name. */
+    Map<String, String> types() {
+        return types;
+    }
+
+    void type(String jndiName, String javaType) {
+        types.merge(jndiName, javaType, (known, other) ->
+                !other.isEmpty() && known.matches("|.*\\.(Destination|ConnectionFactory)") ? other : known);
+    }
+
+    List<Change> changes() {
+        return withoutBinding.entrySet().stream().map(one -> new Change(one.getValue().source().file(),
+                "has no binding for reference " + one.getKey().get(1) + "; bind it and migrate again")).toList();
+    }
+
+    /** Reads the names that WildFly's own descriptor gives the references of a bean or a web module. */
+    void wildFlyBindings(String bean, XmlElement component) {
+        for (Reference.Type type : Reference.Type.values()) {
+            component.children(type.element())
+                    .forEach(element -> wildFlyNames.put(key(bean, element.textOf(type.nameElement())),
+                    element.textOf(element.textOf("jndi-name").isEmpty() ? "lookup-name" : "jndi-name")));
+        }
+    }
+
+    /** Adds an annotation's reference, unless a binding or a descriptor has it. */
+    void inject(String bean, String beanType, ClassFile.Injection injection, Source source) {
+        List<String> key = key(bean, injection.name());
+        Integer bound = positions.getOrDefault(key, positions.get(key("", injection.name())));
+        String target = wildFlyNames.getOrDefault(key, injection.target());
+        if (bound != null) {
+            type(references.get(bound).jndiName(), injection.type());
+        } else if (target.isEmpty() || JndiNames.isGlobal(target)) {
+            withoutBinding.remove(key);
+            add(new Reference(bean, beanType, injection.type().matches(".*(Queue|Topic|Destination)")
+                    ? Reference.Type.RESOURCE_ENV : Reference.Type.RESOURCE, injection.name(), false,
+                    JndiNames.plain(target.isEmpty() ? key.get(1) : target), "", source), injection.type());
+        }
+    }
+
+    private void add(Reference reference, String javaType) {
+        positions.put(key(reference.bean(), reference.name()), references.size());
+        references.add(reference);
+        type(reference.jndiName(), javaType);
+    }
+
+    private static List<String> key(String bean, String name) {
+        return List.of(bean, JndiNames.inEnvironment(name));
     }
 
     List<Reference> list() {
@@ -47,7 +112,7 @@ final class ReferenceReader {
         for (Reference.Type type : Reference.Type.values()) {
             component.stream().flatMap(owner -> owner.children(type.element())).forEach(element -> {
                 Declaration declaration = new Declaration(type, element);
-                unbound.put(relative(declaration.name()), declaration);
+                unbound.put(JndiNames.inEnvironment(declaration.name()), declaration);
                 namesById.put(element.get("id"), declaration.name());
             });
         }
@@ -64,10 +129,10 @@ final class ReferenceReader {
                         + "for a reference that its descriptor lacks; fix it and migrate again"));
                 continue;
             }
-            Optional<Declaration> declared = Optional.ofNullable(unbound.remove(relative(name)));
-            references.add(new Reference(bean, beanType, declared.map(Declaration::type).orElse(type.get()),
+            Optional<Declaration> declared = Optional.ofNullable(unbound.remove(JndiNames.inEnvironment(name)));
+            add(new Reference(bean, beanType, declared.map(Declaration::type).orElse(type.get()),
                     declared.map(Declaration::name).orElse(name), declared.isPresent(), resource, alias(binding),
-                    binding.source()));
+                    binding.source()), declared.map(Declaration::javaType).orElse(""));
             Stream.of("custom-login-configuration", "default-auth", "defaultAuth").flatMap(binding::children)
                     .forEach(this::other);
         }
@@ -78,12 +143,17 @@ final class ReferenceReader {
         XmlElement element = declaration.element();
         String resource = destinations.getOrDefault(element.textOf("message-destination-link")
                 .replaceFirst(".*#", ""), element.textOf("lookup-name"));
+        List<String> key = key(bean, declaration.name());
+        resource = wildFlyNames.getOrDefault(key, resource);
+        if (resource.isEmpty() && defaultBindings && declaration.javaType().matches(".*\\.(jms|sql|mail|net)\\..*")) {
+            resource = element.textOf("mapped-name").isEmpty() ? key.get(1) : element.textOf("mapped-name");
+        }
         if (resource.isEmpty()) {
-            notes.add(new Note(element.source(), "has no binding for reference " + declaration.name()
-                    + "; bind it in the new server's descriptor"));
+            withoutBinding.put(key, element);
         } else {
-            references.add(new Reference(bean, beanType, declaration.type(), declaration.name(), true, resource, "",
-                    element.source()));
+            add(new Reference(bean, beanType, declaration.type(), declaration.name(), true, JndiNames.plain(resource),
+                    "",
+                    element.source()), declaration.javaType());
         }
     }
 
@@ -95,10 +165,6 @@ final class ReferenceReader {
             notes.add(new Note(binding.source(), "has the binding " + binding.name() + " " + names
                     + ", which only Liberty reads; if it is needed, add it to Payara's or WildFly's descriptor"));
         }
-    }
-
-    private static String relative(String name) {
-        return name.replaceFirst("^java:comp/env/", "");
     }
 
     private static Optional<Reference.Type> type(XmlElement binding) {

@@ -28,6 +28,10 @@ public final class Security {
 
     Security() { }
 
+    Security(Map<String, String> usersByAlias) {
+        users.putAll(usersByAlias);
+    }
+
     Security(XmlElement root) {
         root.descendants("authDataEntries").forEach(entry -> users.put(entry.get("alias"), entry.get("userId")));
         Map<String, String> scopes = new HashMap<>();

@@ -28,8 +28,8 @@ public record ServerConfig(String node, String name, String cluster, List<Listen
         return targets.isEmpty() || targets.contains(path()) || targets.contains(cluster);
     }
 
-    /** {@code node1/server1}. */
+    /** {@code node1/server1}; the name alone if the input is not a cell. */
     public String path() {
-        return node + "/" + name;
+        return node.isEmpty() ? name : node + "/" + name;
     }
 }

@@ -5,6 +5,7 @@ import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.internal.EnvironmentVariable;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +36,8 @@ final class ActivationSpecs {
         String jndiName = resources.jndiNames.claim(PortPlan.jndiNameOf(name));
         Attributes from = Attributes.of("activation specification", specification, resources.findings);
         from.take("activationSpec"); // an xmi:id within the file
-        bean.properties().forEach((property, value) -> from.override(property, value, "bean " + bean.bean()));
+        bean.properties().forEach((property, value) -> from.override(property, value, "bean " + bean.bean(),
+                bean.source()));
         from.override("authenticationAlias", bean.alias(), "the binding of " + bean.bean());
         from.override("destinationLookup", bean.destination(), "the binding of " + bean.bean());
 
@@ -50,7 +52,7 @@ final class ActivationSpecs {
             from.report(Kind.DURABLE_SUBSCRIPTION, "has a durable subscription; check with DISPLAY SUB that the port "
                     + "has resumed it, and otherwise drain and delete the old one");
         }
-        Map<String, String> settings = settings(from);
+        Map<String, String> settings = resources.origin.isIbmAdapter() ? adapterSettings(from) : settings(from);
         String factory = factory(from, jndiName);
         lookups.put(PortPlan.FACTORY, factory);
         activation.putAll(resources.factories.address(factory));
@@ -89,6 +91,13 @@ final class ActivationSpecs {
         if (jndi) {
             resources.require("destination", name, from.subject(), source)
                     .ifPresent(found -> resources.destinations.bind(found, activation, lookups));
+        } else if (name.contains("${") && resources.origin.isIbmAdapter()) {
+            // only an administered object can take its name from the environment
+            Resource made = new Resource(resources.jndiNames.claim("jms/"
+                    + UniqueNames.plain(activation.get("listenerPort"))),
+                    topic ? "MQTopic" : "MQQueue", Map.of(topic ? "baseTopicName" : "baseQueueName", name), "", source);
+            resources.destinations.add(made);
+            resources.destinations.bind(made, activation, lookups);
         } else {
             activation.put("destinationType", topic ? "jakarta.jms.Topic" : "jakarta.jms.Queue");
             activation.put(topic ? "topicName" : "queueName", name);
@@ -109,14 +118,53 @@ final class ActivationSpecs {
         settings.put("maximumMessages", number(from, "maxMessages", 1, "1"));
         from.takeIf("WAS_EndpointInitialState", "ACTIVE");
         settings.put("initialState", from.takeIf("WAS_EndpointInitialState", "INACTIVE") ? "STOPPED" : "STARTED");
+        reconnection(from, settings);
+        return settings;
+    }
+
+    /** IBM's adapter never stops by default, and the server may allow fewer beans than the adapter has sessions. */
+    private static Map<String, String> adapterSettings(Attributes from) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("maximumRetries", "-1");
+        settings.put("maxSequentialDeliveryFailures", number(from, "maxSequentialDeliveryFailures", -1, "-1"));
+        settings.put("maximumSessions", String.valueOf(Math.min(Integer.parseInt(number(from, "maxPoolDepth", 1, "10")),
+                Integer.parseInt(number(from, "maxEndpoints", 1, String.valueOf(Integer.MAX_VALUE))))));
+        settings.put("maximumMessages", number(from, "maxMessages", 1, "1"));
+        from.takeIf("autoStart", "true");
+        settings.put("initialState", from.takeIf("autoStart", "false") ? "STOPPED" : "STARTED");
+        reconnection(from, settings);
+        startupRetries(from, settings);
+        return settings;
+    }
+
+    private static void reconnection(Attributes from, Map<String, String> settings) {
         settings.put("recoveryRetries", number(from, "provider.reconnectionRetryCount", 0, "5"));
         long millis = Long.parseLong(number(from, "provider.reconnectionRetryInterval", 1, "300000"));
         settings.put("recoveryInterval", String.valueOf((millis + 999) / 1000));
-        return settings;
+    }
+
+    /** A port has one limit for a failed start and a lost connection. It must not give up sooner than either did. */
+    private static void startupRetries(Attributes from, Map<String, String> settings) {
+        long millis = Long.parseLong(number(from, "provider.startupRetryCount", 0, "0"))
+                * Long.parseLong(number(from, "provider.startupRetryInterval", 1, "30000"));
+        if (millis > 0) {
+            long interval = Long.parseLong(settings.get("recoveryInterval")) * 1000;
+            long retries = Math.max(Long.parseLong(settings.get("recoveryRetries")),
+                    (millis + interval - 1) / interval);
+            settings.put("recoveryRetries", String.valueOf(Math.min(retries, Integer.MAX_VALUE)));
+            from.report(Kind.STARTUP_RETRIES, "retried a failed start for " + millis / 1000 + " s; the port retries a "
+                    + "start like a lost connection, " + retries + " times, every " + interval / 1000 + " s");
+        }
     }
 
     private static String number(Attributes from, String name, int least, String fallback) {
         String value = from.take(name);
+        Optional<String> usual = EnvironmentVariable.of(value).map(EnvironmentVariable::defaultValue)
+                .filter(text -> Numbers.isIn(text, least, Integer.MAX_VALUE));
+        if (usual.isPresent()) {
+            from.report(Kind.VARIABLE, "has " + name + "=" + value + "; the default is used, so check the environment");
+            return usual.get();
+        }
         if (Numbers.isIn(value, least, Integer.MAX_VALUE)) {
             return value;
         } else if (!value.isEmpty()) {

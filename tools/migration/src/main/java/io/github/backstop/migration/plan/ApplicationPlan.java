@@ -4,11 +4,19 @@ package io.github.backstop.migration.plan;
 import io.github.backstop.migration.cell.Archive;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
+import io.github.backstop.migration.internal.ArchiveContents;
+import io.github.backstop.migration.internal.Verdict;
 import java.util.List;
 import java.util.Optional;
 
 /** An application with the references of its modules, bound as they are to be on the new server. */
-public record ApplicationPlan(String name, Optional<Archive> archive, List<ModulePlan> modules) {
+public record ApplicationPlan(String name, Optional<Archive> archive, List<ModulePlan> modules,
+                              ArchiveContents contents, List<Verdict> verdicts) {
+
+    /** An application whose code is unknown, and which therefore has no verdicts. */
+    public ApplicationPlan(String name, Optional<Archive> archive, List<ModulePlan> modules) {
+        this(name, archive, modules, new ArchiveContents(), List.of());
+    }
 
     /** A module and its references. */
     public record ModulePlan(ModuleConfig module, List<BoundReference> references) { }

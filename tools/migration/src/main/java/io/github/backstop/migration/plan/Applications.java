@@ -5,19 +5,23 @@ import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
 import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
 import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
 import io.github.backstop.migration.plan.ApplicationPlan.Target;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Binds the references of applications to the new server's resources. */
 final class Applications {
     private final ServerResources resources;
     private final Findings findings;
+    private final Verdicts verdicts;
 
-    Applications(ServerResources resources) {
+    Applications(ServerResources resources, Verdicts verdicts) {
+        this.verdicts = verdicts;
         this.resources = resources;
         findings = resources.findings;
     }
@@ -25,8 +29,14 @@ final class Applications {
     ApplicationPlan plan(Application application) {
         application.resources().forEach(resource -> resources.leave(resource, "it is defined within "
                 + application.name() + ", where it overrides any resource of the server with that name"));
-        return new ApplicationPlan(application.name(), application.archive(), application.modules().stream()
-                .map(module -> module("module " + application.name() + "/" + module.path(), module)).toList());
+        List<ModulePlan> modules = application.modules().stream()
+                .map(module -> module("module " + application.name() + "/" + module.path(), module)).toList();
+        Stream.concat(application.contents().dataSources().keySet().stream(), application.modules().stream()
+                .flatMap(module -> module.components().lookups().stream()).map(JndiNames::plain))
+                .flatMap(name -> resources.find(name).stream()).filter(DataSources::canCreate)
+                .forEach(dataSource -> resources.dataSources.withAlias(dataSource, ""));
+        return new ApplicationPlan(application.name(), application.archive(), modules, application.contents(),
+                verdicts.of(application, modules));
     }
 
     private ModulePlan module(String subject, ModuleConfig module) {

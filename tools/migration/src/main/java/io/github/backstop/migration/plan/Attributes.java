@@ -4,6 +4,7 @@ package io.github.backstop.migration.plan;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.plan.Finding.Kind;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class Attributes {
     private final Source source;
     private final Findings findings;
     private final Map<String, String> remaining;
+    private final Map<String, Source> overriddenAt = new HashMap<>();
 
     Attributes(String subject, Source source, Map<String, String> values, Findings findings) {
         this.subject = subject;
@@ -68,6 +70,16 @@ final class Attributes {
         }
     }
 
+    /** Sets a value that comes from another file, which a finding must then name. */
+    void override(String name, String value, String by, Source at) {
+        override(name, value, by);
+        overriddenAt.put(name, at);
+    }
+
+    void setDefault(String name, String value) {
+        remaining.putIfAbsent(name, value);
+    }
+
     /** Lists attributes in the report that have no effect on messaging in WebSphere either. */
     void withoutEffect(String reason, String... names) {
         List<String> present = Stream.of(names).filter(remaining::containsKey).map(name -> name + "=" + take(name))
@@ -86,8 +98,8 @@ final class Attributes {
     }
 
     void reportRemaining(String usualRemedy) {
-        remaining.forEach((name, value) -> report(Kind.NO_EQUIVALENT, "has " + name + "=" + value
-                + ", which is not carried over; " + remedy(name, usualRemedy)));
+        remaining.forEach((name, value) -> findings.add(Kind.NO_EQUIVALENT, overriddenAt.getOrDefault(name, source),
+                subject + " has " + name + "=" + value + ", which is not carried over; " + remedy(name, usualRemedy)));
     }
 
     private static String remedy(String name, String usual) {

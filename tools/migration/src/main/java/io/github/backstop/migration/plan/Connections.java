@@ -5,6 +5,7 @@ import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Where the queue manager is, by a connection factory or an activation specification of IBM MQ. */
 final class Connections {
@@ -34,6 +35,23 @@ final class Connections {
         put(properties, "channel", from.take("channel"));
         put(properties, "queueManager", from.take("queueManager"));
         put(properties, "clientId", from.take("clientId", "clientID"));
+        return properties;
+    }
+
+    /** IBM's adapter connects as a client to localhost by default, and Backstop takes its transport as it is. */
+    static Map<String, String> ofAdapter(Attributes from) {
+        String transport = from.takeIf("transportType", "CLIENT") ? "" : from.take("transportType");
+        from.setDefault("transportType", "CLIENT");
+        if (Stream.of("ccdtURL", "connectionNameList").map(from::peek).allMatch(String::isEmpty)) {
+            from.setDefault("hostName", "localhost");
+        }
+        Map<String, String> properties = of(from);
+        put(properties, "transportType", transport);
+        put(properties, "arbitraryProperties", from.take("arbitraryProperties"));
+        if (transport.startsWith("BINDINGS")) {
+            from.report(Kind.EXTERNAL_FILE, "has transportType=" + transport + "; put IBM's mqjbnd library on the new "
+                    + "server's java.library.path");
+        }
         return properties;
     }
 

@@ -4,6 +4,7 @@ package io.github.backstop.migration.plan;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.Security;
 import io.github.backstop.migration.cell.ServerConfig;
+import io.github.backstop.migration.internal.EnvironmentVariable;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +20,12 @@ final class Credentials {
     private final ServerConfig server;
     private final UniqueNames variables = new UniqueNames();
     private final Map<String, Placeholder> byDescription = new HashMap<>();
+    private final Map<String, Placeholder> byVariable = new HashMap<>();
+    private final boolean keepsVariables;
 
-    Credentials(Security security, ServerConfig server) {
+    /** @param keepsVariables whether an unresolved variable is one of the environment, and keeps its name */
+    Credentials(Security security, ServerConfig server, boolean keepsVariables) {
+        this.keepsVariables = keepsVariables;
         this.security = security;
         this.server = server;
     }
@@ -33,13 +38,23 @@ final class Credentials {
     void unresolved(String jndiName, Attributes from, Map<String, String> properties,
                     Map<String, Placeholder> secrets) {
         properties.forEach((name, value) -> {
-            if (value.contains("${") || value.equals(Resource.HIDDEN)) {
+            Optional<Placeholder> kept = kept(name, value, from);
+            if (kept.isPresent()) {
+                secrets.put(name, kept.get());
+            } else if (value.contains("${") || value.equals(Resource.HIDDEN)) {
                 secrets.put(name, placeholder(jndiName + "_" + name, name + " of " + from.subject()));
                 from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which cannot be resolved; fill in "
                         + secrets.get(name).variable() + " in secrets.env");
             }
         });
         properties.keySet().removeAll(secrets.keySet());
+    }
+
+    private Optional<Placeholder> kept(String name, String value, Attributes from) {
+        return EnvironmentVariable.of(value).filter(any -> keepsVariables).map(variable -> byVariable.computeIfAbsent(
+                variable.expression(), key -> new Placeholder(variables.claim(variable.name()), name + " of "
+                        + from.subject(),
+                        variable.defaultValue())));
     }
 
     private Placeholder placeholder(String name, String description) {
@@ -57,10 +72,15 @@ final class Credentials {
                     secrets.put(userProperty,
                             placeholder(alias + "_USER", "user id of authentication alias " + alias)));
             secrets.put("password", placeholder(alias + "_PASSWORD", "password of authentication alias " + alias));
+            if (keepsVariables) {
+                from.withoutEffect("the alias wins", "userName", "username", "password");
+            }
         } else {
             properties.putAll(Rule.apply(List.of(Rule.carry("userName", "username")), from));
-            if (!from.take("password").isEmpty()) {
-                secrets.put("password", placeholder(name + "_PASSWORD", "password of " + from.subject()));
+            String password = from.take("password");
+            if (!password.isEmpty()) {
+                secrets.put("password", kept("password", password, from)
+                        .orElseGet(() -> placeholder(name + "_PASSWORD", "password of " + from.subject())));
             }
         }
         if (!from.take("secExitInitData", "securityExitInit").isEmpty()) {

@@ -8,4 +8,11 @@ import java.util.Map;
  *
  * @param type {@code Queue} or {@code Topic}
  */
-public record DestinationPlan(String jndiName, String type, Map<String, String> properties) { }
+public record DestinationPlan(String jndiName, String type, Map<String, String> properties,
+                              Map<String, Placeholder> variables) {
+
+    /** A destination whose properties are all known. */
+    public DestinationPlan(String jndiName, String type, Map<String, String> properties) {
+        this(jndiName, type, properties, Map.of());
+    }
+}

@@ -2,6 +2,7 @@
 package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,9 +17,13 @@ final class Destinations {
             Rule.carry("floatingPointEncoding").unless("IEEENormal").map("IEEEReversed", "R").map("S390", "3"));
 
     private final Findings findings;
+    private final Credentials credentials;
+    private final Origin origin;
     private final Map<String, DestinationPlan> plans = new LinkedHashMap<>();
 
-    Destinations(Findings findings) {
+    Destinations(Findings findings, Credentials credentials, Origin origin) {
+        this.credentials = credentials;
+        this.origin = origin;
         this.findings = findings;
     }
 
@@ -33,6 +38,9 @@ final class Destinations {
     void add(Resource destination) {
         Attributes from = Attributes.of("destination", destination, findings);
         Map<String, String> properties = Rule.apply(destination.isTopic() ? Rules.TOPIC : Rules.QUEUE, from);
+        if (origin.isIbmAdapter()) {
+            properties.putAll(Rule.apply(Rules.ADAPTER_DESTINATION, from));
+        }
         properties.putAll(Rule.apply(Rules.DESTINATION, from));
         specified("priority", "specifiedPriority", from, properties);
         specified("expiry", "specifiedExpiry", from, properties);
@@ -47,13 +55,18 @@ final class Destinations {
                 "serverConnectionChannelName", "userName", "password");
         from.reportRemaining();
         String type = destination.isTopic() ? "Topic" : "Queue";
+        boolean named = properties.containsKey("base" + type + "Name");
+        Map<String, Placeholder> variables = new LinkedHashMap<>();
+        if (origin.type() != Origin.Type.CELL) {
+            credentials.unresolved(destination.jndiName(), from, properties, variables);
+        }
         if (properties.values().stream().anyMatch(value -> value.contains("${"))) {
             from.report(Kind.VARIABLE, "is not created: " + properties + " has a variable that is undefined, circular "
                     + "or too long; fix variables.xml and migrate again");
-        } else if (!properties.containsKey("base" + type + "Name")) {
+        } else if (!named) {
             from.report(Kind.NOT_FOUND, "is not created: " + properties + " lacks base" + type + "Name; set it");
         } else {
-            plans.put(destination.jndiName(), new DestinationPlan(destination.jndiName(), type, properties));
+            plans.put(destination.jndiName(), new DestinationPlan(destination.jndiName(), type, properties, variables));
         }
     }
 

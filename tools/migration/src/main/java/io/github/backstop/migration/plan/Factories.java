@@ -2,6 +2,7 @@
 package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,11 +15,13 @@ final class Factories {
     private final Findings findings;
     private final UniqueNames names;
     private final Credentials credentials;
+    private final Origin origin;
     private final Map<String, PoolPlan> pools = new LinkedHashMap<>();
     private final Map<List<String>, String> copies = new HashMap<>();
     private final Map<String, Map<String, String>> portSettings = new HashMap<>();
 
-    Factories(Findings findings, UniqueNames names, Credentials credentials) {
+    Factories(Findings findings, UniqueNames names, Credentials credentials, Origin origin) {
+        this.origin = origin;
         this.findings = findings;
         this.names = names;
         this.credentials = credentials;
@@ -26,6 +29,10 @@ final class Factories {
 
     List<PoolPlan> all() {
         return List.copyOf(pools.values());
+    }
+
+    boolean has(String jndiName) {
+        return pools.containsKey(jndiName);
     }
 
     /** Returns what a port shows of its factory: the address and the client id. */
@@ -73,7 +80,7 @@ final class Factories {
 
     /** Creates a factory from the attributes, and reports those that are then left. */
     void create(String jndiName, String type, Attributes from) {
-        Map<String, String> properties = Connections.of(from);
+        Map<String, String> properties = origin.isIbmAdapter() ? Connections.ofAdapter(from) : Connections.of(from);
         leaveUnsupported(from, properties.containsKey("ccdtURL"));
         properties.putAll(Rule.apply(Rules.CONNECTION, from));
         properties.putAll(Rule.apply(Rules.BROKER, from));
@@ -91,7 +98,15 @@ final class Factories {
             from.report(Kind.TRANSACTIONS, "has XAEnabled=false. Payara's pool gets local transactions; pools on "
                     + "WildFly and Liberty, and all ports, use XA within a container transaction");
         }
-        String maximum = poolSize(from);
+        if (!origin.isIbmAdapter()) {
+            properties.put("applicationSessions", "WEBSPHERE");
+        }
+        // the written script recovers as the factory's own user
+        from.takeIf("recovery-username", properties.getOrDefault("userName", ""));
+        if (secrets.containsKey("password") && from.peek("recovery-username").isEmpty()) {
+            from.take("recovery-password");
+        }
+        String maximum = poolSize(from, origin.isIbmAdapter() ? 1 : 10);
         Rule.apply(Rules.POOLS, from);
         from.reportRemaining();
         pools.put(jndiName, new PoolPlan(jndiName, xa, maximum, properties, type, secrets,
@@ -116,13 +131,14 @@ final class Factories {
     }
 
     /** WebSphere pools sessions within each connection. The adapter takes a pooled connection for each session. */
-    private static String poolSize(Attributes from) {
+    private static String poolSize(Attributes from, long usualSessions) {
         String connections = "connectionPool.maxConnections";
         String sessions = "sessionPool.maxConnections";
         if (!Numbers.isIn(from.peek(connections), 1, Integer.MAX_VALUE)) {
             return "";
         }
-        long each = Numbers.isIn(from.peek(sessions), 1, Integer.MAX_VALUE) ? Long.parseLong(from.take(sessions)) : 10;
+        long each = Numbers.isIn(from.peek(sessions), 1, Integer.MAX_VALUE) ? Long.parseLong(from.take(sessions))
+                : usualSessions;
         return String.valueOf(Math.min(each * Long.parseLong(from.take(connections)), Integer.MAX_VALUE));
     }
 }

@@ -36,7 +36,10 @@ public record Finding(Kind kind, Source source, String text) {
         EXTERNAL_FILE("BSTP0704W"),
         TRANSACTIONS("BSTP0705I"),
         EXPRESSION("BSTP0706W"),
-        DATA_SOURCE("BSTP0707I");
+        DATA_SOURCE("BSTP0707I"),
+        REPAIR("BSTP2402I"),
+        INPUT("BSTP2403W"),
+        STARTUP_RETRIES("BSTP2404I");
 
         private final String id;
 

@@ -2,4 +2,9 @@
 package io.github.backstop.migration.plan;
 
 /** A value that the user supplies in an environment variable of the new server: a password, or a key store's path. */
-public record Placeholder(String variable, String description) { }
+public record Placeholder(String variable, String description, String defaultValue) {
+
+    public Placeholder(String variable, String description) {
+        this(variable, description, "");
+    }
+}

@@ -6,6 +6,9 @@ import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
+import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.internal.Namespace;
+import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,8 +28,10 @@ public final class Planner {
     private final ServerResources resources;
     private final Findings findings;
     private final PortSettingsPlan settings;
+    private final Namespace namespace;
 
-    private Planner(Cell cell, ServerConfig server) {
+    private Planner(Cell cell, ServerConfig server, Namespace namespace) {
+        this.namespace = namespace;
         this.cell = cell;
         this.server = server;
         resources = new ServerResources(cell, server);
@@ -35,17 +40,24 @@ public final class Planner {
     }
 
     public static List<ServerPlan> of(Cell cell) {
+        return of(cell, cell.origin().namespace());
+    }
+
+    public static List<ServerPlan> of(Cell cell, Namespace namespace) {
         List<ServerPlan> plans = new ArrayList<>();
         for (ServerConfig server : cell.servers()) {
             boolean messaging = !cell.beans(server).isEmpty() || !cell.resources(server).isEmpty();
-            if (!server.ports().isEmpty() || (messaging && !server.infrastructure())) {
-                plans.add(new Planner(cell, server).plan());
+            if (!server.ports().isEmpty() || (messaging && !server.infrastructure())
+                    || cell.origin().type() != Origin.Type.CELL) {
+                plans.add(new Planner(cell, server, namespace).plan());
             }
         }
         return plans;
     }
 
     private ServerPlan plan() {
+        cell.origin().notes().forEach(note -> findings.add(Kind.INPUT, new Source(note.file(), note.line()),
+                "the input " + note.text()));
         if (!server.ports().isEmpty()) {
             settings.complain(server);
         }
@@ -59,12 +71,13 @@ public final class Planner {
             bean(bean, portNames).ifPresent(specification -> ports.add(specifications.port(specification, bean)));
         }
         List<ApplicationPlan> applications = cell.applications(server).stream()
-                .map(new Applications(resources)::plan).toList();
+                .filter(application -> !application.name().isEmpty())
+                .map(new Applications(resources, new Verdicts(resources, ports, namespace))::plan).toList();
         resources.reportUnusedDataSources();
         expressions(ports, applications);
         members();
         return new ServerPlan(server, ports, resources.factories.all(), findings.list(), resources.destinations.all(),
-                applications, findings.remarks(), resources.dataSources.all());
+                applications, findings.remarks(), resources.dataSources.all(), cell.origin(), namespace);
     }
 
     private PortPlan port(ListenerPortConfig port, List<BeanBinding> beans) {

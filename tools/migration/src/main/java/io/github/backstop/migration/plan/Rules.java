@@ -118,6 +118,11 @@ final class Rules {
             carry("failIfQuiesce").unless("true"),
             expect("queueManagerPort", "0"));
 
+    /** The destination properties of IBM's adapter, which Backstop takes as they are. */
+    static final List<Rule> ADAPTER_DESTINATION = Stream.of("targetClient", "CCSID", "encoding", "persistence",
+            "priority", "expiry", "failIfQuiesce", "putAsyncAllowed", "readAheadAllowed", "readAheadClosePolicy",
+            "receiveCCSID", "receiveConversion", "arbitraryProperties").map(Rule::carry).toList();
+
     static final List<Rule> QUEUE = List.of(carry("baseQueueName"), carry("baseQueueManagerName"));
 
     static final List<Rule> TOPIC = List.of(

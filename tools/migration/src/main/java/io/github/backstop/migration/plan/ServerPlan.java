@@ -2,6 +2,9 @@
 package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.ServerConfig;
+import io.github.backstop.migration.internal.Namespace;
+import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.internal.Verdict;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,7 +15,15 @@ import java.util.stream.Stream;
  */
 public record ServerPlan(ServerConfig server, List<PortPlan> ports, List<PoolPlan> pools, List<Finding> findings,
                          List<DestinationPlan> destinations, List<ApplicationPlan> applications, List<String> remarks,
-                         List<DataSourcePlan> dataSources) {
+                         List<DataSourcePlan> dataSources, Origin origin, Namespace namespace) {
+
+    /** A plan for a server of a cell, on Jakarta EE. */
+    public ServerPlan(ServerConfig server, List<PortPlan> ports, List<PoolPlan> pools, List<Finding> findings,
+                      List<DestinationPlan> destinations, List<ApplicationPlan> applications, List<String> remarks,
+                      List<DataSourcePlan> dataSources) {
+        this(server, ports, pools, findings, destinations, applications, remarks, dataSources, Origin.CELL,
+                Namespace.JAKARTA);
+    }
 
     /** A plan of ports and connection factories alone. */
     public ServerPlan(ServerConfig server, List<PortPlan> ports, List<PoolPlan> pools, List<Finding> findings) {
@@ -21,8 +32,17 @@ public record ServerPlan(ServerConfig server, List<PortPlan> ports, List<PoolPla
 
     /** The values that the user has to supply. */
     public List<Placeholder> placeholders() {
-        return Stream.concat(pools.stream().map(PoolPlan::secrets), dataSources.stream().map(DataSourcePlan::secrets))
-                .flatMap(secrets -> secrets.values().stream()).distinct().toList();
+        return Stream.concat(Stream.of(pools.stream().map(PoolPlan::secrets),
+                        destinations.stream().map(DestinationPlan::variables), dataSources.stream()
+                                .map(DataSourcePlan::secrets))
+                        .flatMap(all -> all).flatMap(secrets -> secrets.values().stream()),
+                origin.secrets().entrySet().stream().map(secret -> new Placeholder(secret.getKey(), secret.getValue())))
+                .distinct().toList();
+    }
+
+    /** Whether each application that was converted runs on each server. */
+    public List<Verdict> verdicts() {
+        return applications.stream().flatMap(application -> application.verdicts().stream()).toList();
     }
 
     /** The jars of all JDBC drivers. */

@@ -7,6 +7,7 @@ import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,8 @@ import java.util.stream.Collectors;
 final class ServerResources {
     final Findings findings = new Findings();
     final UniqueNames jndiNames = new UniqueNames();
-    final Destinations destinations = new Destinations(findings);
+    final Origin origin;
+    final Destinations destinations;
     final Factories factories;
     final DataSources dataSources;
     private final Cell cell;
@@ -26,8 +28,10 @@ final class ServerResources {
     ServerResources(Cell cell, ServerConfig server) {
         this.cell = cell;
         this.server = server;
-        Credentials credentials = new Credentials(cell.security(), server);
-        factories = new Factories(findings, jndiNames, credentials);
+        origin = cell.origin();
+        Credentials credentials = new Credentials(cell.security(), server, origin.type() != Origin.Type.CELL);
+        destinations = new Destinations(findings, credentials, origin);
+        factories = new Factories(findings, jndiNames, credentials, origin);
         dataSources = new DataSources(findings, jndiNames, credentials);
         cell.dataSources(server).forEach(resource -> jndiNames.claim(resource.jndiName()));
         Map<String, Long> ports = server.ports().stream()

@@ -2,6 +2,9 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.Archive;
+import io.github.backstop.migration.internal.ArchiveContents;
+import io.github.backstop.migration.internal.JakartaProfile;
+import io.github.backstop.migration.internal.Namespace;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -12,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.logging.Level;
@@ -24,10 +29,9 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.apache.commons.io.output.CloseShieldOutputStream;
-import org.apache.tomcat.jakartaee.EESpecProfiles;
 import org.apache.tomcat.jakartaee.Migration;
 
-/** Copies a packed application with new descriptors, and converts it to Jakarta EE with Apache Tomcat's tool. */
+/** Copies a packed application with new descriptors. For Jakarta EE, Apache Tomcat's tool then converts it. */
 final class ArchiveCopy {
     /** Held here because the log manager forgets the level of a logger that nobody refers to. */
     private static final Logger CONVERTER_LOG = Logger.getLogger(Migration.class.getPackageName());
@@ -35,11 +39,13 @@ final class ArchiveCopy {
     private ArchiveCopy() { }
 
     /** Writes the copy. The descriptors are given by module path, then by file name. */
-    static void write(Archive archive, Map<String, Map<String, String>> modules, Path target) throws IOException {
-        Map<String, String> descriptors = new TreeMap<>();
+    static void write(Archive archive, Map<String, Map<String, String>> modules, List<ArchiveContents.Repair> repairs,
+                      Namespace namespace, Path target) throws IOException {
+        Map<String, Optional<String>> descriptors = new TreeMap<>();
+        repairs.forEach(repair -> descriptors.put(repair.path(), repair.text()));
         modules.forEach((module, files) -> files.forEach((name, text) -> descriptors.put(
                 (archive.isModule() ? "" : module + "/") + (module.matches("(?i).*\\.war") ? "WEB-INF/" : "META-INF/")
-                        + name, text)));
+                        + name, Optional.of(text))));
         Path work = Files.createTempDirectory(target.getParent(), ".converting");
         try {
             Path copy = work.resolve("copy.ear");
@@ -50,8 +56,10 @@ final class ArchiveCopy {
                 patch(in, out, descriptors);
             }
             Files.delete(copy);
-            convert(patched, copy, archive);
-            Files.move(copy, target, StandardCopyOption.REPLACE_EXISTING);
+            if (namespace == Namespace.JAKARTA) {
+                convert(patched, copy, archive);
+            }
+            Files.move(namespace == Namespace.JAKARTA ? copy : patched, target, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             PathUtils.deleteDirectory(work);
         }
@@ -60,7 +68,7 @@ final class ArchiveCopy {
     private static void convert(Path source, Path target, Archive archive) throws IOException {
         CONVERTER_LOG.setLevel(Level.WARNING);
         Migration converter = new Migration();
-        converter.setEESpecProfile(EESpecProfiles.EE);
+        converter.setEESpecProfile(new JakartaProfile());
         converter.setSource(source.toFile());
         converter.setDestination(target.toFile());
         try {
@@ -70,36 +78,56 @@ final class ArchiveCopy {
         }
     }
 
-    /** A path such as {@code a.jar/META-INF/b.xml} leads into a.jar, whether that is an archive or a directory. */
-    private static void patch(InputStream in, OutputStream out, Map<String, String> files) throws IOException {
+    /**
+     * A path such as {@code a.jar/META-INF/b.xml} leads into a.jar, whether that is an archive or a directory. An entry
+     * without a text is removed. So is the signature of each archive that changes.
+     */
+    private static void patch(InputStream in, OutputStream out, Map<String, Optional<String>> files)
+            throws IOException {
         Set<String> written = new HashSet<>();
+        boolean changes = !files.isEmpty();
         try (ZipArchiveInputStream source = new ZipArchiveInputStream(CloseShieldInputStream.wrap(in));
                 ZipOutputStream target = new ZipOutputStream(CloseShieldOutputStream.wrap(out))) {
-            target.setLevel(Deflater.BEST_SPEED); // the converter compresses it again
+            target.setLevel(Deflater.BEST_SPEED);
             for (ZipEntry entry = source.getNextEntry(); entry != null; entry = source.getNextEntry()) {
-                String name = entry.getName() + (files.containsKey(entry.getName()) ? ".original" : "");
-                if (!written.add(name)) {
-                    continue; // Ant writes duplicate entries by default
+                String name = entry.getName();
+                Map<String, Optional<String>> inside = takeBelow(files, name + "/");
+                // Ant writes duplicate entries by default
+                if (!written.add(name) || (changes && name.matches("(?i)META-INF/[^/]+\\.(SF|RSA|DSA|EC)"))) {
+                    continue;
+                }
+                if (files.containsKey(name)) {
+                    Optional<String> text = files.remove(name);
+                    add(target, name, text);
+                    name += ".original";
+                    if (text.isEmpty() || !written.add(name)) {
+                        continue;
+                    }
                 }
                 ZipEntry copy = new ZipEntry(name);
                 copy.setTime(entry.getTime());
                 target.putNextEntry(copy);
-                Map<String, String> inside = takeBelow(files, name + "/");
                 if (inside.isEmpty()) {
                     source.transferTo(target);
                 } else {
                     patch(source, target, inside);
                 }
             }
-            for (Map.Entry<String, String> file : files.entrySet()) {
-                target.putNextEntry(new ZipEntry(file.getKey()));
-                target.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+            for (Map.Entry<String, Optional<String>> file : files.entrySet()) {
+                add(target, file.getKey(), file.getValue());
             }
         }
     }
 
-    private static Map<String, String> takeBelow(Map<String, String> files, String prefix) {
-        Map<String, String> below = new TreeMap<>();
+    private static void add(ZipOutputStream target, String name, Optional<String> text) throws IOException {
+        if (text.isPresent()) {
+            target.putNextEntry(new ZipEntry(name));
+            target.write(text.get().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static Map<String, Optional<String>> takeBelow(Map<String, Optional<String>> files, String prefix) {
+        Map<String, Optional<String>> below = new TreeMap<>();
         files.keySet().stream().filter(path -> path.startsWith(prefix)).toList()
                 .forEach(path -> below.put(path.substring(prefix.length()), files.remove(path)));
         return below;

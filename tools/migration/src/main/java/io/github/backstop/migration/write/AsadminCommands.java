@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The plan for Payara, to be run once the adapter is deployed as {@code backstop}. */
 public final class AsadminCommands {
@@ -18,13 +19,17 @@ public final class AsadminCommands {
     /** Words of each command, without {@code asadmin} and without a shell's quotes. */
     public static List<List<String>> of(ServerPlan plan) {
         List<List<String>> commands = new ArrayList<>();
-        plan.pools().forEach(pool -> {
+        Stream.concat(plan.pools().stream(), ServerSettings.recoveryPools(plan)).forEach(pool -> {
             commands.add(pool(pool));
             commands.add(command(List.of("create-connector-resource", "--poolname", pool.name()), pool.jndiName()));
         });
-        plan.destinations().forEach(destination -> commands.add(adminObject("jakarta.jms." + destination.type(),
-                Dialect.text(destination.properties()), destination.jndiName())));
-        plan.ports().forEach(port -> commands.add(adminObject("io.github.backstop.ra.ListenerPortSettings",
+        boolean castable = ServerSettings.castsDestinations(plan);
+        plan.destinations().forEach(destination -> commands.add(adminObject(castable
+                ? List.of("jakarta.jms.Destination", "--classname", "io.github.backstop.ra.BackstopMQ"
+                        + destination.type())
+                : List.of("jakarta.jms." + destination.type()), Dialect.PAYARA.properties(destination, castable),
+                destination.jndiName())));
+        plan.ports().forEach(port -> commands.add(adminObject(List.of("io.github.backstop.ra.ListenerPortSettings"),
                 Dialect.PAYARA.properties(port), port.jndiName())));
         plan.driverJars().forEach(jar -> commands.add(List.of("add-library", jar.path())));
         plan.dataSources().forEach(dataSource -> {
@@ -41,9 +46,10 @@ public final class AsadminCommands {
                 String.valueOf(dataSource.maximum()))), Dialect.PAYARA.properties(dataSource), dataSource.name());
     }
 
-    private static List<String> adminObject(String type, Map<String, String> properties, String jndiName) {
-        return command(List.of("create-admin-object", "--raname", ADAPTER, "--restype", type, "--property",
-                Quoting.properties(properties)), jndiName);
+    private static List<String> adminObject(List<String> type, Map<String, String> properties, String jndiName) {
+        List<String> words = new ArrayList<>(List.of("create-admin-object", "--raname", ADAPTER, "--restype"));
+        words.addAll(type);
+        return withProperties(words, properties, jndiName);
     }
 
     private static List<String> command(List<String> options, String operand) {
@@ -75,11 +81,23 @@ public final class AsadminCommands {
         return command(words, operand);
     }
 
+    /** Payara shows an adapter's classes only to applications that have a reference to it, or that require it. */
+    private static Stream<List<String>> visibleClasses(ServerPlan plan) {
+        return plan.applications().stream().filter(application -> application.contents().needsMqClient())
+                .map(application -> Dialect.text(application.fileName()).replaceFirst("\\.\\w+$", "")
+                .replace(".", "\\."))
+                .map(name -> List.of("set", "configs.config.server-config.connector-service.property."
+                        + "required-rars-for-" + name + "=" + ADAPTER));
+    }
+
     /** For a POSIX shell; ends at the first command that fails. */
     static String script(ServerPlan plan) {
         return "#!/bin/sh\n# Listener ports of " + Quoting.line(plan.server().path())
                 + ". Before: asadmin deploy --name backstop backstop.rar\nset -e\n"
-                + of(plan).stream().map(words -> words.stream().map(Quoting::shell)
+                + "asadmin set configs.config.server-config.transaction-service.automatic-recovery=true\n"
+                + "asadmin create-system-properties " + ServerSettings.READINESS_PROPERTY + "="
+                + ServerSettings.READINESS + "\n"
+                + Stream.concat(visibleClasses(plan), of(plan).stream()).map(words -> words.stream().map(Quoting::shell)
                 .collect(Collectors.joining(" ", "asadmin ", "\n"))).collect(Collectors.joining());
     }
 }

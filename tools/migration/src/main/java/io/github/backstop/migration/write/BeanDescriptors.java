@@ -2,7 +2,12 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
+import io.github.backstop.migration.internal.Components;
+import io.github.backstop.migration.internal.JndiNames;
+import io.github.backstop.migration.internal.Namespace;
+import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
 import io.github.backstop.migration.plan.PortPlan;
@@ -11,13 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The ports and references of one module, as Payara's and WildFly's own descriptors say them. */
 final class BeanDescriptors {
     private static final class Bean {
         private final List<BoundReference> references = new ArrayList<>();
+        private final List<String> aliases = new ArrayList<>();
         private String type = "message-driven";
         private PortPlan port;
         private BeanBinding binding;
@@ -25,6 +33,26 @@ final class BeanDescriptors {
 
     private final Map<String, Bean> beans = new TreeMap<>();
     private final List<BoundReference> webReferences = new ArrayList<>();
+    private final Namespace namespace;
+    private final List<String> webAliases = new ArrayList<>();
+
+    BeanDescriptors(Namespace namespace) {
+        this.namespace = namespace;
+    }
+
+    /** WildFly resolves a relative {@code lookup} under java:comp/env, so each gets a reference of that name. */
+    void addAliases(ModuleConfig module) {
+        Components components = module.components();
+        if (module.isWeb()) {
+            webAliases.addAll(components.injected());
+        } else if (!components.injected().isEmpty()) {
+            components.beans().forEach((name, type) -> {
+                Bean bean = beans.computeIfAbsent(name, key -> new Bean());
+                bean.type = type;
+                bean.aliases.addAll(components.injected());
+            });
+        }
+    }
 
     void add(PortPlan port, BeanBinding binding) {
         Bean bean = beans.computeIfAbsent(binding.bean(), name -> new Bean());
@@ -61,13 +89,28 @@ final class BeanDescriptors {
             files.put("glassfish-ejb-jar.xml", payara());
             files.put("jboss-ejb3.xml", wildFly());
         }
-        if (!webReferences.isEmpty()) {
+        if (!webReferences.isEmpty() || !webAliases.isEmpty()) {
             files.put("glassfish-web.xml",
                     references(new XmlWriter().open("glassfish-web-app"), webReferences, Dialect.PAYARA).finish());
             files.put("jboss-web.xml",
-                    references(new XmlWriter().open("jboss-web"), webReferences, Dialect.WILDFLY).finish());
+                    references(new XmlWriter().open("jboss-web"), withAliases(webReferences, webAliases),
+                            Dialect.WILDFLY).finish());
         }
+        files.keySet().removeIf(name -> name.startsWith("glassfish") && !namespace.servers()
+                .contains(TargetServer.PAYARA));
         return files;
+    }
+
+    private List<BoundReference> withAliases(List<BoundReference> references, List<String> aliases) {
+        Set<String> taken = Stream.concat(references.stream(), webAliases.isEmpty() ? Stream.empty() : beans.values()
+                .stream()
+                .flatMap(bean -> bean.references.stream()))
+                .map(bound -> JndiNames.inEnvironment(bound.reference().name()))
+                .collect(Collectors.toSet());
+        return Stream.concat(references.stream(), aliases.stream().filter(name -> !taken.contains(name))
+                .map(name -> new BoundReference(new Reference("", "", Reference.Type.RESOURCE_ENV, name, false, name,
+                        "",
+                        null), name, ApplicationPlan.Target.OTHER))).toList();
     }
 
     private String payara() {
@@ -76,7 +119,7 @@ final class BeanDescriptors {
             references(xml.open("ejb").text("ejb-name", Dialect.text(name)), bean.references, Dialect.PAYARA);
             if (bean.port != null) {
                 xml.open("mdb-resource-adapter").text("resource-adapter-mid", "backstop");
-                activation(xml, Dialect.PAYARA.activation(bean.port, bean.binding));
+                activation(xml, Dialect.PAYARA.activation(bean.port, bean.binding, namespace));
                 xml.close();
             }
             xml.close();
@@ -85,7 +128,10 @@ final class BeanDescriptors {
     }
 
     private String wildFly() {
-        XmlWriter xml = new XmlWriter().open("""
+        XmlWriter xml = new XmlWriter().open(namespace == Namespace.JAVAX ? """
+                jboss:ejb-jar xmlns:jboss="http://www.jboss.com/xml/ns/javaee" xmlns="http://java.sun.com/xml/ns/javaee"
+                               xmlns:r="urn:resource-adapter-binding" version="3.1" impl-version="2.0"\
+                """ : """
                 jboss:ejb-jar xmlns:jboss="urn:jboss:jakarta:2.0" xmlns="https://jakarta.ee/xml/ns/jakartaee"
                                xmlns:r="urn:resource-adapter-binding:2.0" version="4.0" impl-version="2.0"\
                 """).open("enterprise-beans");
@@ -95,9 +141,9 @@ final class BeanDescriptors {
             }
             xml.open(bean.type).text("ejb-name", Dialect.text(name));
             if (bean.port != null) {
-                activation(xml, Dialect.WILDFLY.activation(bean.port, bean.binding));
+                activation(xml, Dialect.WILDFLY.activation(bean.port, bean.binding, namespace));
             }
-            references(xml, bean.references, Dialect.WILDFLY).close();
+            references(xml, withAliases(bean.references, bean.aliases), Dialect.WILDFLY).close();
         });
         xml.close().open("assembly-descriptor");
         listeners().forEach(bean -> xml.open("r:resource-adapter-binding")

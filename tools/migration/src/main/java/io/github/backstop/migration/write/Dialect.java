@@ -2,12 +2,15 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.plan.DataSourcePlan;
+import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** How each server spells literal text, environment variables and global JNDI names. */
 enum Dialect {
@@ -34,7 +37,8 @@ enum Dialect {
     }
 
     String jndi(String name) {
-        return this == WILDFLY && !name.startsWith("java:") ? "java:/" + name : name;
+        return this == WILDFLY && !name.startsWith("java:") ? (name.startsWith("jboss/") ? "java:" : "java:/") + name
+                : name;
     }
 
     Map<String, String> properties(PoolPlan pool) {
@@ -43,6 +47,18 @@ enum Dialect {
 
     Map<String, String> properties(DataSourcePlan dataSource) {
         return properties(dataSource.properties(), dataSource.secrets());
+    }
+
+    /** A destination that can be cast to IBM's classes takes all but its names in one property. */
+    Map<String, String> properties(DestinationPlan destination, boolean castable) {
+        Map<String, String> all = properties(destination.properties(), destination.variables());
+        String options = all.keySet().stream().filter(name -> castable && !name.startsWith("base")).toList().stream()
+                .map(name -> name + "=" + all.remove(name).replaceAll("[;\\\\]", "\\\\$0"))
+                .collect(Collectors.joining("; "));
+        if (!options.isEmpty()) {
+            all.put("options", options);
+        }
+        return all;
     }
 
     private Map<String, String> properties(Map<String, String> known, Map<String, Placeholder> secrets) {
@@ -56,7 +72,7 @@ enum Dialect {
     }
 
     /** Overrides what the bean says about its destination: in WebSphere the port or the binding decides. */
-    Map<String, String> activation(PortPlan port, BeanBinding bean) {
+    Map<String, String> activation(PortPlan port, BeanBinding bean, Namespace namespace) {
         Map<String, String> activation = port.binding(this::jndi);
         String property = activation.containsKey("topicName") ? "topicName" : "queueName";
         if (bean.properties().containsKey("destinationType")) {
@@ -72,6 +88,7 @@ enum Dialect {
                 activation.remove(property); // the binding file overrides the bean here
             }
         }
+        activation.computeIfPresent("destinationType", (name, type) -> type.replace("jakarta.", namespace + "."));
         return text(activation);
     }
 }

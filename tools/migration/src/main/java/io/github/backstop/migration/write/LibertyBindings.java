@@ -1,29 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import static io.github.backstop.migration.internal.XmlDocuments.children;
+
 import io.github.backstop.migration.cell.Descriptor;
 import io.github.backstop.migration.cell.ModuleConfig;
+import io.github.backstop.migration.cell.Reference;
+import io.github.backstop.migration.internal.JndiNames;
+import io.github.backstop.migration.internal.XmlDocuments;
 import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
 import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import javax.xml.transform.OutputKeys;
-import javax.xml.transform.Transformer;
-import javax.xml.transform.TransformerException;
-import javax.xml.transform.TransformerFactory;
-import javax.xml.transform.dom.DOMSource;
-import javax.xml.transform.stream.StreamResult;
 import org.w3c.dom.Element;
-import org.w3c.dom.Node;
-import org.xml.sax.SAXException;
 
 /**
  * Edits WebSphere's binding files, which Liberty reads too. A listener port becomes an activation specification, and
@@ -31,6 +26,7 @@ import org.xml.sax.SAXException;
  */
 final class LibertyBindings {
     private final ModuleConfig module;
+    private final List<BoundReference> references;
     private final BeanDescriptors beans;
     private final Map<String, String> specifications = new HashMap<>();
     private final Map<List<String>, String> factories = new HashMap<>();
@@ -38,6 +34,7 @@ final class LibertyBindings {
     LibertyBindings(ModulePlan plan, BeanDescriptors beans) {
         this.beans = beans;
         module = plan.module();
+        references = plan.references();
         beans.listeners().forEach(bean -> specifications.put(bean.bean(), LibertyServer.specificationId(bean)));
         plan.references().stream().filter(bound -> bound.target() == ApplicationPlan.Target.FACTORY).forEach(bound ->
                 factories.put(List.of(bound.reference().jndiName(), bound.reference().alias()), bound.jndiName()));
@@ -47,26 +44,56 @@ final class LibertyBindings {
     Map<String, String> files() throws IOException {
         Map<String, String> files = new TreeMap<>();
         for (Map.Entry<String, Descriptor> file : module.bindings().entrySet()) {
-            files.put(file.getKey(), rewrite(file.getValue()));
+            try {
+                files.put(file.getKey(), rewrite(XmlDocuments.parse(file.getValue().open())));
+            } catch (IOException e) {
+                throw new IOException(file.getValue().source() + ": " + e.getMessage(), e);
+            }
+        }
+        boolean ofBeans = !specifications.isEmpty() || references.stream()
+                .anyMatch(one -> !one.reference().bean().isEmpty());
+        boolean ofWeb = references.stream().anyMatch(one -> one.reference().bean().isEmpty());
+        for (String root : List.of("ejb-jar-bnd", "web-bnd")) {
+            if ((root.equals("web-bnd") ? ofWeb : ofBeans) && module.components().annotated()
+                    && files.keySet().stream().noneMatch(name -> name.contains(root))) {
+                files.put("ibm-" + root + ".xml", rewrite(XmlDocuments.parse(new ByteArrayInputStream(("<" + root
+                        + " xmlns='http://websphere.ibm.com/xml/ns/javaee' version='1.0'/>")
+                                .getBytes(StandardCharsets.UTF_8)))));
+            }
         }
         return files;
     }
 
-    private String rewrite(Descriptor file) throws IOException {
-        try {
-            DocumentBuilderFactory parsers = DocumentBuilderFactory.newDefaultNSInstance();
-            parsers.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-            parsers.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
-            Element root = parsers.newDocumentBuilder().parse(file.open()).getDocumentElement();
-            edit(root);
-            Transformer serializer = TransformerFactory.newDefaultInstance().newTransformer();
-            serializer.setOutputProperty(OutputKeys.OMIT_XML_DECLARATION, "yes");
-            StringWriter text = new StringWriter();
-            serializer.transform(new DOMSource(root), new StreamResult(text));
-            return text + "\n";
-        } catch (ParserConfigurationException | SAXException | TransformerException e) {
-            throw new IOException(file.source() + ": " + e.getMessage(), e);
+    private String rewrite(Element root) throws IOException {
+        if (root.getLocalName().equals("ejb-jar-bnd")) {
+            specifications.keySet().stream().sorted().forEach(bean -> named(root, "message-driven", bean));
         }
+        references.stream().filter(bound -> root.getLocalName().equals(bound.reference().bean().isEmpty() ? "web-bnd"
+                : "ejb-jar-bnd")).forEach(bound -> complete(root, bound));
+        edit(root);
+        return XmlDocuments.text(root);
+    }
+
+    /** Binds a reference that only an annotation or a descriptor had named. */
+    private static void complete(Element root, BoundReference bound) {
+        Reference reference = bound.reference();
+        Element owner = reference.bean().isEmpty() ? root : named(root, reference.beanType(), reference.bean());
+        if (children(owner, ".*-ref").stream().noneMatch(one -> isNamed(one, reference.name()))) {
+            named(owner, reference.type().element(), reference.name())
+                    .setAttribute("binding-name", Dialect.text(bound.jndiName()));
+        }
+    }
+
+    private static Element named(Element parent, String type, String name) {
+        return children(parent, type).stream().filter(one -> isNamed(one, name)).findFirst().orElseGet(() -> {
+            Element added = XmlDocuments.append(parent, type);
+            added.setAttribute("name", name);
+            return added;
+        });
+    }
+
+    private static boolean isNamed(Element element, String name) {
+        return JndiNames.inEnvironment(element.getAttribute("name").strip()).equals(JndiNames.inEnvironment(name));
     }
 
     private void edit(Element element) {
@@ -121,15 +148,5 @@ final class LibertyBindings {
                 reference.removeChild(alias);
             }
         }
-    }
-
-    private static List<Element> children(Element parent, String names) {
-        List<Element> children = new ArrayList<>();
-        for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
-            if (node instanceof Element child && child.getLocalName().matches(names)) {
-                children.add(child);
-            }
-        }
-        return children;
     }
 }

@@ -4,6 +4,8 @@ package io.github.backstop.migration.write;
 import static io.github.backstop.migration.write.Dialect.LIBERTY;
 
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.internal.LibertyFeatures;
+import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.DestinationPlan;
@@ -29,12 +31,18 @@ final class LibertyServer {
     }
 
     static String specificationId(BeanBinding bean) {
-        return Dialect.text(withoutSuffix(bean.application()) + "/" + withoutSuffix(bean.module()) + "/" + bean.bean());
+        if (bean.application().isEmpty()) {
+            return Dialect.text(bean.activationSpec()); // the application was not given, and keeps its bindings
+        }
+        return Dialect.text((bean.application().equals(bean.module()) ? "" : withoutSuffix(bean.application()) + "/")
+                + withoutSuffix(bean.module()) + "/" + bean.bean());
     }
 
     private String write(ServerPlan plan) {
         features(plan);
-        xml.empty("resourceAdapter", sorted(Map.of("id", "backstop", "location", "${server.config.dir}/backstop.rar")));
+        xml.empty("resourceAdapter", sorted(Map.of("id", "backstop", "location",
+                "${server.config.dir}/" + plan.namespace().adapter())));
+        ServerSettings.coreThreads(plan).ifPresent(threads -> xml.empty("executor", Map.of("coreThreads", threads)));
         for (PoolPlan pool : plan.pools()) {
             xml.empty("connectionManager", pool.maximum().isEmpty() ? Map.of("id", pool.name())
                     : sorted(Map.of("id", pool.name(), "maxPoolSize", pool.maximum())));
@@ -42,20 +50,34 @@ final class LibertyServer {
                     "connectionManagerRef", pool.name()), LIBERTY.properties(pool));
         }
         for (DestinationPlan destination : plan.destinations()) {
-            element("jms" + destination.type(), destination.jndiName(), Map.of("jndiName", destination.jndiName()),
-                    Dialect.text(destination.properties()));
+            boolean castable = ServerSettings.castsDestinations(plan);
+            xml.open(castable ? "jmsDestination" : "jms" + destination.type(),
+                    Dialect.text(sorted(Map.of("id", destination.jndiName(), "jndiName", destination.jndiName()))))
+                    .empty("properties.backstop" + (castable ? ".BackstopMQ" + destination.type() : ""),
+                            LIBERTY.properties(destination, castable)).close();
         }
         for (PortPlan port : plan.ports()) {
             element("adminObject", port.jndiName(), Map.of("jndiName", port.jndiName()), LIBERTY.properties(port));
             for (BeanBinding bean : port.beans()) {
-                element("jmsActivationSpec", specificationId(bean), Map.of(), LIBERTY.activation(port, bean));
+                element("jmsActivationSpec", specificationId(bean), Map.of(),
+                        LIBERTY.activation(port, bean, plan.namespace()));
             }
         }
         plan.dataSources().forEach(this::dataSource);
-        plan.applications().stream().filter(application -> application.archive().isPresent())
-                .map(ApplicationPlan::fileName).forEach(file -> xml.empty(file.endsWith(".jar") ? "ejbApplication"
-                        : "application", Map.of("location", Dialect.text(file))));
+        LibertyApplications.elements(plan).forEach(this::kept);
         return xml.finish();
+    }
+
+    private void kept(Origin.ConfigElement element) {
+        if (!element.children().isEmpty()) {
+            xml.open(element.name(), element.attributes());
+            element.children().forEach(this::kept);
+            xml.close();
+        } else if (element.text().isEmpty()) {
+            xml.empty(element.name(), element.attributes());
+        } else {
+            xml.text(element.name(), element.attributes(), element.text());
+        }
     }
 
     private void dataSource(DataSourcePlan dataSource) {
@@ -69,15 +91,13 @@ final class LibertyServer {
 
     private void features(ServerPlan plan) {
         xml.open("featureManager");
-        List.of("mdb-4.0", "connectors-2.1", "messaging-3.1", "jndi-1.0", "enterpriseBeansLite-4.0")
-                .forEach(feature -> xml.text("feature", feature));
-        if (plan.applications().stream().filter(application -> application.archive().isPresent())
-                .flatMap(application -> application.modules().stream()).anyMatch(one -> one.module().isWeb())) {
-            xml.text("feature", "servlet-6.0");
-        }
-        if (!plan.dataSources().isEmpty()) {
-            xml.text("feature", "jdbc-4.3");
-        }
+        List<ApplicationPlan> converted = plan.applications().stream().filter(one -> one.archive().isPresent())
+                .toList();
+        LibertyFeatures.choose(plan.namespace(), plan.origin().features(),
+                converted.stream().map(application -> application.contents().apis()).toList(),
+                converted.stream().flatMap(application -> application.modules().stream())
+                        .anyMatch(one -> one.module().isWeb()),
+                !plan.dataSources().isEmpty()).forEach(feature -> xml.text("feature", feature));
         xml.close();
     }
 

@@ -2,6 +2,9 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.Archive;
+import io.github.backstop.migration.internal.ArchiveContents;
+import io.github.backstop.migration.internal.Namespace;
+import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.ServerPlan;
@@ -21,7 +24,8 @@ import java.util.function.Consumer;
 
 /** The files of each server's plan, below a directory of its own: {@code node1.server1/payara.sh}. */
 public final class Output {
-    private record Conversion(Archive archive, Map<String, Map<String, String>> descriptors) { }
+    private record Conversion(Archive archive, Map<String, Map<String, String>> descriptors,
+                              List<ArchiveContents.Repair> repairs, Namespace namespace) { }
 
     private final Path directory;
     private final Consumer<Path> converting;
@@ -41,8 +45,14 @@ public final class Output {
 
     /** @return where the files are */
     public Path write(ServerPlan plan) throws IOException {
-        Path server = directory.resolve(plan.server().node() + "." + plan.server().name());
-        file(server.resolve("payara.sh"), AsadminCommands.script(plan));
+        Path server = directory.resolve(plan.server().path().replace('/', '.'));
+        if (plan.namespace().servers().contains(TargetServer.PAYARA)) {
+            file(server.resolve("payara.sh"), AsadminCommands.script(plan));
+        } else {
+            Files.deleteIfExists(server.resolve("payara.sh")); // an earlier run's would not fit the applications
+        }
+        file(server.resolve("liberty-jvm.options"),
+                "-D" + ServerSettings.READINESS_PROPERTY + "=" + ServerSettings.READINESS + "\n");
         file(server.resolve("wildfly.cli"), WildFlyCommands.script(plan));
         file(server.resolve("liberty-server.xml"), LibertyServer.xml(plan));
         file(server.resolve("report.txt"), Report.text(plan));
@@ -55,22 +65,24 @@ public final class Output {
         }
         Map<String, Map<String, BeanDescriptors>> beans = new TreeMap<>();
         plan.applications().forEach(application -> beans.put(application.name(), new TreeMap<>()));
-        plan.ports().forEach(port -> port.beans().forEach(bean -> beans
-                .computeIfAbsent(bean.application(), name -> new TreeMap<>())
-                .computeIfAbsent(bean.module(), name -> new BeanDescriptors()).add(port, bean)));
+        plan.ports().forEach(port -> port.beans().stream().filter(bean -> !bean.application().isEmpty())
+                .forEach(bean -> beans.computeIfAbsent(bean.application(), name -> new TreeMap<>())
+                .computeIfAbsent(bean.module(), name -> new BeanDescriptors(plan.namespace())).add(port, bean)));
         for (var entry : beans.entrySet()) {
             application(server, plan.applications().stream().filter(one -> one.name().equals(entry.getKey())).findAny()
-                    .orElse(new ApplicationPlan(entry.getKey(), Optional.empty(), List.of())), entry.getValue());
+                    .orElse(new ApplicationPlan(entry.getKey(), Optional.empty(), List.of())), entry.getValue(),
+                    plan.namespace());
         }
         return server;
     }
 
-    private void application(Path server, ApplicationPlan application, Map<String, BeanDescriptors> beans)
-            throws IOException {
+    private void application(Path server, ApplicationPlan application, Map<String, BeanDescriptors> beans,
+                             Namespace namespace) throws IOException {
         Map<String, Map<String, String>> modules = new TreeMap<>();
         for (ApplicationPlan.ModulePlan module : application.modules()) {
-            BeanDescriptors own = beans.computeIfAbsent(module.module().path(), path -> new BeanDescriptors());
+            BeanDescriptors own = beans.computeIfAbsent(module.module().path(), path -> new BeanDescriptors(namespace));
             module.references().forEach(own::add);
+            own.addAliases(module.module());
             modules.put(module.module().path(), new LibertyBindings(module, own).files());
         }
         beans.forEach((path, own) -> modules.computeIfAbsent(path, key -> new TreeMap<>()).putAll(own.files()));
@@ -81,7 +93,8 @@ public final class Output {
             }
         }
         if (application.archive().isPresent()) {
-            archive(new Conversion(application.archive().get(), modules),
+            archive(new Conversion(application.archive().get(), modules,
+                    application.contents().repairs(namespace), namespace),
                     server.resolve("apps").resolve(application.fileName()));
         }
     }
@@ -98,7 +111,8 @@ public final class Output {
             Files.copy(same.get(), target, StandardCopyOption.REPLACE_EXISTING);
         } else {
             converting.accept(target);
-            ArchiveCopy.write(conversion.archive(), conversion.descriptors(), target);
+            ArchiveCopy.write(conversion.archive(), conversion.descriptors(), conversion.repairs(),
+                    conversion.namespace(), target);
             converted.put(target, conversion);
         }
     }

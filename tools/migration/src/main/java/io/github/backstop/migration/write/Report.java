@@ -3,7 +3,9 @@ package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.ServerPlan;
+import io.github.backstop.migration.write.internal.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,12 +21,14 @@ final class Report {
                 + Counts.of(plan.pools().size(), "connection factory", "connection factories") + ", "
                 + Counts.of(plan.findings().size(), "finding", "findings"));
         plan.findings().forEach(finding -> lines.add(finding.line()));
+        lines.addAll(Advice.lines(plan));
         lines.addAll(List.of("", "Carried over"));
         plan.ports().forEach(port -> lines.add("port " + port.name() + ": " + port.administered(name -> name) + " "
                 + port.activation() + " beans " + port.beans().stream().map(BeanBinding::bean).toList()));
         plan.pools().forEach(pool -> lines.add(pool.type() + " " + pool.jndiName() + ": " + pool.properties()
                 + (pool.secrets().isEmpty() ? "" : ", and from secrets.env " + pool.secrets().keySet())));
-        plan.destinations().forEach(one -> lines.add(one.type() + " " + one.jndiName() + ": " + one.properties()));
+        plan.destinations().forEach(one -> lines.add(one.type() + " " + one.jndiName() + ": " + one.properties()
+                + (one.variables().isEmpty() ? "" : ", and from secrets.env " + one.variables().keySet())));
         plan.dataSources().forEach(one -> lines.add("DataSource " + one.jndiName() + ": " + one.className() + " "
                 + one.properties()));
         for (ApplicationPlan application : plan.applications()) {
@@ -47,8 +51,16 @@ final class Report {
         Set<String> present = existing.lines().map(line -> line.replaceFirst("^export ", "").split("=", 2)[0].strip())
                 .collect(Collectors.toSet());
         return plan.placeholders().stream().filter(secret -> !present.contains(secret.variable()))
-                .map(secret -> "\n# " + Quoting.line(secret.description()) + "\n" + secret.variable() + "=\n")
+                .map(Report::entry)
                 .collect(Collectors.joining("", existing.isEmpty()
                         ? "# Fill these in and put them into the new server's environment.\n" : "", ""));
+    }
+
+    /** A shell needs some values quoted and Liberty takes quotes literally, so only a plain default is filled in. */
+    private static String entry(Placeholder secret) {
+        String value = secret.defaultValue();
+        boolean plain = value.matches("[\\w./:,-]*");
+        return "\n# " + Quoting.line(secret.description() + (plain ? "" : "; its default was " + value)) + "\n"
+                + secret.variable() + "=" + (plain ? value : "") + "\n";
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
@@ -24,15 +25,21 @@ final class WildFlyCommands {
 
     private String write(ServerPlan plan) {
         script.append("# Listener ports of ").append(Quoting.line(plan.server().path()))
-                .append(". Before: deploy backstop.rar\nbatch\n");
+                .append(". Before: deploy ").append(plan.namespace().adapter())
+                .append(plan.namespace() == Namespace.JAVAX ? " --name=backstop.rar --runtime-name=backstop.rar" : "")
+                .append("\n# Start each server that shares a queue manager with its own -Djboss.tx.node.id=<name>.\n");
+        String readiness = "/system-property=" + ServerSettings.READINESS_PROPERTY;
+        script.append("if (outcome != success) of " + readiness + ":read-resource\n" + readiness + ":add(value="
+                + ServerSettings.READINESS + ")\nend-if\nbatch\n");
         line(":add(archive=backstop.rar, transaction-support=XATransaction)");
         plan.pools().forEach(this::pool);
         for (PortPlan port : plan.ports()) {
             adminObject(port.name(), "ListenerPortSettings", port.jndiName(), Dialect.WILDFLY.properties(port));
         }
         for (DestinationPlan destination : plan.destinations()) {
-            adminObject(destination.jndiName(), "Backstop" + destination.type(), destination.jndiName(),
-                    Dialect.text(destination.properties()));
+            boolean castable = ServerSettings.castsDestinations(plan);
+            adminObject(destination.jndiName(), (castable ? "BackstopMQ" : "Backstop") + destination.type(),
+                    destination.jndiName(), Dialect.WILDFLY.properties(destination, castable));
         }
         script.append("run-batch\n");
         line(":activate");
@@ -44,11 +51,12 @@ final class WildFlyCommands {
         Map<String, String> properties = Dialect.WILDFLY.properties(pool);
         String at = "/connection-definitions=" + Quoting.cli(pool.name());
         // WildFly recovers no transactions of a pool that has no recovery user
-        String recovery = properties.containsKey("userName") && properties.containsKey("password")
-                ? ", recovery-username=" + Quoting.cli(properties.get("userName")) + ", recovery-password="
-                        + Quoting.cli(properties.get("password")) : "";
-        if (recovery.isEmpty() && pool.xa()) {
-            script.append("# For XA recovery, add recovery-username and recovery-password to the next line.\n");
+        String recovery = ", recovery-username="
+                + Quoting.cli(properties.getOrDefault("userName", "${env.MQ_RECOVERY_USER:backstop}"))
+                + ", recovery-password="
+                + Quoting.cli(properties.getOrDefault("password", "${env.MQ_RECOVERY_PASSWORD:none}"));
+        if (!properties.containsKey("password")) {
+            script.append("# If the queue manager checks passwords, set MQ_RECOVERY_USER and MQ_RECOVERY_PASSWORD.\n");
         }
         line(at + ":add(class-name=io.github.backstop.ra.outbound.BackstopManaged" + pool.type() + ", jndi-name="
                 + jndi(pool.jndiName()) + ", enabled=true"

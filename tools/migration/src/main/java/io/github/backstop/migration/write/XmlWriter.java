@@ -27,7 +27,11 @@ final class XmlWriter {
     }
 
     XmlWriter text(String name, String text) {
-        return line("<" + name + ">" + Quoting.xml(text) + "</" + name + ">");
+        return text(name, Map.of(), text);
+    }
+
+    XmlWriter text(String name, Map<String, String> attributes, String text) {
+        return line(start(name, attributes) + ">" + Quoting.xml(text) + "</" + name + ">");
     }
 
     XmlWriter close() {

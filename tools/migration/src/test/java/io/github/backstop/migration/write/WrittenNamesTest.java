@@ -30,7 +30,7 @@ class WrittenNamesTest {
                 assertThat(AdapterProperties.ACTIVATION_SPEC.find("listenerPortJndi")).isPresent();
             }
             for (PoolPlan pool : plan.pools()) {
-                accept(AdapterProperties.CONNECTION, pool.properties());
+                accept(AdapterProperties.CONNECTION.and(AdapterProperties.FACTORY_ONLY), pool.properties());
             }
         });
     }

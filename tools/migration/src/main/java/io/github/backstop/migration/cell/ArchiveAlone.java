@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.cell;
+
+import io.github.backstop.migration.internal.EnvironmentVariable;
+import io.github.backstop.migration.internal.JndiNames;
+import io.github.backstop.migration.internal.Namespace;
+import io.github.backstop.migration.internal.Origin;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Derives the resources that an application needs from its bindings and its code. What only the cell knows, such as
+ * addresses and queue names, becomes environment variables.
+ */
+final class ArchiveAlone {
+    private static final Map<String, String> CONNECTION = new TreeMap<>(Map.of("transportType", "CLIENT",
+            "hostName", "${MQ_HOST}", "port", "${MQ_PORT:1414}", "channel", "${MQ_CHANNEL}",
+            "queueManager", "${MQ_QUEUE_MANAGER}", "userName", "${MQ_USER}", "password", "${MQ_PASSWORD}"));
+
+    private final ServerInput server;
+    private final Set<String> variables = new HashSet<>();
+
+    ArchiveAlone(Path file) {
+        server = new ServerInput(file);
+    }
+
+    Cell read(List<Application> applications) {
+        List<Application> bound = ServerInput.rebind(applications, this::bind);
+        bound.stream().flatMap(application -> application.modules().stream())
+                .forEach(module -> module.components().types().forEach(this::resource));
+        if (!server.resources.isEmpty()) {
+            server.note(server.source, "was given without its cell, so its resources are derived from its bindings and "
+                    + "code, and its ports have WebSphere's defaults: they stop at the first failure. Fill in "
+                    + "secrets.env, and set retries, sessions and TLS as the cell had them");
+        }
+        return server.cell(bound, new Origin(Origin.Type.ARCHIVE, Namespace.JAKARTA, server.notes, Set.of()));
+    }
+
+    private void resource(String jndiName, String javaType) {
+        String type = javaType.replaceFirst(".*\\.jms\\.(MQ|Jms)?(XA)?", "");
+        if (server.resources.containsKey(jndiName)) {
+            return;
+        } else if (type.matches("(Queue|Topic)?ConnectionFactory")) {
+            server.add("MQ" + type, jndiName, CONNECTION, server.source);
+        } else if (type.matches("Queue|Topic|Destination")) {
+            boolean topic = type.equals("Topic");
+            String variable = EnvironmentVariable.nameFor((topic ? "MQ_TOPIC_" : "MQ_QUEUE_")
+                    + jndiName.replaceFirst("^jms/", ""));
+            while (!variables.add(variable)) {
+                variable += "_" + variables.size();
+            }
+            server.add(topic ? ServerInput.TOPIC : ServerInput.QUEUE, jndiName,
+                    Map.of(topic ? "baseTopicName" : "baseQueueName", "${" + variable + "}"), server.source);
+        }
+    }
+
+    private BeanBinding bind(BeanBinding bean) {
+        if (bean.bean().isEmpty()) {
+            return bean;
+        }
+        Map<String, String> properties = bean.properties();
+        String named = properties.getOrDefault("destination", "");
+        boolean jndi = named.contains("/") || "true".equalsIgnoreCase(properties.get("useJNDI"));
+        String destination =
+                JndiNames.plain(Stream.of(bean.destination(), properties.getOrDefault("destinationLookup", ""),
+                jndi ? named : "").filter(name -> !name.isEmpty()).findFirst().orElse(""));
+        if (destination.isEmpty() && (named.isEmpty() || !bean.port().isEmpty())) {
+            destination = "jms/" + (bean.port().isEmpty() ? bean.bean() : bean.port());
+        }
+        if (!destination.isEmpty()) {
+            resource(destination, properties.getOrDefault("destinationType", "").endsWith("Topic") ? "Topic" : "Queue");
+        }
+        if (!bean.port().isEmpty()) {
+            port(bean.port(), destination);
+            return bean;
+        }
+        String specification = bean.activationSpec().isEmpty() ? "eis/" + bean.bean() : bean.activationSpec();
+        if (!server.resources.containsKey(specification)) {
+            Map<String, String> values = new LinkedHashMap<>(CONNECTION);
+            values.put("name", specification.replaceFirst(".*/", ""));
+            server.add(ServerInput.SPECIFICATION, specification, values, server.source);
+        }
+        if (properties.containsKey("connectionFactoryLookup")) {
+            resource(properties.get("connectionFactoryLookup"), "ConnectionFactory");
+        }
+        return bean.boundTo(specification, destination, properties);
+    }
+
+    private void port(String name, String destination) {
+        if (server.ports.stream().noneMatch(port -> port.name().equals(name))) {
+            String factory = "jms/" + name + "_factory";
+            resource(factory, "ConnectionFactory");
+            server.ports.add(new ListenerPortConfig(name, "", factory, destination, "1", "0", "1", true,
+                    server.source));
+        }
+    }
+}

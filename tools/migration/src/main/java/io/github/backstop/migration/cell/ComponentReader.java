@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.cell;
+
+import io.github.backstop.migration.internal.Change;
+import io.github.backstop.migration.internal.ClassFile.Declarations;
+import io.github.backstop.migration.internal.ClassFile.Injection;
+import io.github.backstop.migration.internal.Components;
+import io.github.backstop.migration.internal.JndiNames;
+import io.github.backstop.migration.internal.TargetServer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Adds what annotations and code need to the references that a module's bindings name. */
+final class ComponentReader {
+    private final ReferenceReader references;
+    private final boolean web;
+    private final boolean annotated;
+    private final Map<String, String> beans = new TreeMap<>();
+    private final Map<String, List<String>> beansByClass = new HashMap<>();
+    private final Set<String> lookups = new TreeSet<>();
+    private final Set<String> injected = new TreeSet<>();
+    private final List<Change> changes = new ArrayList<>();
+
+    /** @param annotated whether the server reads the module's annotations */
+    ComponentReader(ReferenceReader references, boolean web, boolean annotated) {
+        this.references = references;
+        this.web = web;
+        this.annotated = annotated;
+    }
+
+    void bean(String name, String type, String className) {
+        if (beans.putIfAbsent(name, type) == null || !className.isEmpty()) {
+            beansByClass.computeIfAbsent(className, key -> new ArrayList<>()).add(name);
+        }
+    }
+
+    Components read(ModuleFiles files, boolean modern) {
+        Map<String, String> superclasses = new HashMap<>();
+        files.classes.forEach(type -> superclasses.put(type.name(), type.superclass()));
+        Map<String, Set<String>> users = new HashMap<>();
+        beansByClass.forEach((className, names) -> Stream.iterate(className, Objects::nonNull, superclasses::get)
+                .limit(superclasses.size() + 1L)
+                .forEach(name -> users.computeIfAbsent(name, key -> new TreeSet<>()).addAll(names)));
+        for (Declarations type : files.classes) {
+            Set<String> owners = users.getOrDefault(type.name(), web ? Set.of("") : Set.of());
+            read(type, owners);
+            if (type.constructorUsesEnvironment()
+                    && owners.stream().anyMatch(bean -> "message-driven".equals(beans.get(bean)))) {
+                changes.add(new Change(Set.of(TargetServer.WILDFLY), type.file(), "looks up java:comp/env in its "
+                        + "constructor, which WildFly also calls without that context; move the lookup to ejbCreate "
+                        + "or a @PostConstruct method"));
+            }
+        }
+        files.libraryClasses.forEach(type -> read(type, Set.of()));
+        beans.forEach((name, type) -> {
+            if (type.equals("entity")) {
+                changes.add(new Change(TargetServer.PAYARA.others(), files.source.file(), "has entity bean " + name
+                        + ", which WildFly and Liberty cannot run; replace it, with Jakarta Persistence for example"));
+            }
+        });
+        changes.addAll(references.changes());
+        return new Components(beans, references.types(), lookups, injected, modern, changes);
+    }
+
+    /** @param owners the beans that have the class's references; an empty name stands for the web module */
+    private void read(Declarations type, Set<String> owners) {
+        if (annotated) {
+            changes.addAll(type.changes());
+        }
+        for (Injection injection : type.injections()) {
+            boolean global = JndiNames.isGlobal(injection.target());
+            if (!injection.name().isEmpty() && !annotated) {
+                continue;
+            }
+            if (global && !injection.name().isEmpty() && !injection.target().startsWith("java:")) {
+                injected.add(injection.target());
+            }
+            if (!injection.name().isEmpty() && !owners.isEmpty()) {
+                owners.forEach(bean -> references.inject(bean, beans.getOrDefault(bean, ""), injection,
+                        new Source(type.file(), 1)));
+            } else if (global) {
+                lookups.add(injection.target());
+                references.type(JndiNames.plain(injection.target()), injection.type());
+            }
+        }
+    }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.cell;
+
+import io.github.backstop.migration.internal.Origin;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/** Recognises the kind of an input that is not a cell, and reads it. */
+final class Inputs {
+    private static final int SNIFFED_BYTES = 1 << 20;
+    private static final String EXPORT = "Export the cell that it configured, and pass the archive: run "
+            + "backupConfig.sh cell.zip -nostop in the bin directory of the server's or the deployment manager's "
+            + "profile";
+
+    private Inputs() { }
+
+    /** Returns nothing for what may be a cell: another directory, or a zip archive. */
+    static Optional<Cell> read(Path input, List<Path> archives) throws UnreadableCellException {
+        if (Files.isDirectory(input)) {
+            Path file = input.resolve("server.xml");
+            return Files.isRegularFile(file) && XmlFile.read(input, file).name().equals("server")
+                    ? read(file, archives) : Optional.empty();
+        } else if (!Files.isRegularFile(input)) {
+            return Optional.empty();
+        }
+        String name = input.getFileName().toString().toLowerCase(Locale.ROOT);
+        String start = start(input);
+        if (name.matches(".*\\.[ejw]ar") && !isCell(input)) {
+            return Optional.of(new ArchiveAlone(input).read(applications(
+                    Stream.concat(Stream.of(input), archives.stream()).toList(), Origin.Type.ARCHIVE)));
+        } else if (start.startsWith("PK") || name.matches(".*\\.(car|zip)")) {
+            return Optional.empty();
+        } else if (start.isBlank()) {
+            throw new UnreadableCellException(input + ": the file is empty");
+        } else if (start.matches("(?s)[^\\w#<]*<.*")) {
+            return Optional.of(xml(input, archives));
+        } else if (name.endsWith(".cli") || (start.contains("/subsystem=resource-adapters")
+                && !start.startsWith("#!"))) {
+            return Optional.of(new WildFlyReader(input, CliScript.read(input))
+                    .read(applications(archives, Origin.Type.WILDFLY)));
+        } else if (name.matches(".*\\.(py|jy|jacl)") || Pattern.compile("Admin(Config|Task|App|JMS)\\b").matcher(start)
+                .find()) {
+            throw new UnreadableCellException(input + ": is a wsadmin script, which is never run. " + EXPORT);
+        } else if (name.equals(".bindings") || start.contains("/RefAddr/")) {
+            throw new UnreadableCellException(input + ": is the JNDI file of a stand-alone JMS client, and configures "
+                    + "no server; pass the application's archive, a cell, or a Liberty or WildFly configuration");
+        } else if (name.matches(".*\\.prop(s|erties)") || start.contains("ResourceType=")) {
+            throw new UnreadableCellException(input + ": is a properties file, which has only a part of a cell. "
+                    + EXPORT);
+        }
+        throw new UnreadableCellException(input + ": neither a directory nor a readable .car or .zip archive, an "
+                + "application archive, or a Liberty or WildFly configuration");
+    }
+
+    /** The name of a cell's archive never mattered, so one that is called .jar is still a cell. */
+    private static boolean isCell(Path archive) {
+        try (ZipFile zip = new ZipFile(archive.toFile())) {
+            return zip.stream()
+                    .anyMatch(entry -> entry.getName().matches("(.*/)?nodes/[^/]+/servers/[^/]+/server\\.xml"));
+        } catch (IOException | IllegalArgumentException e) {
+            return false; // the archive's reader names the damage
+        }
+    }
+
+    /** Without the zeros of UTF-16, the ASCII of any usual encoding can be recognised. */
+    private static String start(Path file) throws UnreadableCellException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(SNIFFED_BYTES), StandardCharsets.ISO_8859_1).replace("\0", "");
+        } catch (IOException e) {
+            throw new UnreadableCellException(file + ": cannot be read: " + e);
+        }
+    }
+
+    private static Cell xml(Path file, List<Path> archives) throws UnreadableCellException {
+        XmlElement root = XmlFile.read(file.toAbsolutePath().getParent(), file.toAbsolutePath());
+        if (root.name().matches("subsystem|resource-adapters?") || root.descendants("subsystem").findAny()
+                .isPresent()) {
+            return new WildFlyReader(file, WildFlyXml.read(root)).read(applications(archives, Origin.Type.WILDFLY));
+        } else if (root.name().equals("server")) {
+            return new LibertyReader(file, new LibertyConfig(file, root))
+                    .read(applications(archives, Origin.Type.LIBERTY));
+        }
+        throw new UnreadableCellException(root.source(), "the root element " + root.name() + " is neither Liberty's "
+                + "nor WildFly's; for a file of a WebSphere cell, pass the profile's directory");
+    }
+
+    private static List<Application> applications(List<Path> archives, Origin.Type origin)
+            throws UnreadableCellException {
+        Map<String, Application> applications = new TreeMap<>();
+        for (Path file : archives) {
+            if (!Files.isRegularFile(file)) {
+                throw new UnreadableCellException(file + ": there is no such file");
+            }
+            Archive archive = new Archive(file, "");
+            ApplicationReader reader = new ApplicationReader(archive.fileName());
+            reader.useArchive(archive, ArchiveReader.read(file, file, archive.isModule()));
+            if (applications.put(archive.fileName(), reader.read(origin)) != null) {
+                throw new UnreadableCellException(file + ": another archive was already given for "
+                        + archive.fileName());
+            }
+        }
+        return List.copyOf(applications.values());
+    }
+}

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.internal;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+
+/** What a packed application uses, and which of its entries the copy replaces. Paths lead into nested archives. */
+public final class ArchiveContents {
+    private static final String MANIFEST = "META-INF/MANIFEST.MF";
+    private static final String ADAPTER_MODULE = "deployment.backstop.rar";
+    private static final Pattern IBM_MODULE = Pattern.compile("deployment\\.wmq[\\w.-]*\\.rar");
+    private static final Pattern DESCRIPTOR = Pattern.compile("(META|WEB)-INF/(ejb-jar|web|application)\\.xml");
+    /** A larger descriptor would not fit the heap as a tree. */
+    private static final int LARGEST_REPAIRED = 4 << 20;
+
+    /**
+     * An entry that the copy replaces.
+     *
+     * @param text   its new contents; empty if it is removed
+     * @param reason for the report
+     */
+    public record Repair(String path, Path file, Optional<String> text, String reason) { }
+
+    private final ApiUsage apis = new ApiUsage();
+    private final List<Repair> repairs = new ArrayList<>();
+    private final List<Repair> cdiRepairs = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
+    private final Map<String, Path> dataSources = new TreeMap<>();
+    private final Map<String, Path> mqClients = new TreeMap<>();
+    private final Set<String> withOtherClasses = new HashSet<>();
+    private Manifest manifest = new Manifest();
+
+    /** Returns whether {@link #add} needs the bytes of an entry. */
+    public static boolean isRead(String entry) {
+        return entry.equals(MANIFEST) || (ApiUsage.isScanned(entry) && !ApiUsage.isMqClient(entry));
+    }
+
+    /**
+     * Notes the name of an entry.
+     *
+     * @param prefix path of the nested archive that has it, with a final slash; empty for the outermost one
+     */
+    public void entry(Path archive, String prefix, String entry) {
+        if (ApiUsage.isMqClient(entry)) {
+            mqClients.putIfAbsent(prefix, archive);
+        } else if (entry.endsWith(".class")
+                && !entry.matches("(?i)(com/ibm|javax|jakarta|META-INF)/.*|module-info.*")) {
+            withOtherClasses.add(prefix);
+        }
+    }
+
+    public void add(Path file, String prefix, String entry, byte[] bytes) {
+        try {
+            if (entry.equals(MANIFEST)) {
+                manifest = prefix.isEmpty() ? new Manifest(new ByteArrayInputStream(bytes)) : manifest;
+                return;
+            }
+            apis.add(file, entry, bytes);
+            if (bytes.length <= LARGEST_REPAIRED) {
+                descriptor(file, prefix + entry, entry, bytes);
+            }
+        } catch (IOException e) {
+            changes.add(new Change(file, "cannot be read: " + e.getMessage() + "; correct it"));
+        }
+    }
+
+    private void descriptor(Path file, String path, String entry, byte[] bytes) throws IOException {
+        if (DESCRIPTOR.matcher(entry).matches()) {
+            Element root = XmlDocuments.parse(new ByteArrayInputStream(bytes));
+            List<String> done = DescriptorRepair.apply(root);
+            if (!done.isEmpty()) {
+                repairs.add(new Repair(path, file, Optional.of(XmlDocuments.text(root)), String.join("; ", done)));
+            }
+        } else if (entry.matches("(META|WEB)-INF/beans\\.xml")) {
+            discoveryMode(file, path, bytes);
+        } else if (entry.endsWith("META-INF/persistence.xml")) {
+            XmlDocuments.children(XmlDocuments.parse(new ByteArrayInputStream(bytes)), "persistence-unit").stream()
+                    .flatMap(unit -> XmlDocuments.children(unit, "(non-)?jta-data-source").stream())
+                    .map(source -> source.getTextContent().strip()).filter(JndiNames::isGlobal)
+                    .forEach(name -> dataSources.putIfAbsent(JndiNames.plain(name), file));
+        } else if (entry.endsWith("-INF/jboss-deployment-structure.xml")) {
+            String text = XmlDocuments.text(XmlDocuments.parse(new ByteArrayInputStream(bytes)));
+            if (IBM_MODULE.matcher(text).find()) {
+                repairs.add(new Repair(path, file, Optional.of(IBM_MODULE.matcher(text).replaceAll(ADAPTER_MODULE)),
+                        "depends on Backstop instead of IBM's adapter"));
+            }
+        }
+    }
+
+    /** Since CDI 4, a beans.xml that names no mode discovers only annotated classes. */
+    private void discoveryMode(Path file, String path, byte[] bytes) throws IOException {
+        boolean empty = new String(bytes, StandardCharsets.ISO_8859_1).isBlank();
+        Element root = XmlDocuments.parse(new ByteArrayInputStream(empty
+                ? "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'/>".getBytes(StandardCharsets.UTF_8)
+                : bytes));
+        if (!root.hasAttribute("bean-discovery-mode")) {
+            root.setAttribute("bean-discovery-mode", "all");
+            cdiRepairs.add(new Repair(path, file, Optional.of(XmlDocuments.text(root)),
+                    "set bean-discovery-mode=all, which was the default before CDI 4"));
+        }
+    }
+
+    public ApiUsage apis() {
+        return apis;
+    }
+
+    /** Returns the persistence.xml files by the global names of their data sources. */
+    public Map<String, Path> dataSources() {
+        return dataSources;
+    }
+
+    /** Returns whether the application must see the adapter's classes. */
+    public boolean needsMqClient() {
+        return apis.usesMqClient().isPresent() || !mqClients.isEmpty();
+    }
+
+    public List<Repair> repairs(Namespace namespace) {
+        List<Repair> all = new ArrayList<>(repairs);
+        if (namespace == Namespace.JAKARTA && apis.uses(Namespace.JAVAX).isPresent()) {
+            all.addAll(cdiRepairs);
+        }
+        mqClients.forEach((prefix, file) -> {
+            if (isRemovable(prefix)) {
+                all.add(new Repair(prefix.substring(0, prefix.length() - 1), file, Optional.empty(), "removed this "
+                        + "copy of IBM MQ's client, because its classes would not match the adapter's objects"));
+            }
+        });
+        String old = Objects.requireNonNullElse(manifest.getMainAttributes().getValue("Dependencies"), "");
+        if (needsMqClient() || IBM_MODULE.matcher(old).find()) {
+            all.add(new Repair(MANIFEST, apis.usesMqClient().orElse(Path.of(MANIFEST)), Optional.of(manifest(old)),
+                    "uses IBM MQ's classes; they come from the adapter now"
+                            + (namespace == Namespace.JAKARTA ? ", in their Jakarta packages" : "")));
+        }
+        return all;
+    }
+
+    private boolean isRemovable(String prefix) {
+        return !prefix.isEmpty() && !withOtherClasses.contains(prefix);
+    }
+
+    /** WildFly reads this attribute. With {@code export}, the modules of an EAR get the dependency too. */
+    private String manifest(String dependencies) {
+        Manifest copy = new Manifest(manifest);
+        copy.getMainAttributes().putValue("Manifest-Version", "1.0");
+        copy.getMainAttributes().putValue("Dependencies", Stream.concat(Stream.of(dependencies.split(",", -1))
+                .map(String::strip).filter(one -> !one.isEmpty() && !IBM_MODULE.matcher(one).find()
+                        && !one.startsWith(ADAPTER_MODULE)), Stream.of(ADAPTER_MODULE + " export"))
+                .collect(Collectors.joining(", ")));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            copy.write(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    public List<Change> changes(Namespace namespace) {
+        List<Change> all = new ArrayList<>(changes);
+        all.addAll(apis.changes());
+        mqClients.forEach((prefix, file) -> {
+            if (!isRemovable(prefix)) {
+                all.add(new Change(file, "has IBM MQ's client mixed with other classes; build it without the client"));
+            }
+        });
+        if (namespace == Namespace.JAVAX) {
+            apis.uses(Namespace.JAKARTA).ifPresent(file -> all.add(new Change(file, "uses jakarta.*; migrate with "
+                    + "--target jakarta")));
+        }
+        return all;
+    }
+}

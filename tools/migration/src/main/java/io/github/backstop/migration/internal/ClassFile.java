@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.internal;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.bcel.classfile.AnnotationElementValue;
+import org.apache.bcel.classfile.AnnotationEntry;
+import org.apache.bcel.classfile.ArrayElementValue;
+import org.apache.bcel.classfile.ClassFormatException;
+import org.apache.bcel.classfile.ClassParser;
+import org.apache.bcel.classfile.ElementValue;
+import org.apache.bcel.classfile.ElementValuePair;
+import org.apache.bcel.classfile.Field;
+import org.apache.bcel.classfile.JavaClass;
+import org.apache.bcel.classfile.Method;
+import org.apache.bcel.generic.CHECKCAST;
+import org.apache.bcel.generic.ClassGenException;
+import org.apache.bcel.generic.ConstantPoolGen;
+import org.apache.bcel.generic.Instruction;
+import org.apache.bcel.generic.InstructionList;
+import org.apache.bcel.generic.InvokeInstruction;
+import org.apache.bcel.generic.LDC;
+
+/** What a class declares to its container, read without loading it. */
+public final class ClassFile {
+    private static final Pattern DECLARES = Pattern.compile("/ejb/(MessageDriven|Stateless|Stateful|Singleton|EJB"
+            + "|Schedules?);|/annotation/Resources?;|/jms/JMS(Context|\\w+Definitions?);|javax/naming/");
+    private static final Pattern RESOURCE_TYPE = Pattern.compile("(javax|jakarta)\\.(jms\\.\\w+|sql\\.DataSource"
+            + "|mail\\.Session)|java\\.net\\.URL|com\\.ibm\\..*jms\\.\\w+");
+
+    /**
+     * A resource that the class needs.
+     *
+     * @param name   of the reference; empty if the code looks the resource up itself
+     * @param target its {@code lookup} or {@code mappedName}, or empty
+     */
+    public record Injection(String name, String type, String target) { }
+
+    private final JavaClass type;
+    private final Path shown;
+    private final List<Injection> injections = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
+    private final Map<String, String> activation = new LinkedHashMap<>();
+    private final Set<String> usingEnvironment = new HashSet<>();
+    private final Map<String, Set<String>> calls = new HashMap<>();
+
+    private ClassFile(Path shown, JavaClass type) {
+        this.shown = shown;
+        this.type = type;
+    }
+
+    /** What is kept of a class. The bean's type and name are empty unless an annotation makes it one. */
+    public record Declarations(Path file, String name, String superclass, String beanType, String beanName,
+                               String mappedName, String adapter, Map<String, String> activation,
+                               List<Injection> injections, boolean constructorUsesEnvironment,
+                               List<Change> changes) { }
+
+    /** Returns nothing for a class that declares nothing. */
+    public static Optional<Declarations> read(Path shown, byte[] bytes) throws IOException {
+        if (!DECLARES.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new ClassFile(shown, new ClassParser(new ByteArrayInputStream(bytes), shown.toString())
+                    .parse()).declarations());
+        } catch (ClassFormatException | ClassGenException e) {
+            throw new IOException("damaged class file " + shown + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Declarations declarations() {
+        annotations(type.getAnnotationEntries(), "", "");
+        for (Field field : type.getFields()) {
+            annotations(field.getAnnotationEntries(), field.getName(), field.getType().toString());
+        }
+        ConstantPoolGen constants = new ConstantPoolGen(type.getConstantPool());
+        for (Method method : type.getMethods()) {
+            annotations(method.getAnnotationEntries(),
+                    PropertyNames.canonical(method.getName().replaceFirst("^set", "")),
+                    method.getArgumentTypes().length == 1 ? method.getArgumentTypes()[0].toString() : "");
+            if (method.getCode() != null) {
+                code(method, constants);
+            }
+        }
+        Optional<AnnotationEntry> listener = find(type.getAnnotationEntries(), "ejb/MessageDriven");
+        listener.stream().flatMap(bean -> nested(bean, "activationConfig")).forEach(property ->
+                activation.put(text(property, "propertyName"), text(property, "propertyValue")));
+        if (activation.values().stream().anyMatch(value -> value.contains("${"))) {
+            changes.add(new Change(TargetServer.WILDFLY.others(), shown, "has an expression in an activation property, "
+                    + "which is written for WildFly; remove the property, since the port has its value"));
+        }
+        Optional<AnnotationEntry> bean = find(type.getAnnotationEntries(),
+                "ejb/(MessageDriven|Stateless|Stateful|Singleton)");
+        return new Declarations(shown, type.getClassName(), type.getSuperclassName(),
+                listener.isPresent() ? "message-driven" : bean.isPresent() ? "session" : "",
+                bean.map(one -> text(one, "name")).map(name -> name.isEmpty()
+                        ? type.getClassName().replaceFirst(".*\\.", "") : name).orElse(""),
+                listener.map(one -> text(one, "mappedName")).orElse(""),
+                find(type.getAnnotationEntries(), "ejb3/annotation/ResourceAdapter").map(one -> text(one, "value"))
+                        .orElse(""), activation, injections, usesEnvironment("<init>", new HashSet<>()), changes);
+    }
+
+    private void annotations(AnnotationEntry[] annotations, String member, String memberType) {
+        find(annotations, "annotation/Resource").ifPresent(one -> resource(one, member, memberType));
+        find(annotations, "annotation/Resources").stream().flatMap(all -> nested(all, "value"))
+                .forEach(one -> resource(one, member, memberType));
+        Optional<AnnotationEntry> factory = find(annotations, "jms/JMSConnectionFactory");
+        factory.ifPresent(one ->
+                injections.add(new Injection("", "jakarta.jms.ConnectionFactory", text(one, "value"))));
+        if (memberType.endsWith(".jms.JMSContext") && factory.isEmpty() && find(annotations, "inject/Inject")
+                .isPresent()) {
+            changes.add(new Change(shown, "injects a JMSContext of the server's default connection factory, which is "
+                    + "not IBM MQ; add @JMSConnectionFactory, or make a Backstop factory the default"));
+        }
+        find(annotations, "ejb/EJB").map(one -> text(one, "lookup")).filter(JndiNames::isGlobal).ifPresent(name ->
+                changes.add(new Change(TargetServer.LIBERTY.others(), shown, "looks up a bean by WebSphere's name "
+                        + name + "; use its java:global name")));
+        if (Stream.concat(find(annotations, "ejb/Schedule").stream(), find(annotations, "ejb/Schedules").stream()
+                .flatMap(all -> nested(all, "value"))).anyMatch(one -> !text(one, "persistent").equals("false"))) {
+            changes.add(new Change(Set.of(TargetServer.LIBERTY), shown, "has a persistent timer; set persistent=false, "
+                    + "or add Liberty's persistent timer feature and a DefaultDataSource"));
+        }
+        if (find(annotations, "jms/JMS\\w+Definitions?").isPresent()) {
+            changes.add(new Change(shown, "defines a JMS resource of its own; point the definition at Backstop, see "
+                    + "docs/existing-applications.md"));
+        }
+    }
+
+    private void resource(AnnotationEntry resource, String member, String memberType) {
+        String declared = text(resource, "type").replaceAll("^L|;$", "").replace('/', '.');
+        String javaType = declared.isEmpty() ? memberType : declared;
+        String name = text(resource, "name");
+        String lookup = text(resource, "lookup");
+        if (RESOURCE_TYPE.matcher(javaType).matches()) {
+            injections.add(new Injection(name.isEmpty() ? type.getClassName() + "/" + member : name, javaType,
+                    lookup.isEmpty() ? text(resource, "mappedName") : lookup));
+        }
+    }
+
+    /** Finds {@code (Queue) context.lookup("name")}. A name that is computed cannot be seen. */
+    private void code(Method method, ConstantPoolGen constants) {
+        Instruction[] code = new InstructionList(method.getCode().getCode()).getInstructions();
+        for (int i = 0; i < code.length; i++) {
+            if (code[i] instanceof InvokeInstruction call
+                    && call.getClassName(constants).equals(type.getClassName())) {
+                calls.computeIfAbsent(method.getName(), key -> new HashSet<>()).add(call.getMethodName(constants));
+            } else if (code[i] instanceof LDC load && load.getType(constants).toString().equals("java.lang.String")) {
+                String name = load.getValue(constants).toString();
+                if (name.startsWith("java:comp/env")) {
+                    usingEnvironment.add(method.getName());
+                } else if (i + 2 < code.length && code[i + 1] instanceof InvokeInstruction call
+                        && call.getMethodName(constants).matches("lookup|doLookup")
+                        && code[i + 2] instanceof CHECKCAST cast
+                        && RESOURCE_TYPE.matcher(cast.getType(constants).toString()).matches()) {
+                    injections.add(new Injection("", cast.getType(constants).toString(), oneLine(name)));
+                }
+            }
+        }
+    }
+
+    private boolean usesEnvironment(String method, Set<String> seen) {
+        return seen.add(method) && (usingEnvironment.contains(method)
+                || calls.getOrDefault(method, Set.of()).stream().anyMatch(called -> usesEnvironment(called, seen)));
+    }
+
+    private static Optional<AnnotationEntry> find(AnnotationEntry[] annotations, String name) {
+        return Stream.of(annotations)
+                .filter(one -> one.getAnnotationType().matches("L(javax|jakarta|org/jboss)/" + name + ";"))
+                .findFirst();
+    }
+
+    private static Stream<AnnotationEntry> nested(AnnotationEntry annotation, String name) {
+        return member(annotation, name).orElse(null) instanceof ArrayElementValue array
+                ? Stream.of(array.getElementValuesArray()).filter(AnnotationElementValue.class::isInstance)
+                        .map(one -> ((AnnotationElementValue) one).getAnnotationEntry()) : Stream.empty();
+    }
+
+    private static String text(AnnotationEntry annotation, String name) {
+        return oneLine(member(annotation, name).map(ElementValue::stringifyValue).orElse(""));
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+    }
+
+    private static Optional<ElementValue> member(AnnotationEntry annotation, String name) {
+        return Stream.of(annotation.getElementValuePairs()).filter(pair -> pair.getNameString().equals(name))
+                .map(ElementValuePair::getValue).findFirst();
+    }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.write;
+
+import io.github.backstop.migration.internal.Origin.ConfigElement;
+import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.ServerPlan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Joins the converted applications with the elements that a Liberty input keeps. */
+final class LibertyApplications {
+
+    private LibertyApplications() { }
+
+    /** Returns the kept elements and one for each application. An application's own element keeps its settings. */
+    static List<ConfigElement> elements(ServerPlan plan) {
+        List<ConfigElement> elements = new ArrayList<>(plan.origin().elements());
+        List<ConfigElement> configured = elements.stream()
+                .filter(element -> element.name().matches("application|(web|ejb|enterprise)Application")).toList();
+        List<ApplicationPlan> converted = plan.applications().stream().filter(one -> one.archive().isPresent())
+                .toList();
+        for (ApplicationPlan application : converted) {
+            String file = application.fileName();
+            Optional<ConfigElement> own = configured.stream().filter(element -> {
+                String location = "/" + element.attributes().getOrDefault("location", "");
+                return location.endsWith("/" + file) || (configured.size() == 1 && converted.size() == 1
+                        && location.endsWith(file.substring(file.lastIndexOf('.'))));
+            }).findFirst();
+            own.ifPresent(elements::remove);
+            elements.add(pointedAt(application, own.orElse(new ConfigElement(
+                    file.endsWith(".jar") ? "ejbApplication" : "application", Map.of(), "", List.of()))));
+        }
+        return elements;
+    }
+
+    private static ConfigElement pointedAt(ApplicationPlan application, ConfigElement element) {
+        Map<String, String> attributes = new LinkedHashMap<>(element.attributes());
+        attributes.put("location", Dialect.text(application.fileName()));
+        List<ConfigElement> children = new ArrayList<>(element.children());
+        if (application.contents().needsMqClient()) {
+            ConfigElement loader = children.stream().filter(child -> child.name().equals("classloader")).findFirst()
+                    .orElse(new ConfigElement("classloader", Map.of(), "", List.of()));
+            children.remove(loader);
+            Map<String, String> settings = new LinkedHashMap<>(loader.attributes());
+            settings.merge("classProviderRef", "backstop", (old, ours) -> old.contains(ours) ? old : old + "," + ours);
+            children.add(new ConfigElement("classloader", settings, "", loader.children()));
+        }
+        return new ConfigElement(element.name(), attributes, "", children);
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.write;
+
+import io.github.backstop.migration.plan.PoolPlan;
+import io.github.backstop.migration.plan.ServerPlan;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What each new server needs besides the migrated resources. */
+final class ServerSettings {
+    static final String READINESS_PROPERTY = "backstop.health.down";
+    /** A poison message stops a port on every replica, so only a cause that one server has alone may fail it. */
+    static final String READINESS = "ADAPTER_STOPPED";
+
+    private ServerSettings() { }
+
+    /** Returns whether queues and topics must be objects of IBM's classes. */
+    static boolean castsDestinations(ServerPlan plan) {
+        return plan.applications().stream().anyMatch(application -> application.contents().apis().usesMqDestinations());
+    }
+
+    /** Payara finds a port's transactions only through an XA pool, which a factory without XA does not give it. */
+    static Stream<PoolPlan> recoveryPools(ServerPlan plan) {
+        Set<String> ofPorts = plan.ports().stream().map(port -> port.lookups().get("connectionFactoryLookup"))
+                .collect(Collectors.toSet());
+        return plan.pools().stream().filter(pool -> !pool.xa() && ofPorts.contains(pool.jndiName())).map(pool -> {
+            Map<String, String> properties = new LinkedHashMap<>(pool.properties());
+            properties.remove("clientId"); // only one connection may have it
+            return new PoolPlan("recovery/" + pool.jndiName(), true, "2", properties, pool.type(), pool.secrets(),
+                    "recovery_" + pool.name());
+        });
+    }
+
+    /** Liberty's pool grows too slowly for ports that keep their threads. Returns nothing if no port does. */
+    static Optional<String> coreThreads(ServerPlan plan) {
+        boolean keepThreads = plan.ports().stream().anyMatch(port -> port.activation().containsKey("nonASFTimeout")
+                || port.settings().containsKey("messageRetention"));
+        long threads = plan.ports().stream()
+                .mapToLong(port -> Long.parseLong(port.settings().getOrDefault("maximumSessions", "1")) + 1).sum();
+        return keepThreads ? Optional.of(String.valueOf(threads + 4)) : Optional.empty();
+    }
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.tomcat.jakartaee.ClassConverter;
+import org.apache.tomcat.jakartaee.EESpecProfile;
+import org.apache.tomcat.jakartaee.EESpecProfiles;
+import org.json.JSONObject;
+
+/** Migrates files that a test writes, and reads the result. */
+final class TestInput {
+    /** The reverse of the conversion, so that test classes look as they were built for WebSphere. */
+    private static final EESpecProfile TO_JAVAX = new EESpecProfile() {
+        @Override
+        public String convert(String text) {
+            return EESpecProfiles.JEE8.convert(text.replaceAll("(com[./]ibm[./](\\w+[./]){0,2})jakarta[./]", "$1"));
+        }
+
+        @Override
+        public String getSource() {
+            return "jakarta";
+        }
+
+        @Override
+        public String getTarget() {
+            return "javax";
+        }
+
+        @Override
+        public Pattern getPattern() {
+            return EESpecProfiles.JEE8.getPattern();
+        }
+    };
+
+    private final Path directory;
+    private JSONObject server;
+
+    TestInput(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Takes names in turn with texts or archives. A class is added alone, under its own name. */
+    static byte[] zip(Object... entries) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
+        for (Deque<Object> rest = new ArrayDeque<>(List.of(entries)); !rest.isEmpty();) {
+            Object next = rest.pop();
+            if (next instanceof Class<?> type) {
+                files.put(entry(type), javax(type));
+            } else {
+                files.put((String) next, bytes(rest.pop()));
+            }
+        }
+        return InputsTest.zip(files);
+    }
+
+    static String entry(Class<?> type) {
+        return type.getName().replace('.', '/') + ".class";
+    }
+
+    static byte[] javax(Class<?> type) throws IOException {
+        ByteArrayOutputStream converted = new ByteArrayOutputStream();
+        try (InputStream in = type.getResourceAsStream("/" + entry(type))) {
+            new ClassConverter().convert(entry(type), in, converted, TO_JAVAX);
+        }
+        return converted.toByteArray();
+    }
+
+    private static byte[] bytes(Object contents) {
+        return contents instanceof byte[] bytes ? bytes : contents.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    Path write(String name, Object contents) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
+        return Files.write(directory.resolve(name), bytes(contents));
+    }
+
+    TestCell.Run run(Object input, Object... options) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int exit = Main.run(Stream.concat(Stream.of(input, directory.resolve("out")), Stream.of(options))
+                .map(Object::toString).toList(), new PrintStream(out), new PrintStream(err));
+        return new TestCell.Run(exit, out.toString(), err.toString());
+    }
+
+    /** Returns the report. */
+    String migrate(Object input, Object... options) throws IOException {
+        TestCell.Run run = run(input, Stream.concat(Stream.of(options), Stream.of("--json")).toArray());
+        assertThat(run.exit()).as(run.err()).isZero();
+        server = new JSONObject(run.out()).getJSONArray("servers").getJSONObject(0);
+        return written("report.txt");
+    }
+
+    Path output(String file) {
+        return Path.of(server.getString("directory"), file);
+    }
+
+    /** Returns an output file, without the white space between XML tags. */
+    String written(String file) throws IOException {
+        return Files.readString(output(file)).replaceAll(">\\s+<", "><");
+    }
+
+    /** Returns an entry of a converted application, through any nested archives; empty if it is missing. */
+    String converted(String application, String... entries) throws IOException {
+        byte[] bytes = Files.readAllBytes(output("apps/" + application));
+        for (String entry : entries) {
+            try (FileSystem zip = FileSystems.newFileSystem(write("nested.zip", bytes))) {
+                bytes = Files.exists(zip.getPath(entry)) ? Files.readAllBytes(zip.getPath(entry)) : new byte[0];
+            }
+        }
+        return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll(">\\s+<", "><");
+    }
+
+    /** Returns the servers that the verdicts say the application runs on. */
+    List<String> runsOn() {
+        List<String> servers = new ArrayList<>();
+        for (Object verdict : server.getJSONArray("verdicts")) {
+            if (((JSONObject) verdict).getBoolean("runs")) {
+                servers.add(((JSONObject) verdict).getString("server"));
+            }
+        }
+        return servers;
+    }
+}
