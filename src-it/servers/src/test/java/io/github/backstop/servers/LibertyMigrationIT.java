@@ -6,6 +6,7 @@ class LibertyMigrationIT extends MigrationContract {
     @Override
     void install(Site site) throws Exception {
         site.move(OUTPUT + "liberty-server.xml", Liberty.SERVER + "server.xml");
+        site.move(OUTPUT + "liberty-jvm.options", Liberty.SERVER + "jvm.options");
         site.move(OUTPUT + "apps", Liberty.SERVER + "apps");
         site.move("drivers", Liberty.SERVER + "drivers");
         site.move("server.env", Liberty.SERVER + "server.env");

@@ -119,6 +119,13 @@ abstract class MigrationContract {
     }
 
     @Test
+    void aBeanUsesIbmsClassesInjectionAndARelativeLookupAsItsVerdictSays() {
+        awaitReply("IDIOMS ORDERS.REPLY CREATED com.ibm.mq.MQMessage true");
+        assertThat(backend.site().directory().resolve(OUTPUT + "report.txt")).content()
+                .contains("BSTP2400I shop.ear runs on Payara, WildFly, Liberty");
+    }
+
+    @Test
     void namesAndDescriptionsStayText() {
         assertThat(awaitState("Legacy $_{user.name}", "STARTED").text("SettingsInForce"))
                 .contains("in $_{user.home}");

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.apache.tomcat.jakartaee.EESpecProfile;
 import org.apache.tomcat.jakartaee.EESpecProfiles;
 import org.apache.tomcat.jakartaee.Migration;
 
 /**
  * A cell with shop.ear installed, in the javax namespace and without any other server's descriptors. The EAR holds the
- * order example, the same bean as an EJB 2.0 module, an annotated bean and a web module.
+ * order example, the same bean as an EJB 2.0 module with an invalid descriptor, two annotated beans and a web module.
  */
 final class WebSphereCell {
 
@@ -41,17 +43,43 @@ final class WebSphereCell {
                     "https://jakarta.ee/xml/ns/jakartaee\" version=\"4.0",
                     "http://java.sun.com/xml/ns/javaee\" version=\"3.0"));
             String ejb20 = Files.readString(application.resolve("deployments/shop/legacy.jar/" + EJB_JAR));
-            orders(site, modules.getPath("legacy.jar"), descriptor -> ejb20);
+            orders(site, modules.getPath("legacy.jar"), descriptor -> ejb20
+                    .replace("<transaction-type>Container</transaction-type>", "")
+                    .replace("<enterprise-beans>", "<enterprise-beans id=\"Bean_1\">"));
             oneClass(modules.getPath("returns.jar"), "", "ReturnBean");
+            oneClass(modules.getPath("idioms.jar"), "", "IdiomsBean");
             oneClass(modules.getPath("shop.war"), "WEB-INF/classes/", "OpeningListener");
         }
         Migration toJavax = new Migration();
-        toJavax.setEESpecProfile(EESpecProfiles.JEE8);
+        toJavax.setEESpecProfile(new JavaxProfile());
         toJavax.setSource(ear.toFile());
         toJavax.setDestination(application.resolve("shop.ear").toFile());
         toJavax.execute();
         assertThat(toJavax.hasConverted()).isTrue();
         return cell;
+    }
+
+    /** Also gives IBM's classes the names that they have on WebSphere. */
+    private static final class JavaxProfile implements EESpecProfile {
+        @Override
+        public String convert(String text) {
+            return EESpecProfiles.JEE8.convert(text.replace("com/ibm/mq/jakarta/", "com/ibm/mq/"));
+        }
+
+        @Override
+        public String getSource() {
+            return EESpecProfiles.JEE8.getSource();
+        }
+
+        @Override
+        public String getTarget() {
+            return EESpecProfiles.JEE8.getTarget();
+        }
+
+        @Override
+        public Pattern getPattern() {
+            return EESpecProfiles.JEE8.getPattern();
+        }
     }
 
     private static void orders(Site site, Path module, UnaryOperator<String> descriptor) throws IOException {
