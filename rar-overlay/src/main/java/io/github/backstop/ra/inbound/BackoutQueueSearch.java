@@ -7,6 +7,7 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -59,7 +60,7 @@ final class BackoutQueueSearch {
     synchronized void start(PortQueue source) {
         requested.set(source);
         if (!running) {
-            BackgroundThreads.start("identify", loop.source().port(), this::run);
+            OwnThreads.start("identify", loop.source().port(), this::run);
             running = true;
         }
     }

@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
@@ -52,7 +53,7 @@ public final class InboundEngine implements Delegate {
             return null;
         });
         consumer = type.name();
-        BackgroundThreads.start("connect", source.port(), opening);
+        OwnThreads.start("connect", source.port(), opening);
         try {
             TimeLimits.awaitOpen(opening, activation);
             loop = fresh;
@@ -64,7 +65,7 @@ public final class InboundEngine implements Delegate {
             throw source.notStarted(e.getCause());
         } catch (TimeoutException | InterruptedException e) {
             fresh.stopDelivering();
-            BackgroundThreads.start("close", source.port(), fresh::close);
+            OwnThreads.start("close", source.port(), fresh::close);
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
@@ -84,7 +85,7 @@ public final class InboundEngine implements Delegate {
     private static void close(DeliveryLoop old) throws ExecutionException, InterruptedException {
         old.stopDelivering();
         FutureTask<Void> closing = new FutureTask<>(old::close, null);
-        BackgroundThreads.start("close", old.source().port(), closing);
+        OwnThreads.start("close", old.source().port(), closing);
         Duration limit = TimeLimits.toClose(old.settings());
         if (!TimeLimits.completes(closing, limit)) {
             InboundMessage.CLOSE_TIMED_OUT.log(old.source().port(), limit.toSeconds());

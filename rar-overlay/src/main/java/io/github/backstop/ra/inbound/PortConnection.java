@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.xa.BranchGuard;
 import jakarta.jms.Connection;
@@ -90,7 +91,7 @@ final class PortConnection {
             close.run();
             return;
         }
-        BackgroundThreads.start("close", source.port(), () -> {
+        OwnThreads.start("close", source.port(), () -> {
             idle.completeOnTimeout(null, ABANDONED_BRANCH.toSeconds(), TimeUnit.SECONDS).join();
             close.run();
         });

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.requeue;
 
 import io.github.backstop.port.text.SafeText;
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.util.Locale;
 
 /** The log messages about moving messages on IBM MQ. */
@@ -28,7 +29,7 @@ enum MoverMessage {
     }
 
     void log(Object... facts) {
-        LOG.log(System.Logger.Level.WARNING,
+        RepeatedWarnings.SHARED.log(LOG, System.Logger.Level.WARNING,
                 id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

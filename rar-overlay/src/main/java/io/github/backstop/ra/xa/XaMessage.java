@@ -2,6 +2,7 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.port.text.SafeText;
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -60,6 +61,6 @@ enum XaMessage {
             case 'W' -> Level.WARNING;
             default -> Level.INFO;
         };
-        LOG.log(level, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
+        RepeatedWarnings.SHARED.log(LOG, level, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import java.io.DataInputStream;
@@ -29,7 +30,7 @@ class HandshakeCutTest {
     @CsvSource({"CLOSES, CONNECTION_LOST", "RESETS, CONNECTION_LOST", "REFUSES, CONSUMER_FAILED"})
     void onlyACutIsALostConnection(Peer peer, MqFailure.Kind kind) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            BackgroundThreads.start("listen", "handshake", () -> serve(listener, peer));
+            OwnThreads.start("listen", "handshake", () -> serve(listener, peer));
             BackstopResourceAdapter adapter = new BackstopResourceAdapter();
             adapter.setHostName("127.0.0.1");
             adapter.setPort(String.valueOf(listener.getLocalPort()));

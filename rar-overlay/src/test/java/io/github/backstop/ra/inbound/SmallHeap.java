@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
@@ -37,7 +38,7 @@ final class SmallHeap implements AutoCloseable {
                 "-Xms160m", "-XX:+UseSerialGC", "-Xmn8m", "-XX:TieredStopAtLevel=1", "-Duser.home=" + home,
                 "-Dcom.ibm.msg.client.commonservices.log.status=OFF", "-cp", System.getProperty("java.class.path"),
                 Child.class.getName()).directory(home.toFile()).redirectErrorStream(true).start();
-        BackgroundThreads.start("read", "child", () -> process.inputReader(StandardCharsets.UTF_8).lines()
+        OwnThreads.start("read", "child", () -> process.inputReader(StandardCharsets.UTF_8).lines()
                 .forEach(line -> (line.startsWith(ANSWER) ? answers : log).add(line)));
     }
 

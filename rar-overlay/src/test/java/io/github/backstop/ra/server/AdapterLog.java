@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.server;
 
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
@@ -18,6 +19,7 @@ public final class AdapterLog extends Handler implements AutoCloseable {
     }
 
     public AdapterLog(String loggerName) {
+        RepeatedWarnings.SHARED.flush(); // what earlier tests have logged must not silence this one
         logger = Logger.getLogger(loggerName);
         logger.addHandler(this);
     }
