@@ -2,6 +2,7 @@
 package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +27,8 @@ final class ChaosDatabase implements AutoCloseable {
     private final Path programs = programs();
     private final Path directory = Files.createTempDirectory("backstop-postgres");
     private final int port = FreePorts.one();
-    private final ServerProcess process;
-    private final Connection connection;
+    private ServerProcess process;
+    private Connection connection;
 
     ChaosDatabase() throws IOException, SQLException {
         if (ROOT) {
@@ -35,12 +36,40 @@ final class ChaosDatabase implements AutoCloseable {
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         command("initdb", "--username=ledger", "--auth=trust", "--no-sync", "--locale=C").run();
-        process = command("postgres", "-h", "127.0.0.1", "-p", port, "-k", "", "-F",
-                "--max_prepared_transactions=200").start().awaitOutput("ready to accept connections");
-        connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=ledger");
+        start();
         try (Statement statement = connection.createStatement()) {
             // not unique: a second booking must show, not fail
             statement.execute("create table booking (input text); create index on booking (input)");
+        }
+    }
+
+    void start() throws SQLException {
+        process = command("postgres", "-h", "127.0.0.1", "-p", port, "-k", "", "-F",
+                "--max_prepared_transactions=200").start().awaitOutput("ready to accept connections");
+        connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=ledger");
+    }
+
+    /** Waits for the transactions that have written, and keeps others from writing until {@link #stop}. */
+    void blockInserts() throws SQLException {
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout((int) ChaosRun.PATIENCE.toSeconds());
+            statement.execute("lock table booking in exclusive mode");
+        }
+    }
+
+    int blockedInserts() throws SQLException {
+        return query("select pid from pg_locks where not granted").size();
+    }
+
+    /** Ends its sessions, as a service manager's stop does. */
+    void stop() throws SQLException {
+        try (ServerProcess ending = process) {
+            process = null;
+            command("pg_ctl", "stop", "--mode=fast").run();
+            await().atMost(ChaosRun.PATIENCE).until(ending::hasEnded);
+        } finally {
+            connection.close();
         }
     }
 
@@ -94,9 +123,8 @@ final class ChaosDatabase implements AutoCloseable {
 
     @Override
     public void close() throws IOException, SQLException {
-        try (process) {
-            connection.close();
-            command("pg_ctl", "stop", "--mode=immediate").run();
+        if (process != null) {
+            stop();
         }
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

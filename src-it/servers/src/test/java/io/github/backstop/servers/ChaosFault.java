@@ -15,7 +15,10 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         /** The queue manager dies, and so does the server before it could repeat the commit. */
         BOTH_KILLED,
         /** A bean halts the server, which starts again while the queue manager is down. */
-        SERVER_KILL_AND_OUTAGE
+        SERVER_KILL_AND_OUTAGE,
+        DATABASE_RESTART, REPLY_QUEUE_FULL, SERVER_SIGTERM, ADAPTER_RESTART,
+        /** By the server's own command. */
+        SERVER_STOP
     }
 
     /** A cut on either side of every step, the other faults at commit, then random ones up to {@code count}. */
@@ -25,15 +28,18 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
             plan.add(new ChaosFault(Kind.CUT, step, false));
             plan.add(new ChaosFault(Kind.CUT, step, true));
         }
-        Stream.of(Kind.values()).filter(kind -> kind != Kind.CUT && kind != Kind.SERVER_KILL)
+        Stream.of(Kind.values())
+                .filter(kind -> kind != Kind.CUT && kind != Kind.SERVER_KILL && kind != Kind.SERVER_STOP)
                 .forEach(kind -> plan.add(new ChaosFault(kind, Step.COMMIT, false)));
         for (int i = 0; i < (count + 50) / 100; i++) { // few, because a server takes long to start
             plan.add(new ChaosFault(Kind.SERVER_KILL, i % 2 == 0 ? Step.PREPARE : Step.COMMIT, true));
+            plan.add(new ChaosFault(i % 2 == 0 ? Kind.SERVER_STOP : Kind.SERVER_SIGTERM, Step.PREPARE, true));
         }
         List<Kind> kinds = new ArrayList<>(Collections.nCopies(30, Kind.CUT));
         kinds.addAll(Collections.nCopies(5, Kind.CUT_ALL));
         kinds.addAll(Collections.nCopies(2, Kind.QUEUE_MANAGER_KILL));
-        kinds.addAll(List.of(Kind.SILENCE, Kind.QUEUE_MANAGER_SIGTERM, Kind.REDEPLOY));
+        kinds.addAll(List.of(Kind.SILENCE, Kind.QUEUE_MANAGER_SIGTERM, Kind.REDEPLOY, Kind.DATABASE_RESTART,
+                Kind.REPLY_QUEUE_FULL));
         List<Step> steps = new ArrayList<>(Step.OF_A_TRANSACTION);
         steps.addAll(List.of(Step.PREPARE, Step.COMMIT, Step.COMMIT));
         while (plan.size() < count) {
@@ -44,8 +50,19 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         return plan;
     }
 
+    /** Just these kinds, in this order, each at commit. */
+    static List<ChaosFault> named(String kinds) {
+        return Stream.of(kinds.split(",")).map(kind -> new ChaosFault(Kind.valueOf(kind), Step.COMMIT, false)).toList();
+    }
+
+    /** Whether an administrator ends the beans, which takes longer than an XA call can be held. */
+    boolean isCommand() {
+        return kind == Kind.REDEPLOY || kind == Kind.ADAPTER_RESTART || kind == Kind.SERVER_STOP;
+    }
+
     @Override
     public String toString() {
-        return kind == Kind.REDEPLOY ? kind.name() : kind + " at " + step + (reply ? " reply" : " request");
+        return isCommand() || kind == Kind.DATABASE_RESTART ? kind.name()
+                : kind + " at " + step + (reply ? " reply" : " request");
     }
 }

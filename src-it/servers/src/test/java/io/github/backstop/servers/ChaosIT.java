@@ -19,11 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Exactly-once delivery while the network, the queue manager and the server fail. See docs/reliability.md. */
+/** Exactly-once delivery while network, queue manager, database and server fail. See docs/reliability.md. */
 class ChaosIT {
     private static final long SEED = Long.getLong("chaos.seed", 1);
     private static final Map<String, String> FORMS = Map.of(
-            "short", "payara:17",
+            "short", "payara:21",
             "long", "payara:200,wildfly:50,liberty:50");
 
     static Stream<Arguments> runs() {
@@ -39,7 +39,8 @@ class ChaosIT {
     @Timeout(value = 40, unit = TimeUnit.MINUTES) // for the long form; each step has a limit of its own
     void eachInputIsBookedAndAnsweredOnceOrMovedOnce(String name, int faults) throws Exception {
         Random random = new Random(SEED);
-        List<ChaosFault> plan = ChaosFault.plan(faults, random);
+        String named = System.getProperty("chaos.faults");
+        List<ChaosFault> plan = named == null ? ChaosFault.plan(faults, random) : ChaosFault.named(named);
         int port = FreePorts.one();
         try (ChaosNetwork network = new ChaosNetwork(port); ChaosDatabase database = new ChaosDatabase()) {
             Site site = site(name, network.port());
@@ -50,7 +51,7 @@ class ChaosIT {
                 queueManager.start();
                 server.start(database.port());
                 ChaosLedger ledger = new ChaosLedger(queueManager, database, SEED);
-                String totals = new ChaosRun(server, network, queueManager, ledger).survive(plan, random);
+                String totals = new ChaosRun(server, network, queueManager, database, ledger).survive(plan, random);
                 System.out.println("chaos on " + name + ": " + totals);
             }
         }

@@ -114,8 +114,7 @@ final class ChaosLedger {
         List<String> wrong = unfinished();
         for (String input : inputs) {
             List<Long> found = Stream.of(rows, replies, moved).map(place -> place.getOrDefault(input, 0L)).toList();
-            boolean booked = found.equals(List.of(1L, 1L, 0L)) && !input.endsWith("poison");
-            if (!booked && !found.equals(List.of(0L, 0L, 1L))) {
+            if (!found.equals(input.endsWith("poison") ? List.of(0L, 0L, 1L) : List.of(1L, 1L, 0L))) {
                 wrong.add(input + ": %d rows, %d replies, %d on the backout queue".formatted(found.toArray()));
             }
         }
@@ -125,8 +124,6 @@ final class ChaosLedger {
         String totals = "%d inputs (%d poison), %d booked, %d on the backout queue"
                 .formatted(inputs.size(), poison, rows.size(), moved.size());
         assertThat(wrong).withFailMessage("%s:%n%s", totals, String.join("\n", wrong)).isEmpty();
-        assertThat(rows.size()).as("moving everything would balance too: %s", totals)
-                .isGreaterThan(inputs.size() * 9 / 10);
         return totals;
     }
 

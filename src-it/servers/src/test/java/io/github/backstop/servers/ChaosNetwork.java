@@ -81,9 +81,13 @@ final class ChaosNetwork implements AutoCloseable {
             link.cut();
         }
 
+        void release() {
+            released.complete(null);
+        }
+
         @Override
         public void close() {
-            released.complete(null);
+            release();
         }
     }
 

@@ -11,6 +11,10 @@ import com.ibm.mq.MQPutMessageOptions;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.constants.CMQCFC;
+import com.ibm.mq.headers.MQDataException;
+import com.ibm.mq.headers.pcf.PCFMessage;
+import com.ibm.mq.headers.pcf.PCFMessageAgent;
 import com.ibm.mq.jakarta.jms.MQXAConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.StandaloneQueueManager;
@@ -42,9 +46,9 @@ final class ChaosQueueManager implements AutoCloseable {
             DEFINE QLOCAL(HALT) REPLACE
             DEFINE QLOCAL(LINGER) BOTHRESH(1) BOQNAME(LINGER.BACKOUT) REPLACE
             DEFINE QLOCAL(LINGER.BACKOUT) REPLACE
-            DEFINE QLOCAL(ASF) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
-            DEFINE QLOCAL(NONASF) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
-            DEFINE QLOCAL(MARKING) BOTHRESH(5) BOQNAME(BACKOUT) REPLACE
+            DEFINE QLOCAL(ASF) BOTHRESH(3) BOQNAME(BACKOUT) REPLACE
+            DEFINE QLOCAL(NONASF) BOTHRESH(3) BOQNAME(BACKOUT) REPLACE
+            DEFINE QLOCAL(MARKING) BOTHRESH(3) BOQNAME(BACKOUT) REPLACE
             """;
 
     private final Site site;
@@ -103,6 +107,20 @@ final class ChaosQueueManager implements AutoCloseable {
 
     void commit() throws MQException {
         connection.commit();
+    }
+
+    /** Makes the reply queue full, or gives it room again. */
+    void repliesFull(boolean full) throws IOException, MQDataException {
+        PCFMessage change = new PCFMessage(CMQCFC.MQCMD_CHANGE_Q);
+        change.addParameter(CMQC.MQCA_Q_NAME, "REPLIES");
+        change.addParameter(CMQC.MQIA_Q_TYPE, CMQC.MQQT_LOCAL);
+        change.addParameter(CMQC.MQIA_MAX_Q_DEPTH, full ? 1 : 999_999);
+        PCFMessageAgent agent = new PCFMessageAgent("127.0.0.1", port, "LEDGER");
+        try {
+            agent.send(change);
+        } finally {
+            agent.disconnect();
+        }
     }
 
     int depth(String name) throws MQException {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,15 +12,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.FutureTask;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Injects faults under load. After each one every port must deliver again without an operator. */
-record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queueManager, ChaosLedger ledger) {
+record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queueManager, ChaosDatabase database,
+                ChaosLedger ledger) {
     static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** Of each port in an outage: enough to use up any message's BOTHRESH and maximumRetries, beside four sessions. */
+    private static final int FAILURES_IN_AN_OUTAGE = 10;
 
     /** Returns the ledger's totals. */
     String survive(List<ChaosFault> plan, Random random) throws Exception {
@@ -27,8 +32,10 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         for (int i = 1; i <= plan.size(); i++) {
             ChaosFault fault = plan.get(i - 1);
             System.out.println(LocalTime.now() + " fault " + i + ": " + fault);
-            if (fault.kind() == Kind.REDEPLOY) {
-                redeploy(i);
+            if (fault.isCommand()) {
+                command(i, fault.kind());
+            } else if (fault.kind() == Kind.DATABASE_RESTART) {
+                restartDatabase(i);
             } else {
                 inject(i, fault, random.nextInt(fault.step() == ChaosNetwork.Step.ROLLBACK ? 3 : 24));
             }
@@ -38,30 +45,74 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(2)).atMost(PATIENCE)
                 .untilAsserted(ledger::check);
         assertThat(network.directQueues()).as("ports that met a backlog").contains("ASF", "MARKING");
-        checkHaltAndRedeployment();
+        if (plan.stream().anyMatch(fault -> fault.kind() == Kind.SERVER_KILL_AND_OUTAGE)) {
+            checkHalt();
+        }
         return ledger.check();
     }
 
-    private void checkHaltAndRedeployment() throws Exception {
+    private void checkHalt() throws Exception {
         try (ServerPorts ports = ServerPorts.of(server.process.java())) {
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(ports.port("HALT").text("Reason"))
                     .contains("ID:", "stopBeforeDelivery"));
         }
         assertThat(signal("HALT")).as("the bean does not see the message again").doesNotExist();
         assertThat(eventually(() -> queueManager.texts("HALT").size() == 1)).as("the message stays").isTrue();
-        if (server.rollsBackAtRedeployment()) {
-            assertThat(queueManager.texts("LINGER.BACKOUT")).hasSize(1);
-            assertThat(server.everLogged("BSTP0365W port LINGER")).as("the log names the undeployment").isTrue();
-        }
     }
 
-    private void redeploy(int number) throws Exception {
-        if (server.rollsBackAtRedeployment() && !Files.exists(signal("LINGER"))) {
-            occupyBean("LINGER");
+    private void command(int number, Kind kind) throws Exception {
+        occupyBean("LINGER");
+        FutureTask<Void> command = new FutureTask<>(() -> {
+            switch (kind) {
+                case REDEPLOY -> server.redeploy();
+                case ADAPTER_RESTART -> server.restartAdapter("fault" + number);
+                default -> server.endBy(server::stop);
+            }
+            return null;
+        });
+        new Thread(command).start();
+        feedUntil(number, command::isDone);
+        command.get();
+        if (kind == Kind.SERVER_STOP) {
+            restartAfterStop();
         }
-        CompletableFuture<Void> redeployment = CompletableFuture.runAsync(server::redeploy);
-        feedUntil(number, redeployment::isDone);
-        redeployment.join();
+        checkSlowDelivery(kind);
+    }
+
+    private void restartAfterStop() throws Exception {
+        assertThat(server.lastLog()).as("all ports stop together")
+                .containsPattern("BSTP1801I .* ports ASF, HALT, LINGER, MARKING, NONASF;[\\s\\S]*BSTP1802I");
+        server.restart();
+    }
+
+    /** Its queue has BOTHRESH(1), so a single rollback would move it. */
+    private void checkSlowDelivery(Kind kind) throws Exception {
+        assertThat(queueManager.texts("LINGER")).as("the delivery in flight at %s has committed", kind).isEmpty();
+        assertThat(queueManager.texts("LINGER.BACKOUT")).as("%s has moved nothing", kind).isEmpty();
+        Files.delete(signal("LINGER"));
+    }
+
+    /**
+     * Stops it during the beans' inserts, not during a commit. PostgreSQL's driver answers that with XAER_RMERR, which
+     * tells the server that the row is gone although the message commits, whatever the adapter does.
+     */
+    private void restartDatabase(int number) throws Exception {
+        database.blockInserts();
+        feedUntil(number, () -> database.blockedInserts() >= ChaosQueueManager.INPUTS.size());
+        database.stop();
+        sitOut(number);
+        database.start();
+    }
+
+    /** Keeps the queues filled until every port has failed often. */
+    private void sitOut(int number) {
+        Map<String, Long> before = ChaosQueueManager.INPUTS.stream().collect(toMap(queue -> queue, this::failures));
+        feedUntil(number, () -> ChaosQueueManager.INPUTS.stream()
+                .allMatch(queue -> failures(queue) >= before.get(queue) + FAILURES_IN_AN_OUTAGE));
+    }
+
+    private long failures(String queue) {
+        return server.logged("BSTP0011I port " + queue + ":");
     }
 
     private Path signal(String queue) {
@@ -77,6 +128,8 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
     private void inject(int number, ChaosFault fault, int skip) throws Exception {
         if (fault.kind() == Kind.SERVER_KILL_AND_OUTAGE) {
             occupyBean("HALT");
+        } else if (fault.kind() == Kind.SERVER_SIGTERM) {
+            occupyBean("LINGER");
         }
         try (ChaosNetwork.Trap trap = network.hold(fault.step(), fault.reply(), skip)) {
             feedUntil(number, trap::isHolding);
@@ -93,11 +146,27 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
                 }
                 case BOTH_KILLED -> killBoth();
                 case SERVER_KILL_AND_OUTAGE -> restartServerFirst();
+                case REPLY_QUEUE_FULL -> queueManager.repliesFull(true);
+                case SERVER_SIGTERM -> server.endBy(() -> {
+                    server.process.java().destroy();
+                    await().atMost(PATIENCE).until(() -> server.logged("BSTP1801I the server is stopping") > 0);
+                    trap.release();
+                });
                 default -> throw new IllegalArgumentException(fault.toString());
             }
         }
-        if (fault.kind() == Kind.QUEUE_MANAGER_SIGTERM || fault.kind() == Kind.QUEUE_MANAGER_KILL) {
+        mend(number, fault.kind());
+    }
+
+    private void mend(int number, Kind kind) throws Exception {
+        if (kind == Kind.QUEUE_MANAGER_SIGTERM || kind == Kind.QUEUE_MANAGER_KILL) {
             queueManager.start();
+        } else if (kind == Kind.REPLY_QUEUE_FULL) {
+            sitOut(number);
+            queueManager.repliesFull(false);
+        } else if (kind == Kind.SERVER_SIGTERM) {
+            restartAfterStop();
+            checkSlowDelivery(kind);
         }
     }
 
@@ -134,9 +203,9 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         restart.join();
     }
 
-    private void feedUntil(int fault, Supplier<Boolean> done) {
+    private void feedUntil(int fault, Callable<Boolean> done) {
         assertThat(eventually(() -> {
-            if (done.get()) {
+            if (done.call()) {
                 return true;
             }
             ledger.feed(fault);

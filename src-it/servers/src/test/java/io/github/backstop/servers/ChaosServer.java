@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
@@ -36,10 +37,11 @@ abstract class ChaosServer implements AutoCloseable {
 
     abstract void redeploy();
 
-    /** Whether it rolls back what beans are working on, rather than wait for them. */
-    boolean rollsBackAtRedeployment() {
-        return false;
-    }
+    /** Has the server make the adapter anew. @param name becomes the adapter's applicationName where that does it */
+    abstract void restartAdapter(String name) throws IOException;
+
+    /** With the server's own command. */
+    abstract void stop();
 
     /** Asked after {@link #restart} has returned. */
     boolean hasTriedRecovery() {
@@ -72,14 +74,9 @@ abstract class ChaosServer implements AutoCloseable {
         return process.output().lines().filter(line -> line.contains(text)).count();
     }
 
-    /** Looks in the logs of earlier processes too. */
-    boolean everLogged(String text) throws IOException {
-        for (int i = 1; i <= kills; i++) {
-            if (Files.readString(site.directory().resolve("server-" + i + ".log")).contains(text)) {
-                return true;
-            }
-        }
-        return logged(text) > 0;
+    /** The log of the process that ended last. */
+    String lastLog() throws IOException {
+        return Files.readString(site.directory().resolve("server-" + kills + ".log"));
     }
 
     void kill() throws IOException {
@@ -105,6 +102,8 @@ abstract class ChaosServer implements AutoCloseable {
     }
 
     static final class OnPayara extends ChaosServer {
+        private static final int PORTS = 5;
+
         private final Payara payara = new Payara();
 
         OnPayara(Site site) {
@@ -125,8 +124,17 @@ abstract class ChaosServer implements AutoCloseable {
         }
 
         @Override
-        boolean rollsBackAtRedeployment() {
-            return true;
+        void restartAdapter(String name) {
+            long before = logged("BSTP0107I");
+            payara.configure(site, site.write("set resources.resource-adapter-config.backstop.property.applicationName="
+                    + name + "\n", "adapter.asadmin"));
+            await().atMost(ChaosRun.PATIENCE).until(() -> logged("BSTP0107I") >= before + PORTS);
+        }
+
+        @Override
+        void stop() {
+            new Command(site.directory(), "stop", "bash", Site.server("payara").resolve("bin/asadmin"), "stop-domain",
+                    "--domaindir", site.directory().resolve("domains"), "domain1").run();
         }
 
         @Override
@@ -162,11 +170,22 @@ abstract class ChaosServer implements AutoCloseable {
         void redeploy() {
             wildFly.configure(site, site.write("deploy --force chaos.jar\n", "redeploy.cli"));
         }
+
+        @Override
+        void restartAdapter(String name) {
+            wildFly.configure(site, site.write("deploy --force backstop.rar\n", "adapter.cli"));
+        }
+
+        @Override
+        void stop() {
+            wildFly.configure(site, site.write("shutdown\n", "stop.cli"));
+        }
     }
 
     static final class OnLiberty extends ChaosServer {
         private static final String APPLICATION = Liberty.SERVER + "apps/chaos.jar";
         private static final String UPDATED = "CWWKZ0003I";
+        private static final String RECONFIGURED = "CWWKG0017I";
 
         OnLiberty(Site site) {
             super(site);
@@ -192,6 +211,21 @@ abstract class ChaosServer implements AutoCloseable {
             assertThat(site.directory().resolve(APPLICATION).toFile().setLastModified(System.currentTimeMillis()))
                     .isTrue();
             await().atMost(ChaosRun.PATIENCE).until(() -> logged(UPDATED) > before);
+        }
+
+        @Override
+        void restartAdapter(String name) throws IOException {
+            long before = logged(RECONFIGURED);
+            Path file = site.directory().resolve(Liberty.SERVER + "server.xml");
+            Files.writeString(file, Files.readString(file).replaceFirst("applicationName=\"\\w+", "applicationName=\""
+                    + name));
+            await().atMost(ChaosRun.PATIENCE).until(() -> logged(RECONFIGURED) > before);
+        }
+
+        @Override
+        void stop() {
+            new Command(site.directory(), "stop", "bash", Site.server("liberty").resolve("bin/server"), "stop", "shop")
+                    .with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString())).run();
         }
     }
 }

@@ -14,9 +14,10 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.management.JMException;
+import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** Creates the file that its message names, and returns when its port begins to stop. */
+/** Creates the file that its message names, and returns when its port begins to stop or loses its consumer. */
 @MessageDriven(activationConfig = {
     @ActivationConfigProperty(propertyName = "resourceAdapter", propertyValue = "backstop"),
     @ActivationConfigProperty(propertyName = "recoveryRetries", propertyValue = "1000"),
@@ -30,7 +31,9 @@ public class LingeringBean implements MessageListener {
         try {
             Files.createFile(Path.of(message.getBody(String.class)));
             ObjectName port = new ObjectName("io.github.backstop:type=ListenerPort,name=\"LINGER\"");
-            while (ManagementFactory.getPlatformMBeanServer().getAttribute(port, "State").equals("STARTED")) {
+            MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+            while (beans.getAttribute(port, "State").equals("STARTED")
+                    && !beans.getAttribute(port, "Consumer").equals("")) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             }
         } catch (IOException | JMException | JMSException e) {
