@@ -6,8 +6,8 @@
 <pre tabindex="0">${port.pause().cause()}</pre>
 @if(!port.attemptProblem().isEmpty())<p>The last attempt failed: <bdi>${port.attemptProblem()}</bdi></p>@endif
 <p><b>Next attempt:</b>
-  @if(port.pause().nextAttempt().isEmpty())running now.@else@template.part.time(port.pause().nextAttempt()).@endif
-  Messages wait on the queue, and the port resumes by itself when the cause is gone.</p>
+  @if(port.pause().nextAttempt().isEmpty())running now@else@template.part.time(port.pause().nextAttempt())@endif</p>
+<p>Messages wait on the queue, and the port resumes by itself when the cause is gone.</p>
 @if(visit.operator())
   <p class="buttons">
     <button data-action="try-now" aria-label="Try now ${port.name()}">Try now</button>

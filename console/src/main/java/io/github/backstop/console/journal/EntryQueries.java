@@ -79,7 +79,8 @@ final class EntryQueries {
                         StoredText.trace(row.getString("trace")), StoredText.traceId(row.getString("trace"))));
         return new JournalEntry(row.getLong("id"), kind, row.getObject("occurred_at", OffsetDateTime.class).toInstant(),
                 row.getString("server"), row.getString("port"), row.getString("code"),
-                kind == JournalEntry.Kind.ACTION ? row.getString("summary") : StoredText.masked(row.getString("summary")),
+                kind == JournalEntry.Kind.ACTION ? row.getString("summary")
+                        : StoredText.masked(row.getString("summary")),
                 row.getString("operator_name"), row.getString("job"), row.getString("message_id"), failure);
     }
 }

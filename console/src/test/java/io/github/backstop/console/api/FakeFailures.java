@@ -59,8 +59,8 @@ final class FakeFailures {
         JobStatus job = new JobStatus("j1", JobRequest.Action.RESEND, false, "alice", state, 3, 3 - refused, 0, refused,
                 Map.of("ORDERS", 3), "", TIME, Optional.of(TIME));
         return switch (method) {
-            case "groups", "variants" -> new FailureGroups(List.of(new FailureGroup("g1", CAUSE, 3000, TIME, TIME, "sold out",
-                    List.of("orders"), List.of("BOQ"), 1)), FRESH);
+            case "groups", "variants" -> new FailureGroups(List.of(new FailureGroup("g1", CAUSE, 3000, TIME,
+                    TIME, "sold out", List.of("orders"), List.of("BOQ"), 1)), FRESH);
             case "page" -> new MessagePage(List.of(MESSAGE), 3000, 0, "", "c2",
                     Optional.of(new SearchProgress("s1", state, 1000, 3000, "")), FRESH);
             case "read", "readOriginal" -> new MessageDetail(MESSAGE, CONTENT, new MessageKey("ID:4711", ""));

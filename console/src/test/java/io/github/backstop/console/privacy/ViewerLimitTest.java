@@ -17,7 +17,8 @@ class ViewerLimitTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stopped; cause: NoStock: secret", "failed with shop.NoStock: secret; wrapped in a.B: secret",
+    @ValueSource(strings = {"stopped; cause: NoStock: secret",
+        "failed with shop.NoStock: secret; wrapped in a.B: secret",
         "cause: rejected by the bean: secret", "was rejected by its bean: secret", "ACME.Util.ParseException: secret",
         "  MQRFH2.usr.backstop_message: secret\n  body: 0 bytes"})
     void aSentenceLosesTheExceptionsText(String text) {

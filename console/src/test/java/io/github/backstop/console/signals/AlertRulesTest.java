@@ -104,7 +104,8 @@ class AlertRulesTest {
 
     private static Set<String> names(String text) {
         return Pattern.compile("backstop_\\w+").matcher(text).results().map(MatchResult::group)
-                .map(name -> name.replaceFirst("_seconds_(bucket|count|sum)$", "_seconds")).collect(Collectors.toCollection(TreeSet::new));
+                .map(name -> name.replaceFirst("_seconds_(bucket|count|sum)$", "_seconds"))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Map<String, String> samples(String scrape) {

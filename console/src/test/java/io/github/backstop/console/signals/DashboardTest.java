@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Prometheus, which must be on the PATH, scrapes the metrics servlet and answers the shipped dashboard's queries. */
 @Tag("external")
 class DashboardTest {
-    private static final Path DASHBOARD = Path.of("../tools/distribution/src/dist/setup/grafana/backstop-dashboard.json");
+    private static final Path DASHBOARD =
+            Path.of("../tools/distribution/src/dist/setup/grafana/backstop-dashboard.json");
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final HttpClient client = HttpClient.newHttpClient();

@@ -89,7 +89,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         return failure;
     }
 
-    /** A server that ends a bean takes its resources and transactions away, so a failure says nothing of the message. */
+    /** A server that ends a bean takes its resources and transactions, so a failure says nothing of the message. */
     private boolean isEnding(Delivery delivery) {
         return port.isClosed() || guarded.deliveries.isBarred(delivery.bean);
     }

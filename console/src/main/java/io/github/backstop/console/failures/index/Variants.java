@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Splits the causes on one queue. A text that quotes the message would give a variant for each, so they are limited. */
+/** Splits the causes on one queue. A text that quotes the message would give one variant each, hence the limits. */
 final class Variants {
     private static final int MAX_CODES = 20;
     private static final int MAX_PATTERNS = 8;

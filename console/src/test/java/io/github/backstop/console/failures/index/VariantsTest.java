@@ -28,8 +28,9 @@ class VariantsTest {
 
     @Test
     void theCodesAreThoseNearestToTheRootCause() {
-        assertThat(Variants.of("a.B: x\n\t[error code JMSWMQ2007]\nCaused by: a.C\n\t[SQL state 08001, error code -4499]"
-                + "\nCaused by: a.D")).isEqualTo(new Variant("08001", "-4499", ""));
+        assertThat(Variants.of("a.B: x\n\t[error code JMSWMQ2007]\nCaused by: a.C"
+                + "\n\t[SQL state 08001, error code -4499]\nCaused by: a.D"))
+                .isEqualTo(new Variant("08001", "-4499", ""));
     }
 
     @Test

@@ -33,7 +33,7 @@ public final class JournalRecorder {
         failed(port, origin, beanClass, failure, "");
     }
 
-    /** The same, with the message's W3C {@code traceparent}. An invalid one is left out. */
+    /** The same, with the message's W3C trace context. An invalid one is left out. */
     public void failed(String port, String origin, String beanClass, FailedDelivery failure, String traceParent) {
         offer(port, () -> JournalRecord.failure(port, origin, beanClass, failure, traceParent));
     }

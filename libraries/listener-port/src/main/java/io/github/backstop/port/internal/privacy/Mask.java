@@ -40,6 +40,7 @@ interface Mask {
     }
 
     static Mask emailAddresses() {
-        return pattern(Pattern.compile("(?<![\\p{L}\\d._%+-])[\\p{L}\\d._%+-]++@[\\p{L}\\d-]++(?:\\.[\\p{L}\\d-]++)++"));
+        return pattern(
+                Pattern.compile("(?<![\\p{L}\\d._%+-])[\\p{L}\\d._%+-]++@[\\p{L}\\d-]++(?:\\.[\\p{L}\\d-]++)++"));
     }
 }

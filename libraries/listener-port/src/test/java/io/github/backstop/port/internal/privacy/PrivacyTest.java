@@ -81,7 +81,8 @@ class PrivacyTest {
         Charset charset = Charset.forName(name);
         byte[] body = ("é " + CARD + " z").getBytes(charset);
 
-        assertThat(rules(RULES).body(body, UTF_8)).hasSameSizeAs(body).asString(charset).endsWith(" **************** z");
+        assertThat(rules(RULES).body(body, UTF_8)).hasSameSizeAs(body).asString(charset)
+                .endsWith(" **************** z");
     }
 
     @Test
@@ -100,7 +101,8 @@ class PrivacyTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void readsAFileFromWindows(String encoding) throws IOException {
-        Path file = Files.write(directory.resolve("rules"), ("\ufeff" + RULES.replace("\n", " \r\n")).getBytes(encoding));
+        Path file = Files.write(directory.resolve("rules"),
+                ("\ufeff" + RULES.replace("\n", " \r\n")).getBytes(encoding));
 
         assertThat(Privacy.read(file.toString()).text("größe=9, a=b")).isEqualTo("größe=*, a=b");
     }
