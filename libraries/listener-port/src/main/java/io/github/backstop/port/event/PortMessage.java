@@ -41,7 +41,7 @@ public enum PortMessage {
     STOPPED_BY_MEMBER("BSTP0033W", "stopped with its cluster (stopScope=CLUSTER), as %s; messages stay on the queue; "
             + "start it again from the console or JMX %s"),
     RECOVERING("BSTP0013W", "recovering: %s; attempt %s of %s to connect in %s s (recoveryRetries, recoveryInterval); "
-            + "nothing to do unless they all fail"),
+            + "act now only if the cause will not pass by itself"),
     RECOVERY_EXHAUSTED("BSTP0014E", "stopped, as recovery failed: %s (recoveryRetries=%s); make the queue manager "
             + "reachable, then start the port from the console or JMX %s"),
     NO_PLACE_FOR_MESSAGE("BSTP0015E", "stopped, as a message can be put neither on the backout queue nor on the "
