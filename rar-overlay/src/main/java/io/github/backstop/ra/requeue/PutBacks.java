@@ -5,6 +5,8 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.move.AmbiguousMessageException;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.MoveResult;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives messages a fresh backout count, by moving each to the end of its own queue with its id and context. The count
- * on the queue then holds no failure of an outage, so neither a restart nor another server takes the message for poison.
+ * on the queue then holds no failure of an outage, so neither a restart nor another server takes it for poison.
  *
  * <p>An idle session or another server can get a message before the mover does, until IBM's client moves it at
  * BOTHRESH. Such a message is fetched from the backout queue. Thread safe.
@@ -83,8 +85,9 @@ final class PutBacks {
             if (e.getReason() != CMQC.MQRC_NOT_AUTHORIZED) {
                 throw e;
             }
-            throw refused("false, unless the port's user has +put and +passall on queue " + source + ", to put "
-                    + "messages back; backstop doctor prints the command");
+            throw refused("false, unless the port's user has "
+                    + Feature.OUTAGE_DETECTION.describe(Resource.INPUT, source.name())
+                    + ", to put messages back; backstop doctor prints the command");
         }
     }
 

@@ -25,8 +25,8 @@ class RefusedLoginTest {
     @Test
     void recoveryAndOperatorsShareOnePauseWhichAStartEnds() throws Exception {
         try (AdapterLog log = new AdapterLog("io.github.backstop")) {
-            ListenerPortMXBean port = site.activate("refused", TestBean.transacted("bean", (message, transaction) -> { }),
-                    spec -> spec.setRecoveryRetries("3"));
+            TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
+            ListenerPortMXBean port = site.activate("refused", bean, spec -> spec.setRecoveryRetries("3"));
             await().atMost(Duration.ofMinutes(1)).until(() -> log.lines().stream()
                     .filter(line -> line.contains("once a minute") && line.contains("attempt")).count() >= 3);
             assertThatThrownBy(() -> port.browseMessages("INPUT", 1))

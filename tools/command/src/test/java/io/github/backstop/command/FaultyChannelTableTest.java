@@ -55,7 +55,8 @@ class FaultyChannelTableTest {
         return """
                 {"channel": [{"name": "APP", "type": "clientConnection",
                   "clientConnection": {"connection": [%s], "queueManager": "QM1"}}]}
-                """.formatted(Stream.of(ports.split(" ")).map(port -> "{\"host\": \"127.0.0.1\", \"port\": " + port + "}")
+                """.formatted(Stream.of(ports.split(" "))
+                .map(port -> "{\"host\": \"127.0.0.1\", \"port\": " + port + "}")
                 .collect(Collectors.joining(",")));
     }
 
@@ -69,7 +70,8 @@ class FaultyChannelTableTest {
                 fault("no entry", good.replace("QM1", "QM2"), "no entry matches", "entries for 'QM2'"),
                 fault("byte order mark", "\ufeff" + good, "AMQ9695", "starts with a byte order mark"),
                 fault("certificate label", good.replace("\"type\"",
-                        "\"transmissionSecurity\": {\"certificateLabel\": \"orders\"}, \"type\""), "2596", "sslKeyAlias"),
+                        "\"transmissionSecurity\": {\"certificateLabel\": \"orders\"}, \"type\""),
+                        "2596", "sslKeyAlias"),
                 fault("fault in a table that is split by address", table(mq.port() + " 1").replace("\"type\"",
                         "\"colour\": 1, \"type\""), "AMQ9695", "colour"));
     }

@@ -13,6 +13,7 @@ import io.github.backstop.connector.internal.authority.Feature;
 import io.github.backstop.dlq.management.DeadLetterQueueMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
@@ -24,6 +25,7 @@ import jakarta.jms.JMSContext;
 import jakarta.resource.ResourceException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,6 +64,7 @@ class LeastPrivilegeTest {
             SET AUTHREC PROFILE('APP.**') OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,GET,BROWSE,INQ,SET)
             SET AUTHREC PROFILE('DLQ') OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,PASSALL,INQ)
             """;
+    private static final int MOST_ROUNDS = 8;
     private static final String PORT = "LP.LEAST";
     private static final String OPERATOR = "olga";
 
@@ -150,6 +153,33 @@ class LeastPrivilegeTest {
         assertThat(mq.recorder().calls(call -> call.reason() == CMQC.MQRC_NOT_AUTHORIZED)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", GENERIC_PROFILE})
+    void theGrantsOfOutageDetectionServeIt(String before) throws Exception {
+        mq.mqsc(before);
+        applyGrants("APP.IN --maximum-retries 5 --features outage-detection");
+        mq.recorder().start();
+        ListenerPortMXBean port = start(Map.of("destination", "APP.IN", "outageDetection", "true"));
+
+        assertThat(run("put APP.IN outage").exitCode()).isZero();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> port.isPaused()
+                && !mq.recorder().calls(call -> call.verb() == Verb.MQPUT && call.object().equals("APP.IN")
+                        && (call.options() & CMQC.MQPMO_PASS_ALL_CONTEXT) != 0 && !call.failed()).isEmpty());
+        assertThat(mq.recorder().calls(call -> call.reason() == CMQC.MQRC_NOT_AUTHORIZED
+                && (call.options() & CMQC.MQOO_INQUIRE) == 0)).as("only the queue watch is refused").isEmpty();
+    }
+
+    @Test
+    void aPortWithOutageDetectionNamesTheAuthoritiesThatItLacks() throws Exception {
+        applyGrants("APP.IN --maximum-retries 5 --features poison");
+
+        activate(Map.of("destination", "APP.IN", "outageDetection", "true"));
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(Ports.port(PORT).getReason())
+                .contains("outageDetection", "GET,BROWSE,PUT,PASSALL,INQ on input queue APP.IN"));
+    }
+
     @Test
     void aGrantRepeatsWhatAGenericProfileGives() {
         mq.mqsc(GENERIC_PROFILE);
@@ -206,12 +236,13 @@ class LeastPrivilegeTest {
 
     /** Each round can reveal more: the queues need a connection, and BOQNAME needs the alias and its target. */
     private void applyGrants(String arguments) {
-        CommandRun run = run("doctor " + arguments);
-        for (int round = 0; round < 4; round++) {
-            mq.mqsc(run.mqsc().lines().filter(line -> line.contains("SET AUTHREC")).collect(Collectors.joining("\n")));
+        CommandRun run;
+        int rounds = 0;
+        do {
             run = run("doctor " + arguments);
-        }
-        assertThat(run.out()).contains("Errors: 0").doesNotContain("lacks");
+            mq.mqsc(run.mqsc().lines().filter(line -> line.contains("SET AUTHREC")).collect(Collectors.joining("\n")));
+        } while ((run.exitCode() != 0 || run.out().contains("2035")) && ++rounds < MOST_ROUNDS);
+        assertThat(run.out()).contains("Errors: 0").doesNotContain("2035");
     }
 
     private CommandRun run(String line) {
@@ -224,9 +255,16 @@ class LeastPrivilegeTest {
     }
 
     private ListenerPortMXBean start(Map<String, String> properties) throws ResourceException {
+        activate(properties);
+        return Ports.awaitState(PORT, "STARTED");
+    }
+
+    private void activate(Map<String, String> properties) throws ResourceException {
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
             if (message.getBody(String.class).equals("poison")) {
                 transaction.setRollbackOnly();
+            } else if (message.getBody(String.class).equals("outage")) {
+                throw new IllegalStateException(new ConnectException());
             }
         });
         BackstopActivationSpec spec = new BackstopActivationSpec();
@@ -236,7 +274,6 @@ class LeastPrivilegeTest {
         spec.setMaximumRetries("5");
         adapter.endpointActivation(bean, spec);
         beans.put(bean, spec);
-        return Ports.awaitState(PORT, "STARTED");
     }
 
     private static DeadLetterQueueMXBean deadLetters() throws JMException {

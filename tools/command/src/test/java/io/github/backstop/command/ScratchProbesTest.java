@@ -167,7 +167,8 @@ class ScratchProbesTest {
 
         CommandRun next = CommandRun.on(mq, "doctor --scratch IN,BOQ --probe two-phase-commit");
 
-        assertThat(next.out()).contains("interrupted run", "OK      two-phase commit", "UNTRIED Two-phase", "Errors: 0");
+        assertThat(next.out()).contains("interrupted run", "OK      two-phase commit", "UNTRIED Two-phase",
+                "Errors: 0");
     }
 
     @Test
@@ -182,13 +183,15 @@ class ScratchProbesTest {
         })) {
             doctor(relay, "--probe=qmid,default-stop --connection=" + connection + " --report=" + report);
 
-            assertThat(Files.readString(report)).contains("commandLevel", "\"PASS\"", "\"FAIL\"", "could not connect", "userName")
+            assertThat(Files.readString(report)).contains("commandLevel", "\"PASS\"", "\"FAIL\"",
+                    "could not connect", "userName")
                     .doesNotContain("s3cr3t", "alice", "127.0.0.1");
             assertThat(doctor(relay, "--report=" + report).err()).contains("must be a new file");
         }
     }
 
     private static CommandRun doctor(FaultyRelay relay, String options) {
-        return CommandRun.of(("doctor --scratch IN,BOQ --address=127.0.0.1(" + relay.port() + ") " + options).split(" "));
+        return CommandRun.of(("doctor --scratch IN,BOQ --address=127.0.0.1(" + relay.port() + ") " + options)
+                .split(" "));
     }
 }

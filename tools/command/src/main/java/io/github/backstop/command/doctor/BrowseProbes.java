@@ -49,7 +49,8 @@ final class BrowseProbes {
         try (Browser browser = new Browser(scratch)) {
             String token = browser.token(CMQC.MQGMO_BROWSE_FIRST, "");
             int unmark = CMQC.MQGMO_BROWSE_FIRST | CMQC.MQGMO_UNMARK_BROWSE_HANDLE;
-            ProbeFailure.unless(!browser.token(unmark, token).isEmpty(), "unmarking did not find a message without mark");
+            ProbeFailure.unless(!browser.token(unmark, token).isEmpty(),
+                    "unmarking did not find a message that has no mark");
             browser.token(CMQC.MQGMO_BROWSE_FIRST | CMQC.MQGMO_MARK_BROWSE_HANDLE, token);
             ProbeFailure.unless(browser.token(UNMARKED, "").isEmpty(), "a browse by token did not mark the message");
             browser.token(unmark, token);

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import javax.transaction.xa.XAException;
 
-/** The behaviours that Backstop relies on and that only a real queue manager can confirm, in the order they are tried. */
+/** The behaviours that Backstop relies on and only a real queue manager can confirm, in the order tried. */
 enum Probe {
     QMID(ProbedFeature.IDENTITY, "QMID", InquiryProbes::identifier),
     DEFAULT_STOP(ProbedFeature.IBM_CONSUMER, "default port", PoisonScenarios.stop(Map.of())),

@@ -46,7 +46,7 @@ public final class AuthorityProbe {
         options = topic ? TOPIC_OPTIONS : QUEUE_OPTIONS;
     }
 
-    /** Returns those of the authorities that are refused. One that no open tests, such as RESUME, is never among them. */
+    /** Returns those that are refused. One that no open tests, such as RESUME, is never among them. */
     public Set<Authority> missing(Set<Authority> needed) {
         Set<Authority> missing = EnumSet.noneOf(Authority.class);
         needed.stream().filter(authority -> reason(authority) == CMQC.MQRC_NOT_AUTHORIZED).forEach(missing::add);

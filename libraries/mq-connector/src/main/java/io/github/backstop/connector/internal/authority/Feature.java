@@ -38,7 +38,8 @@ public enum Feature {
             need(Resource.BACKOUT, GET, BROWSE, PUT, PASSALL, INQ),
             need(Resource.DEAD_LETTER, GET, BROWSE, PUT, PASSALL, INQ)),
     OUTAGE_DETECTION("Putting a message back after an outage (outageDetection)",
-            need(Resource.INPUT, GET, BROWSE, PUT, PASSALL, INQ)),
+            need(Resource.INPUT, GET, BROWSE, PUT, PASSALL, INQ),
+            need(Resource.BACKOUT, GET, BROWSE)),
     COPY("Copy and import",
             need(Resource.QUEUE_MANAGER, SETALL),
             need(Resource.INPUT, BROWSE, PUT, SETALL, INQ),
@@ -90,7 +91,7 @@ public enum Feature {
                 .orElse(Set.of());
     }
 
-    /** Returns what it needs on one object, in words: {@code BROWSE,INQ on backout queue BOQ}. The name may be empty. */
+    /** Returns its needs on one object, in words: {@code BROWSE,INQ on backout queue BOQ}. The name may be empty. */
     public String describe(Resource resource, String name) {
         return Authority.list(on(resource)) + " on "
                 + (name.isEmpty() ? "the " + resource.label() : resource.label() + " " + name);
