@@ -5,7 +5,9 @@ import jakarta.jms.Message;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The session of ActiveMQ Classic's adapter that is delivering on this thread. The application cannot see the adapter's
@@ -14,8 +16,10 @@ import java.util.Optional;
 final class ActiveMqSession {
 
     private static final String MESSAGES = "org.apache.activemq.command.";
-    private static final String SERVER_SESSION = "org.apache.activemq.ra.ServerSessionImpl";
-    private static final String CONTEXT = "org.apache.activemq.ra.InboundContextSupport";
+    private static final String ADAPTER = "org.apache.activemq.ra.";
+    private static final String SERVER_SESSION = ADAPTER + "ServerSessionImpl";
+    private static final String CONTEXT = ADAPTER + "InboundContextSupport";
+    private static final AtomicBoolean WARNED = new AtomicBoolean();
 
     private final Object session;
     private final Object connection;
@@ -33,9 +37,14 @@ final class ActiveMqSession {
 
     /** Empty if another adapter is delivering. The stack leads to the adapter's class loader on any server. */
     static Optional<ActiveMqSession> current() {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.filter(frame -> frame.getClassName().equals(SERVER_SESSION)).findFirst())
-                .map(frame -> inboundContext(frame.getDeclaringClass().getClassLoader()))
+        List<Class<?>> callers = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> frame.getClassName().startsWith(ADAPTER))
+                        .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass).toList());
+        Optional<Class<?>> session = callers.stream().filter(type -> type.getName().equals(SERVER_SESSION)).findFirst();
+        if (session.isEmpty() && !callers.isEmpty() && !WARNED.getAndSet(true)) {
+            EjbMessage.UNKNOWN_ACTIVEMQ.log(SERVER_SESSION);
+        }
+        return session.map(type -> inboundContext(type.getClassLoader()))
                 .map(context -> new ActiveMqSession(call(context, "getSession")));
     }
 

@@ -14,6 +14,7 @@ import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.internal.lifecycle.PortLifecycle;
 import io.github.backstop.ra.internal.lifecycle.Restorer;
 import io.github.backstop.ra.internal.log.RepeatedWarnings;
+import io.github.backstop.ra.internal.platform.PlatformCheck;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.outbound.TransactionRegistrySource;
 import io.github.backstop.ra.xa.BranchCompleter;
@@ -49,6 +50,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     private transient volatile ExplanationRegistration explanation;
     private final transient List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
     private final transient PortLifecycle lifecycle = new PortLifecycle();
+    private final transient PlatformCheck platform = new PlatformCheck(System.getProperties());
     private transient volatile BootstrapContext server;
 
     @Override
@@ -88,6 +90,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
 
     /** As much of a start as ports need. */
     void startPorts(BootstrapContext context) {
+        platform.adapterStarts(context);
         threads = new ServerThreads(context);
         adapters = new DelegateAdapters(context);
         explanation = ExplanationRegistration.open();
@@ -120,6 +123,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         String bean = BeanName.of(factory);
         try {
             UnsupportedHosts.refuse(factory);
+            platform.beanActivates(factory);
             activate(factory, spec, Optional.empty());
         } catch (InvalidPropertyException e) {
             // some servers swallow the exception, so it is logged as well

@@ -5,6 +5,7 @@ import io.github.backstop.ra.inbound.ConsumerWatch;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.PooledSession;
+import io.github.backstop.ra.internal.platform.DispatchThread;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.JMSException;
 import jakarta.jms.ServerSession;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.ra.internal.platform.ActiveMqInternals;
+import io.github.backstop.ra.internal.platform.PlatformCheck;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkManager;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -16,8 +17,6 @@ import java.lang.reflect.Proxy;
  * when the Work returns.
  */
 public final class ActiveMqContext {
-    private static final String WORKER = "org.apache.activemq.ra.ActiveMQEndpointWorker";
-
     private ActiveMqContext() { }
 
     /** Returns the context to start an adapter of this class with. Other providers get the server's own. */
@@ -25,6 +24,7 @@ public final class ActiveMqContext {
         if (Provider.of(adapter.getName()) != Provider.ACTIVEMQ) {
             return server;
         }
+        PlatformCheck.providerStarts(adapter);
         return proxy(BootstrapContext.class, (proxy, method, arguments) -> {
             Object result = call(server, method, arguments);
             return result instanceof WorkManager manager ? watching(manager) : result;
@@ -33,16 +33,11 @@ public final class ActiveMqContext {
 
     private static WorkManager watching(WorkManager manager) {
         return proxy(WorkManager.class, (proxy, method, arguments) -> {
-            if (arguments != null && arguments[0] instanceof Work work && isConnecting(work)) {
+            if (arguments != null && arguments[0] instanceof Work work && ActiveMqInternals.isConnecting(work)) {
                 arguments[0] = new Connecting(work);
             }
             return call(manager, method, arguments);
         });
-    }
-
-    private static boolean isConnecting(Work work) {
-        Class<?> owner = work.getClass().getEnclosingClass();
-        return owner != null && owner.getName().equals(WORKER);
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -71,24 +66,10 @@ public final class ActiveMqContext {
 
         private void disconnectIfStopped() {
             try {
-                Object worker = read(work, "this$0");
-                // The worker disconnects under this lock, so a stop that is not seen here will see the connection.
-                synchronized (work) {
-                    if (Boolean.FALSE.equals(read(worker, "running"))) {
-                        Method disconnect = worker.getClass().getDeclaredMethod("disconnect");
-                        disconnect.setAccessible(true);
-                        disconnect.invoke(worker);
-                    }
-                }
+                ActiveMqInternals.disconnectIfStopped(work);
             } catch (ReflectiveOperationException | RuntimeException e) {
                 DelegateMessage.LATE_CONNECTION_UNCHECKED.log(e);
             }
-        }
-
-        private static Object read(Object owner, String name) throws ReflectiveOperationException {
-            Field field = owner.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
         }
 
         @Override

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.ra.internal.platform.ActiveMqInternals;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
-import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
@@ -35,7 +35,7 @@ record BrokerPing(DelegateSource source) {
             } catch (JMSSecurityException | InvalidDestinationException refusalIsAnAnswer) {
                 return Optional.empty();
             } catch (JMSException | RuntimeException e) {
-                if (!isDeadConnection(e) || attempt == MAX_ATTEMPTS) {
+                if (!ActiveMqInternals.isDeadConnection(e) || attempt == MAX_ATTEMPTS) {
                     return Optional.of(e.toString());
                 }
             }
@@ -47,28 +47,11 @@ record BrokerPing(DelegateSource source) {
             try {
                 request(connection.createSession(false, Session.AUTO_ACKNOWLEDGE));
             } catch (JMSException e) {
-                if (isDeadConnection(e)) {
-                    evict(connection, e);
+                if (ActiveMqInternals.isDeadConnection(e)) {
+                    ActiveMqInternals.evict(connection, e);
                 }
                 throw e;
             }
-        }
-    }
-
-    private static boolean isDeadConnection(Exception failure) {
-        return failure.getClass().getName().equals("org.apache.activemq.ConnectionFailedException");
-    }
-
-    /**
-     * ActiveMQ reports a failure once. If the pool was not listening yet, as when a proxy accepts a connection and
-     * drops it, the pool hands that connection out long after the broker is back. This repeats the report.
-     */
-    private static void evict(Connection connection, JMSException failure) {
-        try {
-            Object managed = connection.getClass().getMethod("getManagedConnection").invoke(connection);
-            ((ExceptionListener) managed).onException(failure);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            failure.addSuppressed(e);
         }
     }
 

@@ -12,6 +12,7 @@ import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DelegateSettings;
 import io.github.backstop.ra.config.JndiLookup;
+import io.github.backstop.ra.internal.platform.ActiveMqInternals;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.requeue.AnsweredSend;
 import jakarta.jms.ConnectionFactory;
@@ -134,7 +135,7 @@ public final class DelegateSource {
             return this;
         }
         Optional<Object> providersLock = provider == Provider.ACTIVEMQ
-                ? ActiveMqLock.of(built == null ? adapter : built.adapter()) : Optional.empty();
+                ? ActiveMqInternals.activationLock(built == null ? adapter : built.adapter()) : Optional.empty();
         return providersLock.orElseGet(() -> adapters.lockOf(adapter));
     }
 

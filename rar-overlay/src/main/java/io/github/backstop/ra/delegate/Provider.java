@@ -62,7 +62,7 @@ enum Provider {
 
     /**
      * Whether several ports may start on the adapter at once. OpenMQ numbers its consumers without a lock, so two can
-     * get one number, and stopping one port then closes the other's consumer. For ActiveMQ see {@link ActiveMqLock}.
+     * get one number, and stopping one port then closes the other's consumer. ActiveMQ has a lock of its own.
      */
     boolean activatesConcurrently() {
         return this == ARTEMIS || this == IBM;

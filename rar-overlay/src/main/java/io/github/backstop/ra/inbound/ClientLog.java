@@ -5,14 +5,14 @@ import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
+import io.github.backstop.ra.internal.platform.IbmClientLog;
 import io.github.backstop.requeue.JmsTraits;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.logging.Filter;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import java.util.regex.Pattern;
 
 /**
  * Repeats in the server's log what IBM's client writes to mqjms.log when it moves a message that it cannot parse: it
@@ -25,12 +25,7 @@ final class ClientLog implements Filter {
 
     static final ClientLog SHARED = new ClientLog();
 
-    private static final Logger CLIENT = Logger.getLogger("com.ibm.msg.client.commonservices.j2se.DefaultLogger");
-    private static final String NOT_PARSED = "JMSWMQ2023";
-    private static final String MESSAGE_GONE = "JMSCC0108";
-    private static final Pattern ID = Pattern.compile(" msgId:(\\p{XDigit}{48})");
-    private static final Pattern CAUSE = Pattern.compile(" Message : (.{1,300})");
-    private static final Pattern PUT_TIME = Pattern.compile(" putDate:'(\\d{8})' putTime:'(\\d{8})'");
+    private static final Logger CLIENT = Logger.getLogger(IbmClientLog.LOGGER);
     private static final ThreadLocal<DeliveryLoop> PORT = new ThreadLocal<>();
     private static final ThreadLocal<Backlog> BACKLOG = new ThreadLocal<>();
 
@@ -76,14 +71,12 @@ final class ClientLog implements Filter {
 
     @Override
     public boolean isLoggable(LogRecord entry) {
-        if (MESSAGE_GONE.equals(entry.getMessage()) && BACKLOG.get() != null && BACKLOG.get().wasUsed()) {
+        if (IbmClientLog.isMessageGone(entry) && BACKLOG.get() != null && BACKLOG.get().wasUsed()) {
             return false;
         }
-        Object[] parameters = entry.getParameters();
-        if (NOT_PARSED.equals(entry.getMessage()) && PORT.get() != null && parameters != null && parameters.length > 0
-                && parameters[0] instanceof Map<?, ?> facts) {
-            report(PORT.get(), "ID:" + last(ID, facts.get("XMSC_DATA")).toLowerCase(Locale.ROOT),
-                    last(CAUSE, facts.get("XMSC_INSERT_EXCEPTION")), fingerprint(facts.get("XMSC_DATA")));
+        if (PORT.get() != null) {
+            IbmClientLog.unparsed(entry).ifPresent(message ->
+                    report(PORT.get(), message.messageId(), message.cause(), fingerprint(message.putTime())));
         }
         return previous == null || previous.isLoggable(entry);
     }
@@ -100,14 +93,7 @@ final class ClientLog implements Filter {
     }
 
     /** Without one, the journal would give this cause to every message with the same id. */
-    private static Fingerprint fingerprint(Object descriptor) {
-        return PUT_TIME.matcher(String.valueOf(descriptor)).results().reduce((earlier, later) -> later)
-                .map(put -> Fingerprint.of(Map.of(JmsTraits.PUT_TIME, put.group(1) + put.group(2))))
-                .orElse(Fingerprint.NONE);
-    }
-
-    private static String last(Pattern pattern, Object text) {
-        return pattern.matcher(String.valueOf(text)).results().map(match -> match.group(1))
-                .reduce("(see mqjms.log)", (earlier, later) -> later);
+    private static Fingerprint fingerprint(Optional<String> putTime) {
+        return putTime.map(time -> Fingerprint.of(Map.of(JmsTraits.PUT_TIME, time))).orElse(Fingerprint.NONE);
     }
 }

@@ -4,6 +4,7 @@ package io.github.backstop.ra.overlay;
 import io.github.backstop.port.DeliveryTarget;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.PortHealth;
+import io.github.backstop.ra.internal.platform.BeanProbe;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;
@@ -92,7 +93,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
 
     /** Throws if the server cannot create a bean without a container transaction, and would not say so. */
     public void requireBean() throws ResourceException, NoSuchMethodException {
-        BeanProbe.run(factory);
+        BeanProbe.run(factory, GatedEndpoint.ON_MESSAGE);
     }
 
     /** Lets endpoints find out why a transaction rolled back. The registry may be null. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.ra.internal.platform.ServerTransactions;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.transaction.HeuristicMixedException;
@@ -20,34 +21,13 @@ import java.util.Optional;
 
 /** Commits a move on Open Liberty, which rolls back any delivery in which the bean was not called. */
 public final class LibertyTransactions {
-    /** Part of Liberty's application API; other servers do not have it. */
-    private static final Optional<Method> FACTORY = factory("com.ibm.tx.jta.TransactionManagerFactory");
-
     private LibertyTransactions() {
-    }
-
-    private static Optional<Method> factory(String name) {
-        try {
-            return Optional.of(Class.forName(name).getMethod("getTransactionManager"));
-        } catch (ClassNotFoundException | NoSuchMethodException | LinkageError otherServer) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<TransactionManager> manager() {
-        return FACTORY.map(factory -> {
-            try {
-                return factory.invoke(null) instanceof TransactionManager manager ? manager : null;
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("Liberty's transaction manager is not available", e);
-            }
-        });
     }
 
     /** Returns a UserTransaction for the adapter's threads, which have no java:comp; empty on other servers. */
     public static Optional<UserTransaction> userTransaction() {
         // TransactionManager has every method of UserTransaction
-        return manager().map(manager -> (UserTransaction) Proxy.newProxyInstance(
+        return ServerTransactions.libertyManager().map(manager -> (UserTransaction) Proxy.newProxyInstance(
                 LibertyTransactions.class.getClassLoader(), new Class<?>[] {UserTransaction.class},
                 (proxy, method, arguments) -> {
                     try {
@@ -65,7 +45,7 @@ public final class LibertyTransactions {
      * transaction to roll back; the real one is then committed by Liberty's transaction manager, and logged as usual.
      */
     static void commitWithoutBean(MessageEndpoint endpoint) throws ResourceException {
-        TransactionManager manager = manager().orElse(null);
+        TransactionManager manager = ServerTransactions.libertyManager().orElse(null);
         try {
             if (manager == null || manager.getStatus() != Status.STATUS_ACTIVE) {
                 endpoint.afterDelivery();

@@ -7,6 +7,7 @@ import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
+import io.github.backstop.ra.internal.platform.ServerFailures;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.ra.internal.platform.ServerTransactions;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -16,9 +17,6 @@ final class RollbackDiagnosis implements Synchronization {
 
     /** Without a registry nothing changes after the start, so quick deliveries can share one. */
     private static final RollbackDiagnosis QUICK_WITHOUT_REGISTRY = new RollbackDiagnosis(null, 0);
-
-    /** Liberty reveals a timeout only in the text of its exception. */
-    private static final String LIBERTY_TIMEOUT = "Transaction is ended due to timeout";
 
     private final TransactionSynchronizationRegistry registry;
     private final long seconds;
@@ -89,7 +87,8 @@ final class RollbackDiagnosis implements Synchronization {
             return new FailureCause("prepare refused", returned + "then " + (branch.hasFailed() ? "the message provider"
                     : "another resource of the transaction") + " refused to commit" + detail, "");
         }
-        if (branch.isPastTimeout(seconds) || isExpired() || detail.contains(LIBERTY_TIMEOUT)) {
+        if (branch.isPastTimeout(seconds) || ServerTransactions.isExpired(transaction)
+                || ServerTransactions.saysTimedOut(detail)) {
             return timeout(seconds);
         }
         if (progress == Progress.RETURNED) {
@@ -101,15 +100,5 @@ final class RollbackDiagnosis implements Synchronization {
                 ? new FailureCause("marked for rollback", returned + "and had either called setRollbackOnly or "
                         + "exceeded the transaction timeout" + detail, "")
                 : FailureCause.NONE;
-    }
-
-    /** Payara and GlassFish give resources no timeout, but their transaction key is the transaction, which knows. */
-    private boolean isExpired() {
-        try {
-            return transaction != null && transaction.getClass().getMethod("getRemainingTimeout")
-                    .invoke(transaction) instanceof Integer remaining && remaining < 0;
-        } catch (ReflectiveOperationException | RuntimeException anotherServer) {
-            return false;
-        }
     }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.internal.platform.PayaraRecovery;
 import io.github.backstop.ra.loader.ContextLoader.Call;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.JMSException;
@@ -30,7 +31,6 @@ import javax.transaction.xa.Xid;
  * there the gate waits. Other servers ask again, so they get an error while a member of a group is missing.
  */
 public final class CrashRecoveryGate {
-    private static final String RECOVERY = "com.sun.enterprise.resource.recovery.ConnectorsRecoveryResourceHandler";
     private static final int ATTEMPTS_PER_WARNING = 60;
     private static final CrashRecoveryGate SHARED = of(System.getProperties());
 
@@ -85,9 +85,7 @@ public final class CrashRecoveryGate {
 
     /** Returns whether the caller is Payara's recovery after a crash. */
     public boolean isRecovering() {
-        // nothing in the Connectors contract distinguishes recovery's connections from an application's
-        return !unreached.isEmpty() && StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(RECOVERY)));
+        return !unreached.isEmpty() && PayaraRecovery.isCaller();
     }
 
     /** Repeats an attempt to connect for as long as the queue manager may hold branches of the crashed server. */

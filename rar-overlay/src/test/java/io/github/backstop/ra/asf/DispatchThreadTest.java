@@ -3,6 +3,7 @@ package io.github.backstop.ra.asf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.ra.internal.platform.DispatchThread;
 import io.github.backstop.ra.server.AdapterLog;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.ra.internal.platform.ActiveMqInternals;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.resource.ResourceException;
@@ -103,7 +104,7 @@ class ActiveMqActivationTest extends ActiveMqFixture {
 
     @Test
     void theLockIsFoundInABuiltAdapterToo() {
-        assertThat(ActiveMqLock.of(new ActiveMQResourceAdapter() {
+        assertThat(ActiveMqInternals.activationLock(new ActiveMQResourceAdapter() {
             private static final long serialVersionUID = 1L;
         })).isPresent();
     }

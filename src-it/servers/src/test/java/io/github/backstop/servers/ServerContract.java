@@ -4,6 +4,10 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +44,7 @@ abstract class ServerContract {
     private final List<AutoCloseable> open = new ArrayList<>();
     private List<Provider> providers;
     private ClientQueues queues;
+    private Site site;
     private ServerProcess server;
     private ServerPorts ports;
 
@@ -64,7 +69,8 @@ abstract class ServerContract {
         providers = startProviders();
         open.addAll(providers);
         queues = opened(new ClientQueues(QUEUE_MANAGER, DEFINITIONS));
-        server = opened(server().start(Site.prepare(getClass().getSimpleName(), client(), queues.port(), providers)));
+        site = Site.prepare(getClass().getSimpleName(), client(), queues.port(), providers);
+        server = opened(server().start(site));
         ports = opened(ServerPorts.of(server.java()));
     }
 
@@ -95,6 +101,24 @@ abstract class ServerContract {
     final void awaitStop(ServerPort port) {
         soon().untilAsserted(() -> assertThat(port.state()).as("%s", port).isEqualTo("STOPPED"));
         assertThat(port.text("StoppedBy")).isEqualTo("POISON");
+    }
+
+    @Test
+    void theServerHasEveryPrivateNameThatBackstopUses() throws IOException {
+        started("LP.ORDERS");
+
+        soon().untilAsserted(() -> assertThat(logLines("BSTP210")).isNotEmpty());
+        assertThat(logLines("BSTP210")).allMatch(line -> line.contains("BSTP2101I"));
+    }
+
+    /** Liberty's output lacks INFO lines, so this reads its messages.log too. */
+    private List<String> logLines(String containing) throws IOException {
+        List<String> lines = new ArrayList<>(server.output().lines().toList());
+        Path liberty = site.directory().resolve(Liberty.SERVER + "logs/messages.log");
+        if (Files.exists(liberty)) {
+            lines.addAll(Files.readAllLines(liberty, StandardCharsets.ISO_8859_1));
+        }
+        return lines.stream().filter(line -> line.contains(containing)).toList();
     }
 
     @ParameterizedTest

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.lifecycle;
+package io.github.backstop.ra.internal.platform;
 
 import java.beans.PropertyChangeEvent;
 import java.lang.annotation.Annotation;
@@ -12,9 +12,7 @@ import java.util.function.Consumer;
  * What Payara announces before it ends beans. It marks a bean's container as stopped, and so rolls its deliveries back,
  * before it calls endpointDeactivation. For a new configuration it unbinds the adapter's factories even earlier.
  */
-final class PayaraEvents {
-    private static final String GLOBALS = "org.glassfish.internal.api.Globals";
-
+public final class PayaraEvents {
     /** Gets the first argument of a listener's method. */
     @FunctionalInterface
     private interface Listener {
@@ -23,7 +21,7 @@ final class PayaraEvents {
 
     private PayaraEvents() { }
 
-    static boolean exist() {
+    public static boolean exist() {
         try {
             return locator() != null;
         } catch (ReflectiveOperationException | LinkageError otherServer) {
@@ -32,7 +30,8 @@ final class PayaraEvents {
     }
 
     /** Payara waits for both listeners. Returns what removes them. @param undeployment gets the application's name */
-    static Runnable onStop(Runnable shutdown, Consumer<String> undeployment) throws ReflectiveOperationException {
+    public static Runnable onStop(Runnable shutdown, Consumer<String> undeployment)
+            throws ReflectiveOperationException {
         Class<?> event = Class.forName("org.glassfish.api.event.EventListener$Event");
         Method type = event.getMethod("type");
         Method hook = event.getMethod("hook");
@@ -55,7 +54,7 @@ final class PayaraEvents {
     }
 
     /** Payara tells this listener first, but does not wait for it. Returns what removes it. */
-    static Runnable onReconfiguration(Runnable change) throws ReflectiveOperationException {
+    public static Runnable onReconfiguration(Runnable change) throws ReflectiveOperationException {
         Class<?> config = Class.forName("org.glassfish.connectors.config.ResourceAdapterConfig");
         Method configName = config.getMethod("getResourceAdapterName");
         Class<?> property = Class.forName("org.jvnet.hk2.config.types.Property");
@@ -79,7 +78,7 @@ final class PayaraEvents {
     }
 
     /** Null if the adapter's class loader does not know it, as inside an EAR. */
-    static String adapterName() {
+    public static String adapterName() {
         ClassLoader loader = PayaraEvents.class.getClassLoader();
         try {
             return (String) loader.getClass().getMethod("getResourceAdapterName").invoke(loader);
@@ -92,8 +91,7 @@ final class PayaraEvents {
                                    Listener listener) throws ReflectiveOperationException {
         Class<?> serviceType = Class.forName(serviceName);
         Class<?> listenerType = Class.forName(listenerName);
-        Object service = Class.forName("org.glassfish.hk2.api.ServiceLocator")
-                .getMethod("getService", Class.class, Annotation[].class)
+        Object service = PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
                 .invoke(locator(), serviceType, new Annotation[0]);
         Object proxy = Proxy.newProxyInstance(PayaraEvents.class.getClassLoader(), new Class<?>[] {listenerType},
                 (self, method, arguments) -> {
@@ -112,12 +110,12 @@ final class PayaraEvents {
             try {
                 removal.invoke(service, proxy);
             } catch (ReflectiveOperationException e) {
-                LifecycleMessage.NOT_WATCHED.log("Payara's events", e);
+                PlatformMessage.NOT_REMOVED.log(e);
             }
         };
     }
 
     private static Object locator() throws ReflectiveOperationException {
-        return Class.forName(GLOBALS).getMethod("getDefaultHabitat").invoke(null);
+        return PrivateName.PAYARA_SERVICES.method().invoke(null);
     }
 }

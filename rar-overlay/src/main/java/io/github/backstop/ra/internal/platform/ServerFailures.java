@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.overlay;
+package io.github.backstop.ra.internal.platform;
 
 import java.util.List;
 import java.util.Set;
@@ -10,18 +10,18 @@ import java.util.function.BooleanSupplier;
  * Recognises exceptions that the server, not the bean, threw from {@code onMessage}. WildFly refuses calls to a bean
  * that is being undeployed before its transaction interceptor runs, and then commits the get of an unseen message.
  */
-final class ServerFailures {
+public final class ServerFailures {
     private static final List<String> SERVER_PACKAGES = List.of("jakarta.ejb.", "org.jboss.as.",
             "org.jboss.invocation.", "org.wildfly.");
-    private static final Set<String> UNDEPLOYING = Set.of("EJBComponentUnavailableException",
-            "ComponentIsStoppedException");
+    private static final Set<String> UNDEPLOYING = Set.of(PrivateName.WILDFLY_BEAN_UNAVAILABLE.simpleName(),
+            PrivateName.WILDFLY_BEAN_STOPPED.simpleName());
     private static final long POLL_MILLIS = 50;
     private static final long LONGEST_WAIT_MILLIS = 30_000;
 
     private ServerFailures() { }
 
     /** Other exceptions may be application exceptions, after which the transaction is meant to commit. */
-    static boolean mustRollBack(Throwable thrown) {
+    public static boolean mustRollBack(Throwable thrown) {
         StackTraceElement[] frames = thrown.getStackTrace();
         return thrown instanceof Error || isUndeploying(thrown) || isServerClass(thrown.getClass().getName())
                 || (frames.length > 0 && isServerClass(frames[0].getClassName()));
@@ -31,12 +31,12 @@ final class ServerFailures {
         return SERVER_PACKAGES.stream().anyMatch(name::startsWith);
     }
 
-    static boolean isUndeploying(Throwable thrown) {
+    public static boolean isUndeploying(Throwable thrown) {
         return UNDEPLOYING.contains(thrown.getClass().getSimpleName());
     }
 
     /** Holds the refused message: redelivering it at once would use up its backout threshold within milliseconds. */
-    static void awaitDeactivation(BooleanSupplier active) {
+    public static void awaitDeactivation(BooleanSupplier active) {
         try {
             for (long waited = 0; waited < LONGEST_WAIT_MILLIS && active.getAsBoolean(); waited += POLL_MILLIS) {
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.asf;
+package io.github.backstop.ra.internal.platform;
 
 import io.github.backstop.ra.inbound.InboundMessage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the name costs no MQ call and no conversation. A thread that is named in another way is not watched, and
  * causes one warning.
  */
-final class DispatchThread {
+public final class DispatchThread {
 
     private record Seen(Thread thread, String name) { }
 
@@ -20,12 +20,12 @@ final class DispatchThread {
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile Seen last;
 
-    DispatchThread(String port) {
+    public DispatchThread(String port) {
         this.port = port;
     }
 
     /** Call it from the client's callback. */
-    void noteCurrent() {
+    public void noteCurrent() {
         Thread thread = Thread.currentThread();
         String name = thread.getName();
         boolean known = name.startsWith("DispatchThread");
@@ -35,7 +35,7 @@ final class DispatchThread {
         }
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         Seen seen = last;
         return seen != null && !(seen.thread().isAlive() && seen.thread().getName().equals(seen.name()));
     }

@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.lifecycle;
+package io.github.backstop.ra.internal.platform;
 
 import java.util.Map;
 import java.util.Objects;
 
 /**
- * Which beans a server is about to deactivate. The Connectors specification gives no reason for a deactivation, so it is
- * read from the caller's stack. A wrong guess only suspends ports for a few seconds, or lets them drain in turn.
+ * Which beans a server is about to deactivate. The Connectors specification gives no reason for a deactivation, so it
+ * is read from the caller's stack. A wrong guess only suspends ports for a few seconds, or lets them drain in turn.
  */
-enum DeactivationScope {
+public enum DeactivationScope {
     BEAN, APPLICATION, ADAPTER;
 
     /** By top-level class, without its package, and method. The outermost frame decides. */
     private static final Map<String, DeactivationScope> CALLERS = Map.of(
-            "ActiveInboundResourceAdapterImpl.destroy", ADAPTER, // Payara stops the adapter
+            PrivateName.PAYARA_ADAPTER_STOP.frame(), ADAPTER, // Payara stops the adapter
             "PauseableComponentQuiesceListener.serverStopping", ADAPTER, // Liberty stops
-            "MessageEndpointFactoryImpl.pause", BEAN, // Liberty's "server pause"
-            "MessageDrivenComponent.preSuspend", ADAPTER); // WildFly suspends
+            PrivateName.LIBERTY_PAUSE.frame(), BEAN, // Liberty's "server pause"
+            PrivateName.WILDFLY_SUSPEND.frame(), ADAPTER); // WildFly suspends
 
-    static DeactivationScope ofCaller() {
+    public static DeactivationScope ofCaller() {
         return StackWalker.getInstance().walk(frames -> frames
                 .map(frame -> CALLERS.get(topLevel(frame.getClassName()) + "." + frame.getMethodName()))
                 .filter(Objects::nonNull).reduce((inner, outer) -> outer)).orElse(APPLICATION);

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.platform;
+
+/** What stops working when a private name has changed, and what to do meanwhile. */
+enum Loss {
+    RECOVERY_WAIT("recovery after a crash no longer waits for the queue manager, so a committed "
+            + "transaction can be rolled back; start the queue manager before the server"),
+    PAYARA_SERVICES("ports do not drain before a shutdown or an undeployment, and nothing warns if "
+            + "automatic recovery is off; stop the ports first"),
+    RECOVERY_WARNING("nothing warns if automatic recovery is off; check that it is on"),
+    BEAN_CHECK("a good message can count as poison if a bean without a container transaction cannot "
+            + "be created"),
+    STOP_SCOPE("ports may drain one after another, or pause briefly, when the server ends beans"),
+    UNDEPLOYMENT("a message that arrives during an undeployment can count as poison, or be committed "
+            + "unseen; stop the ports first"),
+    LIBERTY_MOVES("moves behind a wrapped adapter cannot commit"),
+    LEFT_CONSUMER("a stopped port can leave a consumer that holds prefetched messages until the server "
+            + "restarts"),
+    DEAD_CONNECTION("a port can report its broker as lost after the broker is back");
+
+    private final String text;
+
+    Loss(String text) {
+        this.text = text;
+    }
+
+    String text() {
+        return text;
+    }
+}

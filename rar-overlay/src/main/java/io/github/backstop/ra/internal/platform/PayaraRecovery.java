@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.platform;
+
+import java.lang.annotation.Annotation;
+
+/** Payara's recovery after a crash, which no standard API shows. */
+public final class PayaraRecovery {
+    private PayaraRecovery() { }
+
+    /** Nothing in the Connectors contract distinguishes recovery's connections from an application's. */
+    public static boolean isCaller() {
+        return StackWalker.getInstance().walk(frames -> frames
+                .anyMatch(frame -> frame.getClassName().equals(PrivateName.PAYARA_RECOVERY.className())));
+    }
+
+    /** It is off by default. Returns false on other servers, and if the setting cannot be read. */
+    public static boolean isOff() {
+        try {
+            Object services = PrivateName.PAYARA_SERVICES.method().invoke(null);
+            Object config = PrivateName.PAYARA_LOCATOR.method(Class.class, String.class, Annotation[].class)
+                    .invoke(services, PrivateName.PAYARA_CONFIG.type(), "default-instance-name", new Annotation[0]);
+            Object service = PrivateName.PAYARA_CONFIG.method(Class.class).invoke(config,
+                    PrivateName.PAYARA_RECOVERY_SETTING.type());
+            return !Boolean.parseBoolean((String) PrivateName.PAYARA_RECOVERY_SETTING.method().invoke(service));
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
+            return false;
+        }
+    }
+}

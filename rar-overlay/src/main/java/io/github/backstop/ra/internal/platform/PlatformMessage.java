@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.platform;
+
+import io.github.backstop.port.text.SafeText;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+
+/** What the log says about other products' private names. The ids are stable. */
+enum PlatformMessage {
+    NAME_MISSING("BSTP2100W", Level.WARNING, "this version of %s has no %s, so %s; use a tested version, and report "
+            + "this one"),
+    NAMES_FOUND("BSTP2101I", Level.INFO, "%s has the internals that Backstop uses"),
+    NOT_REMOVED("BSTP2102W", Level.WARNING, "a listener for Payara's events could not be removed: %s; it keeps the "
+            + "adapter's classes in memory until the server restarts");
+
+    private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
+
+    private final String id;
+    private final Level level;
+    private final String pattern;
+
+    PlatformMessage(String id, Level level, String pattern) {
+        this.id = id;
+        this.level = level;
+        this.pattern = pattern;
+    }
+
+    void log(Object... facts) {
+        LOG.log(level, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
+    }
+}

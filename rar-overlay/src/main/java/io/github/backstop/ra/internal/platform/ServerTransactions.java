@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.platform;
+
+import jakarta.transaction.TransactionManager;
+import java.lang.reflect.Method;
+import java.util.Optional;
+
+/** What the servers' transaction managers reveal only in their own ways. */
+public final class ServerTransactions {
+    private static final Optional<Method> LIBERTY_FACTORY = libertyFactory();
+
+    private ServerTransactions() { }
+
+    private static Optional<Method> libertyFactory() {
+        try {
+            return Optional.of(PrivateName.LIBERTY_TRANSACTIONS.method());
+        } catch (ReflectiveOperationException | LinkageError otherServer) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty on other servers. */
+    public static Optional<TransactionManager> libertyManager() {
+        return LIBERTY_FACTORY.map(factory -> {
+            try {
+                return factory.invoke(null) instanceof TransactionManager manager ? manager : null;
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("Liberty's transaction manager is not available", e);
+            }
+        });
+    }
+
+    /** Liberty reveals a timeout only in the text of its exception. */
+    public static boolean saysTimedOut(String failure) {
+        return failure.contains("Transaction is ended due to timeout");
+    }
+
+    /**
+     * Payara and GlassFish give resources no timeout, but their transaction key is the transaction, which knows.
+     * Payara Server hides that class from an adapter, so it cannot be checked at start.
+     *
+     * @param key may be null
+     */
+    public static boolean isExpired(Object key) {
+        try {
+            return key != null && key.getClass().getMethod("getRemainingTimeout")
+                    .invoke(key) instanceof Integer remaining && remaining < 0;
+        } catch (ReflectiveOperationException | RuntimeException anotherServer) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.ra.delegate.ActiveMqContext;
+import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestServer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Properties;
+import org.apache.activemq.ra.ActiveMQResourceAdapter;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The server tests show that no supported server is warned about. */
+class PlatformCheckTest {
+    private final AdapterLog log = new AdapterLog();
+    private final TestServer server = new TestServer();
+    private final TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
+
+    @AfterEach
+    void close() {
+        log.close();
+        server.close();
+    }
+
+    private List<String> startOn(String property) {
+        Properties system = new Properties();
+        system.setProperty(property, "/srv");
+        PlatformCheck check = new PlatformCheck(system);
+        check.adapterStarts(server);
+        check.beanActivates(bean);
+        check.beanActivates(bean);
+        return lines();
+    }
+
+    private List<String> lines() {
+        return log.lines().stream().filter(line -> line.startsWith("BSTP21")).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"com.sun.aas.instanceRoot, ConnectorsRecoveryResourceHandler, no longer waits for the queue manager",
+        "com.sun.aas.instanceRoot, ConnectorMessageBeanClient, can count as poison",
+        "com.sun.aas.instanceRoot, getAutomaticRecovery, nothing warns if automatic recovery is off",
+        "jboss.server.data.dir, EJBComponentUnavailableException, be committed unseen",
+        "server.output.dir, TransactionManagerFactory, cannot commit"})
+    void aServerWithoutANameIsToldOnceWhatItLoses(String property, String name, String loss) {
+        List<String> lines = startOn(property);
+
+        assertThat(lines).allMatch(line -> line.startsWith("BSTP2100W"));
+        assertThat(lines).filteredOn(line -> line.contains(name)).singleElement().asString().contains(loss);
+    }
+
+    @Test
+    void anUnknownServerIsNotChecked() {
+        assertThat(startOn("catalina.base")).isEmpty();
+    }
+
+    @Test
+    void activeMqsAdapterHasEveryName() {
+        ActiveMqContext.forAdapter(ActiveMQResourceAdapter.class, server);
+
+        assertThat(lines()).singleElement().asString().startsWith("BSTP2101I ActiveMQ");
+    }
+
+    @Test
+    void aRenamedMemberIsFound() throws Exception {
+        Class<?> patched = new Patching("endpointWorkers", "endpointRunners").load(ActiveMQResourceAdapter.class);
+
+        ActiveMqContext.forAdapter(patched, server);
+
+        assertThat(lines()).singleElement().asString().contains("BSTP2100W", "ActiveMQResourceAdapter.endpointWorkers",
+                "holds prefetched messages");
+    }
+
+    @Test
+    void theManualListsEveryName() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/compatibility.md")))
+                .contains(Arrays.stream(PrivateName.values()).map(PrivateName::simpleName).toList());
+    }
+
+    /** Defines one class again, with a name in it replaced by another of the same length. */
+    private static final class Patching extends ClassLoader {
+        private final String name;
+        private final String replacement;
+
+        Patching(String name, String replacement) {
+            super(PlatformCheckTest.class.getClassLoader());
+            this.name = name;
+            this.replacement = replacement;
+        }
+
+        Class<?> load(Class<?> original) throws IOException {
+            try (InputStream in = original.getResourceAsStream(original.getSimpleName() + ".class")) {
+                byte[] bytes = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replace(name, replacement)
+                        .getBytes(StandardCharsets.ISO_8859_1);
+                return defineClass(original.getName(), bytes, 0, bytes.length);
+            }
+        }
+    }
+}
