@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.event.JournalQueue;
 import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
@@ -55,6 +56,7 @@ class JournalledFailuresTest {
             spec.setEngine(engine);
             spec.setNonASFTimeout(nonAsf);
         });
+        await().until(() -> !Ports.port("journalled").isStarting()); // the start's last step learns BOTHRESH
         site.send("secret body");
         String id = site.receive("BOQ").getJMSMessageID();
 
