@@ -60,7 +60,7 @@ public final class DeliveryLoop {
         this.activation = activation;
         requeue = source.requeue(activation, type.keepsUnmovableMessages());
         reports = new ProviderReports(source, activation);
-        connection = new PortConnection(source, type, reports);
+        connection = new PortConnection(heap().forNewConnection(source), type, reports);
         pool = new SessionPool(factory::isOpen);
         dispatcher = new Dispatcher(source, new QueuedWork(factory.health(), source.startTimeout()));
         ClientLog.SHARED.retain();
@@ -74,10 +74,10 @@ public final class DeliveryLoop {
     synchronized void open(boolean xa) throws JMSException, MQException {
         requireOpen();
         connection.open(xa);
-        heap().watch(this);
         requireOpen();
         requeue.connectedTo(connection.jms());
         access = source.probe(connection.jms());
+        heap().watch(this);
         List<Finder> finders = type.finders(this, access);
         for (int i = 0; i < settings().maximumSessions(); i++) {
             pool.add(connection.newSession());
@@ -163,6 +163,11 @@ public final class DeliveryLoop {
 
     QueueAccess access() {
         return access;
+    }
+
+    /** Returns whether every session is free. */
+    boolean isIdle() {
+        return pool.free() == settings().maximumSessions();
     }
 
     public boolean isOpen() {

@@ -3,12 +3,16 @@ package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.threads.Backoff;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import java.lang.ref.Reference;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -19,6 +23,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * connection too, and this object outlives the delivery loop. Thread safe.
  */
 public final class HeapShortage {
+    static final String NEW_CONNECTION = "the server ran out of memory (OutOfMemoryError) while IBM's client was "
+            + "using the connection";
     /** The client holds up to four copies of a message while it gets it, and the bean needs one more. */
     private static final int COPIES = 5;
     /** Assumed for messages that cannot be browsed: the default MAXMSGL. */
@@ -26,14 +32,13 @@ public final class HeapShortage {
     private static final int LONGEST_MESSAGE = 100 << 20;
     private static final int HEADER_BYTES = 32_768;
     private static final int DEEPEST_CAUSE = 30;
-    private static final String NEW_CONNECTION = "the server ran out of memory (OutOfMemoryError) while IBM's client "
-            + "was using it";
 
     /** Held by the one session that may get during a shortage. */
     private final ReentrantLock turn = new ReentrantLock();
     private volatile boolean active;
     private volatile Throwable error; // null while a shortage is only suspected
     private volatile boolean needsConnection;
+    private volatile boolean socketLost;
 
     // guarded by this
     private final Backoff backoff = new Backoff();
@@ -68,7 +73,39 @@ public final class HeapShortage {
 
     /** If the client's receiving thread runs out of memory, all that shows may be a broken connection. */
     void connectionBroke() {
-        if (!active && headroom() < LONGEST_MESSAGE) {
+        if (headroom() < LONGEST_MESSAGE) {
+            suspect();
+        }
+    }
+
+    /** The client's receiving thread has died unnoticed. */
+    void lostSocket() {
+        socketLost = true;
+        suspect();
+    }
+
+    /**
+     * IBM's client goes on offering a socket whose receiving thread has died to new connections, which then hang. So
+     * a port that may have lost one shares no socket any more. A member of a group keeps its own way to connect.
+     */
+    MessageSource forNewConnection(MessageSource source) {
+        socketLost = socketLost || needsConnection;
+        ConnectionSettings usual = source.connections().settings();
+        if (!socketLost || usual.isGroup() || (usual.queueManager().isBlank() && usual.addresses().size() > 1)) {
+            return source;
+        }
+        Map<String, String> options = new HashMap<>(usual.options());
+        options.put("shareConvAllowed", "false");
+        MqConnections unshared = new MqConnections(new ConnectionSettings(usual.hostName(), usual.port(),
+                usual.channel(), usual.queueManager(), usual.connectionNameList(), usual.ccdtUrl(), usual.userName(),
+                usual.password(), usual.clientId(), usual.applicationName(), options));
+        return new MessageSource(source.port(), source.bean(), unshared, source.destination(), source.selector(),
+                source.duplicatesAllowed(), source.startTimeout(), source.poolTimeout(), source.work(), source.lives());
+    }
+
+    /** The next get first makes sure that the heap has room. */
+    private void suspect() {
+        if (!active) {
             begin(null);
         }
     }
@@ -84,11 +121,37 @@ public final class HeapShortage {
         notBeforeNanos = System.nanoTime() + (turn.isHeldByCurrentThread() ? backoff.next().toNanos() : 0);
     }
 
-    /** A timer reconnects the port, because the thread that met the error may have had no memory to report it. */
-    void watch(DeliveryLoop loop) {
+    /**
+     * Call it before a loop's finders start. A timer then reconnects the port after a shortage, because the thread that
+     * met the error may have had no memory to report it.
+     *
+     * @throws JMSException if a connection consumer would fail on the waiting messages
+     */
+    void watch(DeliveryLoop loop) throws JMSException, MQException {
         needsConnection = false;
+        if (loop.type.loadsSessions() && loop.source().destination() instanceof PortQueue) {
+            requireRoom(loop);
+            SilentConsumerCheck.start(loop);
+        }
         if (mayReconnect(loop)) {
             new ConsumerWatch(loop, () -> needsConnection, NEW_CONNECTION).start();
+        }
+    }
+
+    private void requireRoom(DeliveryLoop loop) throws JMSException, MQException {
+        if (!active) {
+            return;
+        }
+        turn.lock();
+        try {
+            examine(loop, SearchedQueue.of(loop), null);
+            if (!hasRoom()) {
+                InboundMessage.HEAP_SHORTAGE.log(loop.source().port(), longest, needed() >> 20);
+                loop.activation.notAttempted();
+                throw new JMSException("the heap has no room for the next message (OutOfMemoryError)");
+            }
+        } finally {
+            turn.unlock();
         }
     }
 

@@ -38,6 +38,10 @@ final class SessionPool {
         return idle.removeLast();
     }
 
+    synchronized int free() {
+        return idle.size();
+    }
+
     /** Takes a free session that passes the test, if there is one. Never waits. */
     synchronized Optional<PooledSession> takeIdle(Predicate<PooledSession> test) {
         Optional<PooledSession> found = closed ? Optional.empty() : idle.stream().filter(test).findFirst();

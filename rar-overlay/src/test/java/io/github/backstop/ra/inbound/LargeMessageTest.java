@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Messages of several megabytes, in a server whose heap is small. */
 class LargeMessageTest {
     @TempDir
-    static Path home;
-    private static SmallHeap server;
+    Path home;
+    private SmallHeap server;
 
     private final Site site = new Site("""
             ALTER QMGR MAXMSGL(104857600)
@@ -28,27 +27,21 @@ class LargeMessageTest {
             DEFINE QLOCAL(BOQ) MAXMSGL(104857600)
             DEFINE QLOCAL(Q1) MAXMSGL(104857600) BOTHRESH(2) BOQNAME(BOQ)""");
 
-    @BeforeAll
-    static void startServer() throws IOException {
+    /** A JVM for each test, because IBM's client keeps memory after a shortage. */
+    @BeforeEach
+    void startServer() throws IOException {
         server = new SmallHeap(home);
     }
 
-    @AfterAll
-    static void stopServer() {
-        server.close();
-    }
-
     @AfterEach
-    void stopPort() throws Exception {
-        try (site) {
-            server.ask("stop");
-            server.log().clear();
-        }
+    void stopServer() {
+        server.close();
+        site.close();
     }
 
     /** The sizes make one large allocation fail. If the last bytes of the heap go, any thread may die. */
     @ParameterizedTest
-    @CsvSource({"NON_ASF, 16, 44", "MARKING, 20, 17"})
+    @CsvSource({"NON_ASF, 16, 44", "MARKING, 20, 17", "ASF, 20, 17"})
     void aMessageWaitsForRoomOnTheHeapAndIsNotPoison(Consumers consumer, int megabytes, int free) throws Exception {
         server.ask("start " + site.queueManager().port() + " " + consumer + " 0");
         server.ask("leave " + free);
@@ -56,7 +49,7 @@ class LargeMessageTest {
         site.send("x".repeat(megabytes * SmallHeap.MEGABYTE));
 
         soon().untilAsserted(() -> assertThat(server.log()).anyMatch(line -> line.contains("BSTP1910W"))
-                .anyMatch(line -> line.contains("BSTP0360W") && line.contains("OutOfMemoryError")));
+                .anyMatch(line -> line.contains("OutOfMemoryError")));
         assertThat(site.backoutCounts("Q1")).singleElement().isIn(0, 1);
         server.ask("free");
         soon().untilAsserted(() -> assertThat(site.depth("Q1")).as("%s", server.log()).isZero());

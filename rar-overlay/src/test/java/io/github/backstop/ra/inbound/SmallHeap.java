@@ -61,10 +61,6 @@ final class SmallHeap implements AutoCloseable {
     static final class Child {
         private final List<byte[]> ballast = new ArrayList<>();
         private final AtomicInteger processed = new AtomicInteger();
-        private BackstopResourceAdapter adapter;
-        private BackstopActivationSpec spec;
-        private TestServer server;
-        private TestBean bean;
 
         public static void main(String[] arguments) throws Exception {
             Child child = new Child();
@@ -78,7 +74,6 @@ final class SmallHeap implements AutoCloseable {
         private Object obey(String[] words) throws ResourceException {
             switch (words[0]) {
                 case "start" -> start(words[1], Consumers.valueOf(words[2]), words[3]);
-                case "stop" -> stop();
                 case "leave" -> leaveFree(Integer.parseInt(words[1]));
                 case "free" -> ballast.clear();
                 case "used" -> {
@@ -93,31 +88,22 @@ final class SmallHeap implements AutoCloseable {
         }
 
         private void start(String port, Consumers consumer, String poolTimeout) throws ResourceException {
-            processed.set(0);
-            adapter = new BackstopResourceAdapter();
+            BackstopResourceAdapter adapter = new BackstopResourceAdapter();
             adapter.setHostName("127.0.0.1");
             adapter.setPort(port);
-            server = new TestServer();
-            adapter.start(server);
-            spec = new BackstopActivationSpec();
+            adapter.start(new TestServer());
+            BackstopActivationSpec spec = new BackstopActivationSpec();
             spec.setResourceAdapter(adapter);
             spec.setQueueName("Q1");
-            spec.setListenerPort("port" + port);
+            spec.setListenerPort("port");
             spec.setRecoveryInterval("1");
             spec.setMaximumSessions("5");
             spec.setDrainTimeout("1"); // IBM's client may hang in its close
             spec.setPoolTimeout(poolTimeout);
             consumer.with(more -> { }).accept(spec);
-            bean = TestBean.forgetful("bean" + port, (message, transaction) -> processed.incrementAndGet());
+            TestBean bean = TestBean.forgetful("bean", (message, transaction) -> processed.incrementAndGet());
             adapter.endpointActivation(bean, spec);
-            Ports.awaitState("port" + port, "STARTED");
-        }
-
-        private void stop() {
-            ballast.clear();
-            adapter.endpointDeactivation(bean, spec);
-            adapter.stop();
-            server.close();
+            Ports.awaitState("port", "STARTED");
         }
 
         private void leaveFree(int megabytes) {
