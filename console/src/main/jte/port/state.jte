@@ -55,6 +55,7 @@
       <dt>Maximum retries</dt><dd>${port.maximumRetries() < 0 ? "No limit" : Format.number(port.maximumRetries())}</dd>
     </dl>
   </div>
+  @if(!row.signals().members().isEmpty())@template.port.members(row.signals())@endif
   @if(row.headline().isEmpty())@template.port.everywhere(page.visit(), port)@endif
   @if(port.hasFailure() && !row.isBlocked())
     <details class="card padded">

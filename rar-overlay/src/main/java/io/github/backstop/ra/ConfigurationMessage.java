@@ -11,7 +11,7 @@ enum ConfigurationMessage {
     NOT_IN_JNDI("BSTP0301W", "port %s: useJNDI=true, but no destination is bound to %s, so it is used as the queue "
             + "name or topic string; create the administered object, or set useJNDI=false"),
     GROUP("BSTP0302W", "port %s: queueManager=%s is a group, of which the port reads only the member that it "
-            + "reaches; messages on the others wait"),
+            + "reaches; messages on the others wait unless you set readAllMembers"),
     LIBERTY_OBJECT_ID("BSTP0303W", "port %s: the bean's destination=%s is used as the queue name or topic string, "
             + "because Liberty has not bound the bean to a queue or topic of this adapter; give the jmsQueue or "
             + "jmsTopic a properties.backstop element, or set useJNDI=false if the name is correct");

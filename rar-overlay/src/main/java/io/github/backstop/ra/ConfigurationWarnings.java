@@ -44,7 +44,7 @@ final class ConfigurationWarnings {
                 && !found.containsKey(AdapterProperties.DESTINATION_TYPE.name())) {
             ConfigurationMessage.LIBERTY_OBJECT_ID.log(port, spec.getDestination());
         }
-        if (config.connection().isGroup()) {
+        if (config.connection().isGroup() && !config.readAllMembers()) {
             ConfigurationMessage.GROUP.log(port, config.connection().queueManager());
         }
         if (config.subscription().isEmpty() && "Durable".equalsIgnoreCase(spec.getSubscriptionDurability())) {

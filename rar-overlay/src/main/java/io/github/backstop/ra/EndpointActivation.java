@@ -33,6 +33,7 @@ import io.github.backstop.ra.inbound.PortDestination;
 import io.github.backstop.ra.inbound.Succession;
 import io.github.backstop.ra.internal.lifecycle.ActiveBean;
 import io.github.backstop.ra.internal.lifecycle.StalledConsumer;
+import io.github.backstop.ra.internal.members.GroupPort;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -52,6 +53,7 @@ import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.time.Clock;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,6 +79,7 @@ final class EndpointActivation implements ActiveBean {
     private Runnable startWatch = () -> { };
     // null unless the bean consumes from a queue of IBM MQ
     private final MqMessages queueMessages;
+    private final Optional<GroupPort> group;
 
     /**
      * @param all      of the adapter, as they come and go; one with a port of the same name shares it
@@ -101,11 +104,14 @@ final class EndpointActivation implements ActiveBean {
         neighbour.ifPresent(other -> config.requireSamePort(other.config, other.bean.name()));
         batches = hasBatches();
         sameQueue = new SameQueue(this, all);
-        origin = config.delegate().isPresent() ? null
-                : new SourceQueue(name, new MqConnections(config.connection()).queueManager(), config.destination());
+        Optional<EndpointActivation> ofSameGroup = neighbour.filter(other -> other.group.isPresent());
+        origin = config.delegate().isPresent() ? null : ofSameGroup.map(other -> other.origin).orElseGet(() ->
+                new SourceQueue(name, new MqConnections(config.connection()).queueManager(), config.destination()));
         queueMessages = !hasQueue() ? null : new MqMessages(name, new MqConnections(config.connection()), origin,
-                () -> port().snapshot().settings(),
-                () -> all.stream().map(other -> other.queueMessages).filter(Objects::nonNull).toList());
+                () -> port().snapshot().settings(), this::allQueueMessages);
+        group = !config.readAllMembers() ? Optional.empty() : ofSameGroup.flatMap(other -> other.group).or(() ->
+                Optional.of(new GroupPort(name, config, origin, () -> port().snapshot().settings(),
+                        this::allQueueMessages, threads.queueWatches(false))));
         GatedEndpointFactory gated = new GatedEndpointFactory(factory, this::port);
         gated.diagnoseWith(threads.transactions());
         if (config.subscription().isPresent()) {
@@ -113,10 +119,14 @@ final class EndpointActivation implements ActiveBean {
                     + "it on, or let it fail"));
         }
         Delegate delegate = config.delegate().isPresent() ? wrapped(name, application, adapters, gated)
-                : engine(source(name, application, threads), gated);
+                : engine(name, application, gated);
         bean = new SharedPort.Bean(application, delegate, gated, sameQueue);
         shared = neighbour.map(other -> other.shared).orElseGet(() -> new SharedPort(
                 build(new PortIdentity(name, application, destination()), threads)));
+    }
+
+    private List<MqMessages> allQueueMessages() {
+        return all.stream().map(other -> other.queueMessages).filter(Objects::nonNull).toList();
     }
 
     private ListenerPort build(PortIdentity identity, ServerThreads threads) {
@@ -135,7 +145,9 @@ final class EndpointActivation implements ActiveBean {
                     task -> OwnThreads.start("cluster", identity.name(), task), threads.scheduler()),
                     Clock.systemUTC()));
         }
-        if (config.delegate().isEmpty() && config.subscription().isEmpty()) {
+        if (group.isPresent()) {
+            builder.messages(group.get().messages());
+        } else if (hasQueue()) {
             ConnectionSettings connection = config.connection().withoutClientId();
             queueMessages.watchedBy(watch(identity.name(), new MqQueueProbe(new MqConnections(connection), origin,
                     () -> port().snapshot().settings()), connection));
@@ -178,8 +190,10 @@ final class EndpointActivation implements ActiveBean {
         return threads.brokerWatches().watching(consumer, source, () -> port().snapshot().committed());
     }
 
-    private Delegate engine(MessageSource source, GatedEndpointFactory gated) {
-        return new InboundEngine(source, gated, this::consumerType);
+    private Delegate engine(String name, String application, GatedEndpointFactory gated) throws ResourceException {
+        MessageSource source = source(name, application, threads);
+        return group.isEmpty() ? new InboundEngine(source, gated, this::consumerType) : group.get().engine(member ->
+                new InboundEngine(source.on(member.connections(), member.queue()), gated, this::consumerType));
     }
 
     private ConsumerType consumerType(PortSettings settings) {
@@ -240,6 +254,7 @@ final class EndpointActivation implements ActiveBean {
     /** @param left as what the port begins; empty for what was kept, or its initial state */
     void open(Optional<LeftState> left) {
         PortRegistration.register(port());
+        group.ifPresent(members -> members.register(port()));
         port().open(left);
         startWatch.run();
         if (config.delegate().isEmpty()) {

@@ -12,9 +12,15 @@ import java.util.Optional;
  * @param stops        how often it stopped, by whoever stopped it; empty for a port of an older release
  * @param dispositions how many messages its engine moved, by what became of them
  * @param failingSince when the message in its way failed first, as far as that is remembered; null: there is none
+ * @param members      empty unless it reads a whole group
  */
 public record PortSignals(PortView view, Map<String, Long> stops, Map<String, Long> dispositions, Instant failingSince,
-        List<QueueSignal> queues) {
+        List<QueueSignal> queues, List<MemberView> members) {
+
+    public PortSignals(PortView view, Map<String, Long> stops, Map<String, Long> dispositions, Instant failingSince,
+            List<QueueSignal> queues) {
+        this(view, stops, dispositions, failingSince, queues, List.of());
+    }
 
     public Optional<QueueSignal> input() {
         return queue("INPUT");
@@ -28,8 +34,13 @@ public record PortSignals(PortView view, Map<String, Long> stops, Map<String, Lo
         return queue("DEAD_LETTER");
     }
 
-    /** Empty if the port has no such queue or its depth is unknown. */
+    /** Empty if the port has no such queue or its depth is unknown. The members of a group are added up. */
     public Optional<QueueSignal> queue(String place) {
-        return queues.stream().filter(queue -> queue.place().equals(place)).findFirst();
+        return queues.stream().filter(queue -> queue.place().equals(place)).reduce(QueueSignal::plus);
+    }
+
+    public Optional<QueueSignal> queue(String place, MemberView member) {
+        return queues.stream().filter(queue -> queue.place().equals(place)
+                && queue.queueManagerId().equals(member.queueManagerId())).findFirst();
     }
 }

@@ -65,7 +65,7 @@ public final class Ports {
             PortView view = attributes.view();
             Instant since = view.hasMessageInItsWay() ? failingSince(view) : null;
             return new PortSignals(view, attributes.counts("Stops"), attributes.counts("Dispositions"), since,
-                    attributes.queues());
+                    attributes.queues(), MemberView.of(server, view.name()));
         }, PortSignals::view);
     }
 

@@ -27,6 +27,13 @@ public record QueueSignal(String place, String queue, String baseQueue, String q
                 time(text(data, "oldestPutTime")), time(text(data, "sampledAt")));
     }
 
+    QueueSignal plus(QueueSignal other) {
+        Instant older = oldest == null || (other.oldest != null && other.oldest.isBefore(oldest))
+                ? other.oldest : oldest;
+        return new QueueSignal(place, queue, baseQueue, "", "", depth + other.depth, capped || other.capped, older,
+                sampledAt);
+    }
+
     private static String text(CompositeData data, String key) {
         return data.containsKey(key) ? Objects.toString(data.get(key), "") : "";
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.console.journal.MessageKey;
 import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.testing.FakeDeadLetters;
+import io.github.backstop.console.testing.FakeMembers;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.JournalEntries;
@@ -40,6 +41,7 @@ class OpenApiTest {
     @BeforeEach
     void readTheDocument() throws Exception {
         FakePort.full("orders").in(API.server);
+        FakeMembers.register(API.server, "orders");
         new FakeDeadLetters().in(API.server, "orders");
         API.journal.audit(new OperatorAction("alice", "orders", "j1", "deleted", List.of("ID:1")));
         API.journal.flush();

@@ -6,12 +6,12 @@ import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortSettings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -20,23 +20,62 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class Activation {
     private final ListenerPort port;
+    /** This, unless this is the view of one member of a group. */
+    private final Activation whole;
+    private final java.util.function.Consumer<Throwable> lost;
+    private volatile Trial ownTrial;
     private final PortSettings settings;
     private final boolean recovery;
     private final boolean trial;
-    /** One for each bean; guarded by the port's lock. */
-    final List<Trial> trials = new ArrayList<>();
+    /** One for each bean and member. */
+    final List<Trial> trials = new CopyOnWriteArrayList<>();
     private volatile boolean attempted = true;
     private volatile OptionalInt queueThreshold = OptionalInt.empty();
     /** The problem of each bean that cannot be called, by its name. */
-    final Map<String, String> unavailableBeans = new ConcurrentHashMap<>();
+    final Map<String, String> unavailableBeans;
     /** Why a wrapped adapter's broker counts as lost; null while it does not. */
     final AtomicReference<String> brokerProblem = new AtomicReference<>();
+    /** Which members of a group are not read; empty if all are. */
+    volatile String memberProblem = "";
 
     Activation(ListenerPort port, PortSettings settings, boolean recovery, boolean trial) {
         this.port = port;
         this.settings = settings;
         this.recovery = recovery;
         this.trial = trial;
+        whole = this;
+        lost = cause -> port.connectionLost(this, cause);
+        unavailableBeans = new ConcurrentHashMap<>();
+    }
+
+    private Activation(Activation whole, java.util.function.Consumer<Throwable> lost) {
+        port = whole.port;
+        settings = whole.settings;
+        recovery = whole.recovery;
+        trial = whole.trial;
+        this.whole = whole;
+        this.lost = lost;
+        unavailableBeans = whole.unavailableBeans;
+    }
+
+    /**
+     * Returns a view for the consumer of one member of a queue manager group. Its lost connection is reported to
+     * {@code lost}, and the port goes on. Everything else still concerns the whole port.
+     */
+    public Activation forMember(java.util.function.Consumer<Throwable> lost) {
+        return new Activation(this, lost);
+    }
+
+    /** The consumer of this member has gone, so a paused port must not wait for its trial. */
+    public void memberLeft() {
+        if (whole.trials.remove(ownTrial)) {
+            trialEnded();
+        }
+    }
+
+    /** Shows in the port's problem which members are not read; empty if all are. The port is not stalled by that. */
+    public void membersUnavailable(String problem) {
+        whole.memberProblem = problem;
     }
 
     /** Returns true if the port is paused by an outage, and this life is one attempt to end it. */
@@ -51,7 +90,9 @@ public final class Activation {
      * @return empty if the port has gone on meanwhile
      */
     public Optional<Trial> beginTrial() {
-        return port.outages().beginTrial(this);
+        Optional<Trial> begun = port.outages().beginTrial(whole);
+        ownTrial = begun.orElse(null);
+        return begun;
     }
 
     public void trialEnded() {
@@ -84,7 +125,7 @@ public final class Activation {
 
     /** Gives the queue's BOTHRESH, so that the log can say what becomes of a failed message. */
     public void queueThreshold(int threshold) {
-        queueThreshold = OptionalInt.of(threshold);
+        whole.queueThreshold = OptionalInt.of(threshold);
     }
 
     /** Returns the lower of the port's and the queue's threshold; 0 for never, empty if unknown. */
@@ -96,7 +137,7 @@ public final class Activation {
 
     /** Returns false once the port has begun to stop or to recover. */
     public boolean isCurrent() {
-        return port.isCurrent(this);
+        return port.isCurrent(whole);
     }
 
     /** The server cannot begin a delivery to the bean. The port is stalled until {@link #beanAvailable}. */
@@ -142,12 +183,12 @@ public final class Activation {
 
     /** The connection broke: the port recovers. Repeated reports count once. */
     public void connectionLost(Throwable cause) {
-        port.connectionLost(this, cause);
+        lost.accept(cause);
     }
 
     /** The server had no thread for a message, which stays on the queue: a failure in a row, and no more (B24). */
     public void noThread(Throwable cause) {
-        port.noThread(this, cause);
+        port.noThread(whole, cause);
     }
 
     /** The port's engine took a message from the queue: it counts, whatever the port does meanwhile. */
@@ -157,11 +198,11 @@ public final class Activation {
 
     /** The provider's consumer gave up, as no queue accepts a message: the port stops, NO_PLACE_FOR_MESSAGE. */
     public void noPlaceForMessage(String reason) {
-        port.noPlaceForMessage(this, reason);
+        port.noPlaceForMessage(whole, reason);
     }
 
     /** The provider's consumer gave up for another reason, with the connection in order: the port stops. */
     public void consumerFailed(String reason) {
-        port.consumerFailed(this, reason);
+        port.consumerFailed(whole, reason);
     }
 }

@@ -99,8 +99,9 @@ public final class PortHealth {
 
     private List<String> obstacles() {
         Activation current = consumer.current();
-        return current == null ? List.of() : Stream.concat(Stream.ofNullable(current.brokerProblem.get()),
-                current.unavailableBeans.values().stream()).toList();
+        return current == null ? List.of() : Stream.of(Stream.ofNullable(current.brokerProblem.get()),
+                current.unavailableBeans.values().stream(), Stream.of(current.memberProblem))
+                .flatMap(problems -> problems).filter(problem -> !problem.isEmpty()).toList();
     }
 
     private Stream<Delivery> hung() {

@@ -73,12 +73,13 @@ final class Attempt<C, E extends Exception> {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for a late answer
     private void giveUp(Duration limit) {
         if (!book.isSilent(route)) {
             ConnectorMessage.SILENT.log(route.address(), limit.toSeconds());
         }
         Runnable returned = book.gaveUp(route);
-        CompletableFuture<?> unused = result.whenComplete((late, failure) -> {
+        result.whenComplete((late, failure) -> {
             returned.run();
             if (late != null) {
                 book.answered(route, late.queueManagerId());

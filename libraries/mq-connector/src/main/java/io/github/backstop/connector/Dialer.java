@@ -3,6 +3,7 @@ package io.github.backstop.connector;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,18 +78,20 @@ final class Dialer<C, E extends Exception> {
                 found.add(status(plan.routes().get(i), attempts.get(i)));
             }
         }
-        return found.stream().distinct().toList();
+        // a table's order may be random
+        return found.stream().distinct().sorted(Comparator.comparingInt(AddressStatus::entry)).toList();
     }
 
     private AddressStatus status(Route route, Attempt<C, E> attempt) {
+        int entry = route instanceof Route.Table table ? table.entry() : plan.routes().indexOf(route);
         try {
             Client.Reached<C> reached = attempt.await(book.isSilent(route) ? GLANCE : plan.limit()
                     .orElse(Duration.ofSeconds(ConnectionProperties.ADDRESS_TIMEOUT.defaultValue())));
             client.discard(reached.connection());
-            return new AddressStatus(route.address(), reached.queueManager(), reached.queueManagerId(),
+            return new AddressStatus(route.address(), entry, reached.queueManager(), reached.queueManagerId(),
                     isSharingGroup(reached), Optional.empty());
         } catch (Exception e) {
-            return new AddressStatus(route.address(), "", "", false, Optional.of(e));
+            return new AddressStatus(route.address(), entry, "", "", false, Optional.of(e));
         }
     }
 }

@@ -34,11 +34,12 @@ sealed interface Route {
      *
      * @param url       as configured
      * @param forClient the table that IBM's client is given
+     * @param entry     the position of the address's entry
      */
-    record Table(URL url, URL forClient, String address, boolean isBalanced) implements Route {
+    record Table(URL url, URL forClient, String address, int entry, boolean isBalanced) implements Route {
         /** The whole table, from which IBM's client picks an address. */
         Table(URL url) {
-            this(url, url, "table " + ConnectionProperties.CCDT_URL.show(url.toString()), false);
+            this(url, url, "table " + ConnectionProperties.CCDT_URL.show(url.toString()), 0, false);
         }
     }
 }

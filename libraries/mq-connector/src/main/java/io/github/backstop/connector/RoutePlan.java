@@ -81,7 +81,8 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
                     String address = entry.addresses().get(i);
                     URL forClient = asItIs ? url
                             : TableCopies.of(entry.channel() + ' ' + address, table.narrowedTo(entry, i, securityExit));
-                    routes.add(new Route.Table(url, forClient, address, entry.weight() > 0 && !entry.preferred()));
+                    routes.add(new Route.Table(url, forClient, address, entry.index(),
+                            entry.weight() > 0 && !entry.preferred()));
                 }
             }
         } catch (IOException e) {

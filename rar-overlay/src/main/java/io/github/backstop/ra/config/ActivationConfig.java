@@ -37,7 +37,7 @@ public final class ActivationConfig {
 
     /** What no wrapped adapter has, under any name. */
     private static final List<PropertyDefinition<?>> OWN_CONNECTIONS = List.of(ConnectionProperties.ADDRESS_TIMEOUT,
-            ConnectionProperties.PASSWORD_FILE, ConnectionProperties.TOKEN_FILE);
+            ConnectionProperties.PASSWORD_FILE, ConnectionProperties.TOKEN_FILE, AdapterProperties.READ_ALL_MEMBERS);
 
     private final PropertyValues values;
     private final Map<String, String> given;
@@ -80,7 +80,7 @@ public final class ActivationConfig {
         if (config.delegate().isPresent()) {
             config.checkNoSecurity(adapter);
         } else if (!found.isEmpty() || resolved && all.get(AdapterProperties.CONNECTION_FACTORY_LOOKUP).isBlank()) {
-            config.connection();
+            config.checkMembers(config.connection());
         }
         return config;
     }
@@ -111,6 +111,25 @@ public final class ActivationConfig {
                         "blank, as a wrapped adapter makes its own connections");
             }
         }
+    }
+
+    private void checkMembers(ConnectionSettings connection) {
+        String obstacle = "";
+        if (subscription != null) {
+            obstacle = "each member of a cluster would deliver its own copy of a topic's publications";
+        } else if (!connection.clientId().isBlank()) {
+            obstacle = "only one connection may have a clientId";
+        } else if (!connection.mayHaveMembers()) {
+            obstacle = "it requires queueManager=*GROUP with ccdtURL, or several addresses without queueManager";
+        }
+        if (readAllMembers() && !obstacle.isEmpty()) {
+            throw new InvalidPropertyException(AdapterProperties.READ_ALL_MEMBERS.name(), "true",
+                    "false, as " + obstacle);
+        }
+    }
+
+    public boolean readAllMembers() {
+        return values.get(AdapterProperties.READ_ALL_MEMBERS);
     }
 
     private void checkNonAsf() {

@@ -121,6 +121,11 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
         return queueManager.startsWith("*");
     }
 
+    /** Whether its connections may reach queue managers that do not share their queues and branches. */
+    public boolean mayHaveMembers() {
+        return isGroup() || (queueManager.isBlank() && addresses().size() > 1);
+    }
+
     /** A table may spread connections over queue managers; branches are recovered, and messages moved, at one. */
     private static void requireQueueManager(PropertyValues values) {
         if (!values.get(AdapterProperties.CCDT_URL).isBlank() && values.get(AdapterProperties.QUEUE_MANAGER).isBlank()) {

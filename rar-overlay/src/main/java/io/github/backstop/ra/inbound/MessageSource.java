@@ -8,6 +8,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.PlacesCheck;
 import io.github.backstop.ra.requeue.Requeue;
+import io.github.backstop.ra.requeue.SourceQueue;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.InvalidSelectorException;
@@ -40,6 +41,12 @@ public record MessageSource(String port, String bean, MqConnections connections,
                          Succession lives) {
         this(port, bean, connections, destination, selector, duplicatesAllowed, startTimeout, Duration.ZERO, work,
                 lives);
+    }
+
+    /** Returns the same source on one member of a group. */
+    public MessageSource on(MqConnections member, SourceQueue origin) {
+        return new MessageSource(port, bean, member, new PortQueue(queue().name(), queue().queue(), origin), selector,
+                duplicatesAllowed, startTimeout, poolTimeout, work, new Succession());
     }
 
     /**

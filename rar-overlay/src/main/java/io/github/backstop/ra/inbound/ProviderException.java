@@ -7,9 +7,17 @@ import io.github.backstop.ra.mq.MqFailure;
 public final class ProviderException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    ProviderException(String subject, Throwable thrown) {
+    private final String detail;
+
+    public ProviderException(String subject, Throwable thrown) {
         // no cause: its text is in the line, and its page-long messages are for nobody
         super(subject + ": " + MqFailure.of(thrown).text());
+        detail = getMessage().substring(subject.length() + 2);
+    }
+
+    /** The message without its subject. */
+    public String detail() {
+        return detail;
     }
 
     /** Read as a sentence, so the class name would only be in the way. */

@@ -3,8 +3,10 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import com.ibm.mq.jakarta.jms.MQTopic;
+import io.github.backstop.connector.AddressStatus;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader;
@@ -13,6 +15,8 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import jakarta.jms.XAConnection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -23,9 +27,42 @@ import java.util.Set;
  */
 public final class MqConnections {
     private final ConnectionSettings settings;
+    private final String member;
 
     public MqConnections(ConnectionSettings settings) {
+        this(settings, "");
+    }
+
+    private MqConnections(ConnectionSettings settings, String member) {
         this.settings = settings;
+        this.member = member;
+    }
+
+    /** Returns connections for which an empty QMID means this one. */
+    public MqConnections member(String queueManagerId) {
+        return new MqConnections(settings, queueManagerId);
+    }
+
+    private String wanted(String queueManagerId) {
+        return queueManagerId.isEmpty() ? member : queueManagerId;
+    }
+
+    /**
+     * See {@link MqConnector#survey}.
+     *
+     * @throws JMSException if no address answers; a refused login comes before other reasons
+     */
+    public List<AddressStatus> survey() throws JMSException {
+        return RefusedLogins.SHARED.jms(settings, () -> {
+            List<AddressStatus> found = connector().survey();
+            if (found.stream().anyMatch(status -> status.failure().isEmpty())) {
+                return found;
+            }
+            Exception failure = found.stream().flatMap(status -> status.failure().stream()).min(Comparator
+                    .comparing(e -> MqFailure.of(e).reason() != CMQC.MQRC_NOT_AUTHORIZED)).orElseThrow();
+            throw failure instanceof JMSException jms ? jms
+                    : (JMSException) new JMSException(failure.toString()).initCause(failure);
+        });
     }
 
     public XAConnection xaConnection() throws JMSException {
@@ -34,7 +71,7 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public XAConnection xaConnection(String queueManagerId) throws JMSException {
-        return RefusedLogins.SHARED.jms(settings, () -> connector().xaConnection(queueManagerId));
+        return RefusedLogins.SHARED.jms(settings, () -> connector().xaConnection(wanted(queueManagerId)));
     }
 
     public Connection connection() throws JMSException {
@@ -43,7 +80,7 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public Connection connection(String queueManagerId) throws JMSException {
-        return RefusedLogins.SHARED.jms(settings, () -> connector().connection(queueManagerId));
+        return RefusedLogins.SHARED.jms(settings, () -> connector().connection(wanted(queueManagerId)));
     }
 
     /** See {@link MqConnector#alternativeQueueManagerIds}. */
@@ -62,7 +99,7 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public MQQueueManager baseConnection(String queueManagerId) throws MQException {
-        return RefusedLogins.SHARED.base(settings, () -> connector().baseConnection(queueManagerId));
+        return RefusedLogins.SHARED.base(settings, () -> connector().baseConnection(wanted(queueManagerId)));
     }
 
     /** Ends the pause after a refused login, for a start that somebody has asked for. */
@@ -116,6 +153,6 @@ public final class MqConnections {
     /** Without user and password. */
     @Override
     public String toString() {
-        return settings.toString();
+        return member.isEmpty() ? settings.toString() : settings + ", member " + member;
     }
 }

@@ -132,7 +132,7 @@ final class PutBacks {
         try {
             connection.call(manager -> {
                 for (FailureCounts.PutBack due : counts.dueForPutBack()) {
-                    if (!putBack(manager, due) && (last || !due.reclaim())) {
+                    if (!putBack(manager, due) && (last || !due.reclaim()) && source.isMissedEverywhere(due)) {
                         counts.cancelPutBack(due);
                     }
                 }

@@ -8,6 +8,7 @@ import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import java.util.function.Predicate;
 
 /**
  * The queue that a port gets from, whatever the port calls it and as whomever it connects: what the queue manager has
@@ -20,6 +21,7 @@ public final class SourceQueue {
     private final String port;
     private final String queueManager;
     private final String queue;
+    private final Predicate<Object> missedEverywhere;
 
     // blank = not known
     private volatile String identifier = "";
@@ -32,9 +34,31 @@ public final class SourceQueue {
      * @param queue        as configured; may be an alias
      */
     public SourceQueue(String port, String queueManager, String queue) {
+        this(port, queueManager, queue, message -> true);
+    }
+
+    private SourceQueue(String port, String queueManager, String queue, Predicate<Object> missedEverywhere) {
+        this.missedEverywhere = missedEverywhere;
         this.port = port;
         this.queueManager = queueManager;
         this.queue = queue;
+    }
+
+    /** Returns the queue of this name on one member of a group. See {@link #isMissedEverywhere}. */
+    public SourceQueue onMember(Predicate<Object> missedOnAllMembers) {
+        return new SourceQueue(port, queueManager, queue, missedOnAllMembers);
+    }
+
+    /** Notes that a message is not on this queue, and returns whether no other member of a group may have it. */
+    boolean isMissedEverywhere(Object message) {
+        return missedEverywhere.test(message);
+    }
+
+    /** Makes the queue of a whole group lead to one member. It has no identifier, as it may be the same as any. */
+    public void follow(SourceQueue member, String queueManagerId) {
+        String known = member.base;
+        base = known.isEmpty() ? base : known;
+        consumedAt = queueManagerId;
     }
 
     /** Before a start that may find another queue manager, or another queue behind the alias. */

@@ -69,11 +69,6 @@ public final class CrashRecoveryGate {
         return SHARED;
     }
 
-    /** Whether connections with these settings may reach queue managers that do not know each other's branches. */
-    static boolean mayHaveMembers(ConnectionSettings settings) {
-        return settings.isGroup() || (settings.queueManager().isBlank() && settings.addresses().size() > 1);
-    }
-
     /** What a port and a pool for the same queue managers have in common. */
     private static String name(ConnectionSettings settings) {
         if (!settings.queueManager().matches("\\*?")) {
@@ -189,7 +184,7 @@ public final class CrashRecoveryGate {
 
     /** Notes that this queue manager may hold prepared branches from now on. */
     void mark(String qmid, ConnectionSettings settings) {
-        if (markers.isPresent() && (waits || mayHaveMembers(settings))) {
+        if (markers.isPresent() && (waits || settings.mayHaveMembers())) {
             markers.get().mark(qmid, name(settings));
         }
     }

@@ -32,7 +32,7 @@ final class OtherMembers {
 
     /** Lists the prepared branches of every member but the connection's own. */
     List<Xid> scan() throws XAException {
-        if (!CrashRecoveryGate.mayHaveMembers(guard.settings())) {
+        if (!guard.settings().mayHaveMembers()) {
             return List.of();
         }
         List<Xid> found = new ArrayList<>();

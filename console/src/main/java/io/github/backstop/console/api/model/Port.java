@@ -5,6 +5,7 @@ import io.github.backstop.console.ports.MoverView;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.QueueSignal;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -51,7 +52,9 @@ public record Port(
         @Schema(description = "ISO-8601, UTC; empty unless it is paused.") String pausedSince,
         @Schema(description = "The latest failure of the outage; empty unless it is paused.") String pauseCause,
         @Schema(description = "ISO-8601, UTC; empty while it is trying, or is not paused.") String nextAttempt,
-        @Schema(description = "Pauses since the application started.") long outages) {
+        @Schema(description = "Pauses since the application started.") long outages,
+        @Schema(description = "The queue managers of a port with readAllMembers; otherwise empty.")
+        List<PortMember> members) {
 
     public static Port of(PortSignals signals) {
         PortView port = signals.view();
@@ -64,6 +67,7 @@ public record Port(
                 port.cluster(), port.settings(), signals.input().map(QueueSignal::depth).orElse(null),
                 signals.backout().map(QueueSignal::depth).orElse(null), port.problem(), port.stalled(),
                 port.connecting(), port.isPaused(), port.pause().since(), port.pause().cause(),
-                port.pause().nextAttempt(), port.pause().outages());
+                port.pause().nextAttempt(), port.pause().outages(),
+                signals.members().stream().map(member -> PortMember.of(member, signals)).toList());
     }
 }

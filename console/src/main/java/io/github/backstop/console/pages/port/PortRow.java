@@ -36,12 +36,17 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
     }
 
     public MessageCount backedOut() {
-        return counts.map(own -> MessageCount.of(own.backedOut() + own.unattributed()))
+        return ownCounts().map(own -> MessageCount.of(own.backedOut() + own.unattributed()))
                 .orElseGet(() -> MessageCount.of(signals.backout()));
     }
 
     public MessageCount deadLettered() {
-        return counts.map(own -> MessageCount.of(own.deadLettered())).orElse(MessageCount.UNKNOWN);
+        return ownCounts().map(own -> MessageCount.of(own.deadLettered())).orElse(MessageCount.UNKNOWN);
+    }
+
+    /** The counts cover one queue manager, so they would understate a group's. */
+    private Optional<FailureOverview.PortCounts> ownCounts() {
+        return counts.filter(own -> signals.members().size() < 2);
     }
 
     public long failed() {
@@ -50,7 +55,7 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
 
     /** Returns the time of the oldest waiting or failed message. */
     public Optional<Instant> oldest() {
-        Optional<Instant> failed = counts.map(FailureOverview.PortCounts::oldest)
+        Optional<Instant> failed = ownCounts().map(FailureOverview.PortCounts::oldest)
                 .orElseGet(() -> signals.backout().map(QueueSignal::oldest));
         return Stream.concat(failed.stream(), signals.input().map(QueueSignal::oldest).stream())
                 .min(Comparator.naturalOrder());

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.ports;
+
+import io.github.backstop.console.text.ShortText;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import javax.management.openmbean.CompositeData;
+
+/**
+ * One queue manager of a port that reads a whole group.
+ *
+ * @param queueManager empty if it has never answered
+ * @param state        READING, UNAVAILABLE or IDLE
+ * @param primary      whether failure groups and dead-letter rules work on it
+ */
+public record MemberView(String queueManager, String queueManagerId, String addresses, String state, String problem,
+                         boolean primary) {
+
+    /** Empty for a port that reads one queue manager. */
+    static List<MemberView> of(MBeanServer server, String port) {
+        try {
+            ObjectName name = new ObjectName("io.github.backstop:type=Members,name=" + ObjectName.quote(port));
+            return !server.isRegistered(name) ? List.of()
+                    : Stream.of((CompositeData[]) server.getAttribute(name, "Members")).map(MemberView::of).toList();
+        } catch (InstanceNotFoundException undeployedMeanwhile) {
+            return List.of();
+        } catch (JMException e) {
+            throw new IllegalStateException("cannot read the members of port " + port, e);
+        }
+    }
+
+    private static MemberView of(CompositeData data) {
+        return new MemberView((String) data.get("queueManager"), (String) data.get("queueManagerId"),
+                (String) data.get("addresses"), (String) data.get("state"), ShortText.cut((String) data.get("problem")),
+                (Boolean) data.get("primary"));
+    }
+
+    public String label() {
+        return switch (state) {
+            case "READING" -> "Reading";
+            case "IDLE" -> "Idle";
+            default -> "Unavailable";
+        };
+    }
+
+    public String tone() {
+        return switch (state) {
+            case "READING" -> "good";
+            case "IDLE" -> "idle";
+            default -> "bad";
+        };
+    }
+}

@@ -1,0 +1,29 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.ports.MemberView
+@import io.github.backstop.console.ports.PortSignals
+@import java.util.List
+@param PortSignals port
+<div class="card">
+  <table aria-label="Members">
+    <thead>
+      <tr><th>Member</th><th>State</th><th>Waiting</th><th>Backed out</th><th>Dead letters</th><th>Address</th></tr>
+    </thead>
+    <tbody>
+    @for(MemberView member : port.members())
+      <tr>
+        <th scope="row">${Format.or(member.queueManager(), "Unknown")}</th>
+        <td><span class="badge ${member.tone()}">${member.label()}</span></td>
+        @for(String place : List.of("INPUT", "BACKOUT", "DEAD_LETTER"))
+          <td>${port.queue(place, member).map(queue -> Format.number(queue.depth())).orElse("–")}</td>
+        @endfor
+        <td class="fill">
+          <code>${member.addresses()}</code>
+          @if(!member.problem().isEmpty())<span class="quiet">${member.problem()}</span>@endif
+          @if(member.primary())<span class="quiet">Failure groups and dead-letter rules cover only this member.</span>@endif
+        </td>
+      </tr>
+    @endfor
+    </tbody>
+  </table>
+</div>

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.members;
+
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.requeue.SourceQueue;
+
+/**
+ * One queue manager of a port's group.
+ *
+ * @param connections lead to this member or fail
+ * @param queue       the port's input queue on this member
+ */
+public record Member(String name, String queueManagerId, MqConnections connections, SourceQueue queue) { }
