@@ -11,7 +11,7 @@ import java.util.Set;
  * @param beans     {@code session}, {@code message-driven} or {@code entity}, by the name of each enterprise bean
  * @param types     the Java type of each resource that it needs, by global JNDI name; empty where it is unknown
  * @param lookups   the global names in its code, as the code spells them, which no binding can replace
- * @param injected  the relative names in its {@code lookup} and {@code mappedName} attributes
+ * @param injected  the relative JNDI names that its {@code @Resource} annotations point to
  * @param annotated whether it is of Java EE 5 or later, so that Liberty reads its .xml bindings
  */
 public record Components(Map<String, String> beans, Map<String, String> types, Set<String> lookups,
