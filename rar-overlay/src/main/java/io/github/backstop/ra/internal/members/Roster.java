@@ -221,7 +221,7 @@ final class Roster implements MembersMXBean {
     /** A member that has left gets a record that nobody sees. */
     private Known find(Member member) {
         Known one = known.get(member.queueManagerId());
-        return one != null && one.member == member ? one : new Known(member);
+        return one != null && one.member.equals(member) ? one : new Known(member);
     }
 
     /** Names the members whose messages wait; empty if there are none. */
