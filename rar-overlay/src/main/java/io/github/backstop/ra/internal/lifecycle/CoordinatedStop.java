@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +33,7 @@ final class CoordinatedStop {
 
     private final PortScheduler scheduler;
     // guarded by this
-    private final Map<ActiveBean, Progress> beans = new IdentityHashMap<>();
+    private final IdentityHashMap<ActiveBean, Progress> beans = new IdentityHashMap<>();
     private PortScheduler.Timer resumption = () -> { };
     private int draining;
 

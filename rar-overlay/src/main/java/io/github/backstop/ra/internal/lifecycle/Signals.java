@@ -14,9 +14,9 @@ import java.lang.reflect.Method;
  * Runs an action when a signal arrives, and then the handler that was there before, which starts the shutdown hooks. A
  * hook would be too late: all run at once, the server's and the one that closes the log among them.
  *
- * <p>It uses sun.misc.Signal (JEP 260) by reflection, as a server may hide that package from an adapter. Another handler
- * may be chained in front and keep this one for ever, so the handler consists of the JDK's classes alone, and lets go
- * of the adapter's when it is removed.
+ * <p>It uses sun.misc.Signal (JEP 260) by reflection, as a server may hide that package from an adapter. Another
+ * handler may be chained in front and keep this one for ever, so the handler consists of the JDK's classes alone, and
+ * lets go of the adapter's when it is removed.
  */
 final class Signals {
 

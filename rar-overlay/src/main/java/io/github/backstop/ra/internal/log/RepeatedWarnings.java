@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Summarises warnings and errors that repeat. The first few of a line are written, and then one line a minute with their
- * count, until a minute passes without it. Lines that differ, if only in a message id, are never merged. Thread safe.
+ * Summarises warnings and errors that repeat. The first few of a line are written, and then one line a minute with
+ * their count, until a minute passes without it. Lines that differ, if only in a message id, are never merged. Thread
+ * safe.
  */
 public final class RepeatedWarnings {
     /** Serves the adapter's message catalogues. */
