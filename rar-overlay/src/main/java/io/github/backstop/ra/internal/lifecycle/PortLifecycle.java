@@ -15,8 +15,6 @@ import java.util.function.Predicate;
 public final class PortLifecycle {
     private static final String APPLICATION_ENDED = "its application ended";
     private static final String ADAPTER_STOPS = "the adapter is stopping";
-    private static final Predicate<ActiveBean> ALL = bean -> true;
-    private static final Predicate<ActiveBean> NONE = bean -> false;
 
     private final CoordinatedStop stop = new CoordinatedStop(OwnThreads.TIMER);
     private final LeftEndpoints left = new LeftEndpoints();
@@ -45,7 +43,7 @@ public final class PortLifecycle {
 
     /** Closes a bean whose activation has failed. */
     public void close(ActiveBean failed) {
-        CoordinatedStop.await(stop.begin(ADAPTER_STOPS, failed::equals, NONE));
+        CoordinatedStop.await(stop.begin(ADAPTER_STOPS, failed::equals, none()));
     }
 
     /** The server deactivates the bean. Returns when it has drained, with all that are likely to follow it. */
@@ -54,10 +52,18 @@ public final class PortLifecycle {
             left.deactivated(LeftEndpoint.of(ending));
         }
         CoordinatedStop.await(switch (DeactivationScope.ofCaller()) {
-            case BEAN -> stop.begin("the server has deactivated its bean", ending::equals, NONE);
+            case BEAN -> stop.begin("the server has deactivated its bean", ending::equals, none());
             case APPLICATION -> stop.begin(APPLICATION_ENDED, ending::equals, of(ending.application()));
-            case ADAPTER -> stop.begin("the server is ending the adapter's beans", ending::equals, ALL);
+            case ADAPTER -> stop.begin("the server is ending the adapter's beans", ending::equals, all());
         });
+    }
+
+    private static Predicate<ActiveBean> all() {
+        return bean -> true;
+    }
+
+    private static Predicate<ActiveBean> none() {
+        return bean -> false;
     }
 
     private static Predicate<ActiveBean> of(String application) {
@@ -69,7 +75,7 @@ public final class PortLifecycle {
         List<ActiveBean> open = stop.open();
         List<LeftEndpoint> leaving = left.stop(open.stream().map(LeftEndpoint::of).toList());
         try {
-            CoordinatedStop.await(stop.begin(ADAPTER_STOPS, ALL, NONE));
+            CoordinatedStop.await(stop.begin(ADAPTER_STOPS, all(), none()));
         } finally {
             ServerWatch.remove(this);
         }
@@ -90,21 +96,21 @@ public final class PortLifecycle {
         List<ActiveBean> restored = stop.open().stream().filter(ActiveBean::isRestored).toList();
         List<ActiveBean> closing = restored.stream().filter(bean -> ended.test(bean.factory())).toList();
         if (!closing.isEmpty()) {
-            CoordinatedStop.await(stop.begin(APPLICATION_ENDED, closing::contains, NONE));
+            CoordinatedStop.await(stop.begin(APPLICATION_ENDED, closing::contains, none()));
             closing.forEach(bean -> AdapterMessage.RESTORED_ENDED.log(bean.portName()));
         }
         return closing.size() < restored.size();
     }
 
     CompletableFuture<Void> serverStops() {
-        return stop.begin("the server is stopping", ALL, NONE);
+        return stop.begin("the server is stopping", all(), none());
     }
 
     CompletableFuture<Void> adapterWillStop() {
-        return stop.begin("the server is about to stop the adapter", NONE, ALL);
+        return stop.begin("the server is about to stop the adapter", none(), all());
     }
 
     CompletableFuture<Void> applicationWillEnd(String application) {
-        return stop.begin("application " + application + " is being undeployed", NONE, of(application));
+        return stop.begin("application " + application + " is being undeployed", none(), of(application));
     }
 }

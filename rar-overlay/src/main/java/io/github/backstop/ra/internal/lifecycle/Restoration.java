@@ -3,6 +3,8 @@ package io.github.backstop.ra.internal.lifecycle;
 
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
+import io.github.backstop.ra.internal.platform.PayaraEvents;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -38,8 +40,18 @@ final class Restoration {
 
     void begin() {
         if (!left.isEmpty()) {
-            later(() -> restore(left, 1));
+            OwnThreads.start("restore", "all", this::restoreAfterReconfiguration);
         }
+    }
+
+    /** Any earlier, a bean would miss the factories that the server has yet to bind. */
+    private void restoreAfterReconfiguration() {
+        try {
+            PayaraEvents.awaitReconfiguration();
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            LifecycleMessage.NOT_WATCHED.log("the end of a change of the adapter's configuration", e);
+        }
+        later(() -> restore(left, 1));
     }
 
     /** The adapter stops: what it has not put back is the next one's. */

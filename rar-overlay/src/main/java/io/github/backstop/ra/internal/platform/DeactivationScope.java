@@ -15,6 +15,7 @@ public enum DeactivationScope {
     private static final Map<String, DeactivationScope> CALLERS = Map.of(
             PrivateName.PAYARA_ADAPTER_STOP.frame(), ADAPTER, // Payara stops the adapter
             "PauseableComponentQuiesceListener.serverStopping", ADAPTER, // Liberty stops
+            "MDBRuntimeImpl.removeEndPointActivationService", ADAPTER, // Liberty applies a new configuration
             PrivateName.LIBERTY_PAUSE.frame(), BEAN, // Liberty's "server pause"
             PrivateName.WILDFLY_SUSPEND.frame(), ADAPTER); // WildFly suspends
 

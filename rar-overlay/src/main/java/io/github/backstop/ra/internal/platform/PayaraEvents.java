@@ -13,6 +13,8 @@ import java.util.function.Consumer;
  * before it calls endpointDeactivation. For a new configuration it unbinds the adapter's factories even earlier.
  */
 public final class PayaraEvents {
+    private static final String TRANSACTIONS = "org.jvnet.hk2.config.Transactions";
+
     /** Gets the first argument of a listener's method. */
     @FunctionalInterface
     private interface Listener {
@@ -60,7 +62,7 @@ public final class PayaraEvents {
         Class<?> property = Class.forName("org.jvnet.hk2.config.types.Property");
         Method parent = Class.forName("org.jvnet.hk2.config.ConfigBeanProxy").getMethod("getParent");
         String adapter = adapterName();
-        return listen("org.jvnet.hk2.config.Transactions", "addTransactionsListener", "removeTransactionsListener",
+        return listen(TRANSACTIONS, "addTransactionsListener", "removeTransactionsListener",
                 "org.jvnet.hk2.config.TransactionListener", "transactionCommited", changes -> {
                     for (Object each : (List<?>) changes) {
                         PropertyChangeEvent event = (PropertyChangeEvent) each;
@@ -77,6 +79,14 @@ public final class PayaraEvents {
                 });
     }
 
+    /** Returns when Payara has applied the changes of its configuration so far, and at once on other servers. */
+    public static void awaitReconfiguration() throws ReflectiveOperationException {
+        if (exist()) {
+            Class<?> type = Class.forName(TRANSACTIONS);
+            type.getMethod("waitForDrain").invoke(service(type));
+        }
+    }
+
     /** Null if the adapter's class loader does not know it, as inside an EAR. */
     public static String adapterName() {
         ClassLoader loader = PayaraEvents.class.getClassLoader();
@@ -91,8 +101,7 @@ public final class PayaraEvents {
                                    Listener listener) throws ReflectiveOperationException {
         Class<?> serviceType = Class.forName(serviceName);
         Class<?> listenerType = Class.forName(listenerName);
-        Object service = PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
-                .invoke(locator(), serviceType, new Annotation[0]);
+        Object service = service(serviceType);
         Object proxy = Proxy.newProxyInstance(PayaraEvents.class.getClassLoader(), new Class<?>[] {listenerType},
                 (self, method, arguments) -> {
                     if (method.getName().equals("equals")) {
@@ -113,6 +122,11 @@ public final class PayaraEvents {
                 PlatformMessage.NOT_REMOVED.log(e);
             }
         };
+    }
+
+    private static Object service(Class<?> type) throws ReflectiveOperationException {
+        return PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
+                .invoke(locator(), type, new Annotation[0]);
     }
 
     private static Object locator() throws ReflectiveOperationException {
