@@ -32,6 +32,7 @@ final class OncePerApplication {
     }
 
     /** Threads that the application has started itself may have no naming context. */
+    @SuppressWarnings("BanJNDI") // the name is a constant of the platform
     private static String applicationName(ClassLoader loader) {
         try {
             return String.valueOf(InitialContext.<Object>doLookup("java:app/AppName"));

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.port.text.SafeText;
+import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -29,6 +30,7 @@ enum OutboundMessage {
     }
 
     void log(Object... arguments) {
-        LOG.log(Level.WARNING, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
+        RepeatedWarnings.SHARED.log(LOG, Level.WARNING,
+                id + " " + SafeText.line(String.format(Locale.ROOT, pattern, arguments)));
     }
 }
