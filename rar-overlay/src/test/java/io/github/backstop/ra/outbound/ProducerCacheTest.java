@@ -105,7 +105,7 @@ class ProducerCacheTest extends OutboundFixture {
             container.commit();
 
             assertThat(queueManager.queue("REPLIES").depth()).isEqualTo(1);
-            replies.closeOptions = CMQC.MQCO_DELETE_PURGE;
+            replies.setCloseOptions(CMQC.MQCO_DELETE_PURGE);
             replies.close();
         }
         requester.disconnect();
