@@ -12,6 +12,8 @@ enum ConfigurationMessage {
             + "name or topic string; create the administered object, or set useJNDI=false"),
     GROUP("BSTP0302W", "port %s: queueManager=%s is a group, of which the port reads only the member that it "
             + "reaches; messages on the others wait unless you set readAllMembers"),
+    UNKNOWN_EXCEPTION("BSTP1713W", "port %s: %s is listed in outageExceptions or poisonExceptions, but the bean cannot "
+            + "see such a class; check the spelling, and write a nested class as Outer$Inner"),
     LIBERTY_OBJECT_ID("BSTP0303W", "port %s: the bean's destination=%s is used as the queue name or topic string, "
             + "because Liberty has not bound the bean to a queue or topic of this adapter; give the jmsQueue or "
             + "jmsTopic a properties.backstop element, or set useJNDI=false if the name is correct");

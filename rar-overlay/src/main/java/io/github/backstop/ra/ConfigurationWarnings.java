@@ -2,6 +2,7 @@
 package io.github.backstop.ra;
 
 import io.github.backstop.connector.ConnectionProperties;
+import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.Spelling;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
@@ -12,6 +13,7 @@ import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Logs what an activation accepts although it may not be what was meant. */
@@ -55,6 +57,17 @@ final class ConfigurationWarnings {
             UnusedSettings.log(subject, spec, AdapterProperties.SUBSCRIPTION_NAME.name(),
                     "Why: only a durable or shared subscription has a name.");
         }
+    }
+
+    /** Only a warning, as a driver can throw a class that the bean cannot see. */
+    static void logUnknownExceptions(String port, PortSettings settings, Supplier<Class<?>> beanClass) {
+        Stream.concat(settings.outageExceptions().stream(), settings.poisonExceptions().stream()).forEach(name -> {
+            try {
+                Class.forName(name, false, beanClass.get().getClassLoader());
+            } catch (ClassNotFoundException | LinkageError e) {
+                ConfigurationMessage.UNKNOWN_EXCEPTION.log(port, name);
+            }
+        });
     }
 
     /** Uses reflection because a server need not show the Enterprise Beans API to a resource adapter. */

@@ -240,6 +240,9 @@ final class EndpointActivation implements ActiveBean {
                         new QueuedWork(port().health(), config.startTimeout()), closed::get);
         config.requireSameBinding(administered);
         PortSettings settings = config.portSettings(administered);
+        if (port().outages().status().isEmpty()) {
+            ConfigurationWarnings.logUnknownExceptions(portName(), settings, this::beanClass);
+        }
         if (settings.maximumMessages() > 1 && !batches) {
             AdapterMessage.MESSAGES_FORCED.log(portName(), settings.maximumMessages());
         }

@@ -13,6 +13,7 @@ import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestTransaction;
@@ -281,6 +282,16 @@ class OutageDetectionTest {
         soon().until(() -> processed.size() == 1);
         assertThat(site.bodies("BOQ")).containsExactly("bad");
         assertThat(bean.bodies()).containsExactly("bad", "good");
+    }
+
+    @Test
+    void aMisspeltExceptionIsNamedInTheLog() throws Exception {
+        queues(0);
+        try (AdapterLog log = new AdapterLog()) {
+            site.start(PORT, bean, spec -> spec.setPoisonExceptions("java.io.IOException java.io.IOExeption"));
+            assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP1713W")).singleElement().asString()
+                    .contains("IOExeption");
+        }
     }
 
     @Test
