@@ -269,13 +269,16 @@ public final class HeapShortage {
 
     /** Garbage counts as used, so only an allocation can show that there is room after all. */
     private boolean hasRoom() {
+        byte[][] trial = null;
         try {
             if (headroom() < needed()) {
-                Reference.reachabilityFence(new byte[COPIES][(int) (needed() / COPIES)]);
+                trial = new byte[COPIES][(int) (needed() / COPIES)];
             }
             return true;
         } catch (OutOfMemoryError stillShort) {
             return false;
+        } finally {
+            Reference.reachabilityFence(trial); // or the compiler could leave the allocation out
         }
     }
 }
