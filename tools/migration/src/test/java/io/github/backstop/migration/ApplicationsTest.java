@@ -8,8 +8,10 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import jakarta.annotation.Resource;
+import jakarta.annotation.security.PermitAll;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
+import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
@@ -64,6 +66,11 @@ class ApplicationsTest {
         @Resource(lookup = "ORDERS_CF")
         ConnectionFactory factory;
     }
+
+    @Stateless
+    @Singleton
+    @PermitAll
+    static class TwoKinds { }
 
     static class Casts {
         static MQQueue cast() throws NamingException {
@@ -212,6 +219,12 @@ class ApplicationsTest {
         assertThat(input.converted("sender.jar", "META-INF/jboss-ejb3.xml")).contains("<session><ejb-name>Sender<",
                 "<resource-env-ref-name>ORDERS_CF</resource-env-ref-name><lookup-name>java:/ORDERS_CF<");
         assertThat(input.runsOn()).isEqualTo(ALL);
+    }
+
+    @Test
+    void aBeanOfTwoKindsNeedsAChangeAndPermitAllNeedsNoSecurity() throws Exception {
+        assertThat(input.migrate(input.write("two.jar", zip(TwoKinds.class)))).contains("several kinds of bean");
+        assertThat(input.written("liberty-server.xml")).doesNotContain("appSecurity");
     }
 
     @Test

@@ -103,6 +103,10 @@ public final class ClassFile {
         }
         Optional<AnnotationEntry> bean = find(type.getAnnotationEntries(),
                 "ejb/(MessageDriven|Stateless|Stateful|Singleton)");
+        if (Stream.of("MessageDriven", "Stateless", "Stateful", "Singleton")
+                .filter(kind -> find(type.getAnnotationEntries(), "ejb/" + kind).isPresent()).count() > 1) {
+            changes.add(new Change(shown, "is annotated as several kinds of bean; keep one annotation"));
+        }
         return new Declarations(shown, type.getClassName(), type.getSuperclassName(),
                 listener.isPresent() ? "message-driven" : bean.isPresent() ? "session" : "",
                 bean.map(one -> text(one, "name")).map(name -> name.isEmpty()

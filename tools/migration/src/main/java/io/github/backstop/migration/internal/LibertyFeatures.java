@@ -19,6 +19,9 @@ public final class LibertyFeatures {
         }
     }
 
+    /** The APIs that restrict access. {@code @PermitAll} alone does not. */
+    public static final String SECURITY = "security\\.enterprise\\..*|annotation\\.security\\.(RolesAllowed|DenyAll)";
+
     private static final List<Feature> MESSAGING = List.of(
             new Feature("mdb-3.2", "mdb-4.0", ""),
             new Feature("jca-1.7", "connectors-2.1", ""),
@@ -45,7 +48,7 @@ public final class LibertyFeatures {
             new Feature("websocket-1.1", "websocket-2.1", "websocket\\..*"),
             new Feature("batch-1.0", "batch-2.1", "batch\\..*"),
             // without it, Liberty would ignore the application's security constraints
-            new Feature("appSecurity-3.0", "appSecurity-5.0", "security\\.enterprise\\..*|annotation\\.security\\..*"),
+            new Feature("appSecurity-3.0", "appSecurity-5.0", SECURITY),
             new Feature("ejbHome-3.2", "enterpriseBeansHome-4.0", "ejb\\.EJB(Local)?Home"),
             new Feature("ejbRemote-3.2", "enterpriseBeansRemote-4.0", "ejb\\.(EJBHome|Remote)|rmi\\.Portable.*"),
             new Feature("ejbPersistentTimer-3.2", "enterpriseBeansPersistentTimer-4.0", ""),

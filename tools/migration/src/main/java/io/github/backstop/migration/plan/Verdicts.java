@@ -47,9 +47,10 @@ final class Verdicts {
         }
         modules.forEach(module -> module(module, changes));
         application.contents().dataSources().forEach((name, file) -> resource(name, file, changes));
-        application.contents().apis().uses("annotation\\.security\\.RolesAllowed").ifPresent(file -> changes.add(
+        application.contents().apis().uses(LibertyFeatures.SECURITY).ifPresent(file -> changes.add(
                 new Change(resources.origin.others(), file, "protects parts of itself with roles; create the users and "
-                        + "map the roles on the new server")));
+                        + "map the roles on the new server. A Liberty with remote beans also needs a key store, and "
+                        + "starts no application without both")));
         if (namespace != resources.origin.namespace()) {
             resources.origin.features().stream().filter(LibertyFeatures::needsNewVersion)
                     .forEach(feature -> changes.add(
