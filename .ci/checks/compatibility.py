@@ -74,7 +74,14 @@ def japicmp(old: list[Path], new: list[Path], dependencies: list[str]) -> list[s
                             "--error-on-source-incompatibility", "--no-error-on-exclusion-incompatibility")
     # an abstract method that gains a default still links and compiles (JLS 13.5)
     return [change for text in failures for change in incompatibilities(text)
-            if not change.endswith(":METHOD_ABSTRACT_NOW_DEFAULT")]
+            if not change.endswith(":METHOD_ABSTRACT_NOW_DEFAULT") and not is_hidden(change, old)]
+
+
+def is_hidden(change: str, directories: list[Path]) -> bool:
+    """A type nested in an interface is public, but no user can name it if the interface is not."""
+    outer = re.match(r"([\w.]+)\$", change)
+    files = [directory / f"{outer[1].replace('.', '/')}.class" for directory in directories] if outer else []
+    return any(not re.search(r"^public ", output("javap", file), re.MULTILINE) for file in files if file.exists())
 
 
 def incompatibilities(text: str) -> list[str]:
