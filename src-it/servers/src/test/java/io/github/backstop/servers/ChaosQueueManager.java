@@ -53,13 +53,23 @@ final class ChaosQueueManager implements AutoCloseable {
 
     private final Site site;
     private final int port;
+    private final String name;
     private int starts;
     private ServerProcess process;
     private MQQueueManager connection;
 
     ChaosQueueManager(Site site, int port) {
+        this(site, port, "QM1");
+    }
+
+    ChaosQueueManager(Site site, int port, String name) {
         this.site = site;
         this.port = port;
+        this.name = name;
+    }
+
+    String name() {
+        return name;
     }
 
     void start() throws MQException {
@@ -67,16 +77,16 @@ final class ChaosQueueManager implements AutoCloseable {
             await().atMost(ChaosRun.PATIENCE).until(process::hasEnded);
             process.close();
         }
-        process = new Command(site.directory(), "queue-manager-" + ++starts,
+        process = new Command(site.directory(), "queue-manager-" + name + "-" + ++starts,
                 Path.of(System.getProperty("java.home"), "bin", "java"), StandaloneQueueManager.class.getName(),
-                "--name", "QM1", "--port", port, "--store", "store", "--end-wait", 2,
+                "--name", name, "--port", port, "--store", "store-" + name, "--end-wait", 2,
                 "--mqsc", site.write(DEFINITIONS, "chaos.mqsc"))
                 .with(Map.of("CLASSPATH", System.getProperty("java.class.path"))).start().awaitOutput("listening on");
         connection = connect();
     }
 
     private MQQueueManager connect() throws MQException {
-        return new MQQueueManager("QM1", new Hashtable<String, Object>(Map.of(CMQC.HOST_NAME_PROPERTY, "127.0.0.1",
+        return new MQQueueManager(name, new Hashtable<String, Object>(Map.of(CMQC.HOST_NAME_PROPERTY, "127.0.0.1",
                 CMQC.PORT_PROPERTY, port, CMQC.CHANNEL_PROPERTY, "LEDGER")));
     }
 
