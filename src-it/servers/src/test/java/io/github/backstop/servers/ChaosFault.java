@@ -55,6 +55,10 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         return Stream.of(kinds.split(",")).map(kind -> new ChaosFault(Kind.valueOf(kind), Step.COMMIT, false)).toList();
     }
 
+    boolean breaksConnection() {
+        return kind == Kind.CUT || kind == Kind.CUT_ALL || kind == Kind.SILENCE;
+    }
+
     /** Whether an administrator ends the beans, which takes longer than an XA call can be held. */
     boolean isCommand() {
         return kind == Kind.REDEPLOY || kind == Kind.ADAPTER_RESTART || kind == Kind.SERVER_STOP;

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -41,12 +42,26 @@ class ChaosIT {
         Random random = new Random(SEED);
         String named = System.getProperty("chaos.faults");
         List<ChaosFault> plan = named == null ? ChaosFault.plan(faults, random) : ChaosFault.named(named);
+        run(name, name, plan, random);
+    }
+
+    /** Without the server's kills: a branch that a crash leaves unprepared needs an operator then. */
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void connectionFaultsLockNothingIfTheQueueManagerKeepsEndedBranches() throws Exception {
+        Random random = new Random(SEED);
+        run("payara", "ended-branches", ChaosFault.plan(0, random).stream().filter(ChaosFault::breaksConnection)
+                .toList(), random, "--variant", "KEEP_ENDED_BRANCHES");
+    }
+
+    private static void run(String name, String directory, List<ChaosFault> plan, Random random, String... options)
+            throws Exception {
         int port = FreePorts.one();
         try (ChaosNetwork network = new ChaosNetwork(port); ChaosDatabase database = new ChaosDatabase()) {
-            Site site = site(name, network.port());
+            Site site = site(directory, network.port());
             System.out.println("chaos on " + name + ", seed " + SEED + ", logs in " + site.directory() + ": " + plan
                     .stream().collect(Collectors.groupingBy(ChaosFault::kind, TreeMap::new, Collectors.counting())));
-            try (ChaosQueueManager queueManager = new ChaosQueueManager(site, port);
+            try (ChaosQueueManager queueManager = new ChaosQueueManager(site, port, "QM1", options);
                     ChaosServer server = server(name, site)) {
                 queueManager.start();
                 server.start(database.port());

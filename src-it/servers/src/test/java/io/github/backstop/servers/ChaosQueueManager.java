@@ -54,18 +54,17 @@ final class ChaosQueueManager implements AutoCloseable {
     private final Site site;
     private final int port;
     private final String name;
+    private final List<String> options;
     private int starts;
     private ServerProcess process;
     private MQQueueManager connection;
 
-    ChaosQueueManager(Site site, int port) {
-        this(site, port, "QM1");
-    }
-
-    ChaosQueueManager(Site site, int port, String name) {
+    /** @param options further ones for its command line */
+    ChaosQueueManager(Site site, int port, String name, String... options) {
         this.site = site;
         this.port = port;
         this.name = name;
+        this.options = List.of(options);
     }
 
     String name() {
@@ -77,10 +76,11 @@ final class ChaosQueueManager implements AutoCloseable {
             await().atMost(ChaosRun.PATIENCE).until(process::hasEnded);
             process.close();
         }
-        process = new Command(site.directory(), "queue-manager-" + name + "-" + ++starts,
-                Path.of(System.getProperty("java.home"), "bin", "java"), StandaloneQueueManager.class.getName(),
-                "--name", name, "--port", port, "--store", "store-" + name, "--end-wait", 2,
-                "--mqsc", site.write(DEFINITIONS, "chaos.mqsc"))
+        List<Object> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java"),
+                StandaloneQueueManager.class.getName(), "--name", name, "--port", port, "--store", "store-" + name,
+                "--end-wait", 2, "--mqsc", site.write(DEFINITIONS, "chaos.mqsc")));
+        command.addAll(options);
+        process = new Command(site.directory(), "queue-manager-" + name + "-" + ++starts, command.toArray())
                 .with(Map.of("CLASSPATH", System.getProperty("java.class.path"))).start().awaitOutput("listening on");
         connection = connect();
     }
