@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.logging.LogFactoryService;
+import org.apache.commons.logging.LogFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,7 +90,7 @@ abstract class ApplicationsContract extends OrderExampleContract {
                 .write(site.directory().resolve("probe.war"));
         new Archive().classes("WEB-INF/classes/", WebSphereServlet.class)
                 .libraries("WEB-INF/lib/", JmsTemplate.class, ApplicationContext.class, BeanFactory.class,
-                        SpringVersion.class, TransactionManager.class, LogFactoryService.class, Observation.class,
+                        SpringVersion.class, TransactionManager.class, LogFactory.class, Observation.class,
                         KeyValue.class)
                 .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: deployment.backstop.rar\n")
                 .text("WEB-INF/beans.xml", "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'"
