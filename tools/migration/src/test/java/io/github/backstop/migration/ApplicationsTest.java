@@ -171,8 +171,9 @@ class ApplicationsTest {
     @Test
     void commentsOwnClassesAndUnusedPartsOfFrameworksAreNoObstacle() throws Exception {
         input.migrate(input.write("shop.war", zip("WEB-INF/a.xml", "<a><!-- com.ibm.websphere.cache.Map --></a>",
-                "WEB-INF/classes/com/ibm/ws/own/Own.class", "com/ibm/ws/own/Own", "WEB-INF/lib/spring-tx.jar",
-                zip("org/springframework/Uow.class", "com/ibm/wsspi/uow/UOWManager javax/faces/Any"))));
+                "WEB-INF/classes/com/ibm/ws/own/Own.class", TestInput.classNaming("com/ibm/ws/own/Own"),
+                "WEB-INF/lib/spring-tx.jar", zip("org/springframework/Uow.class",
+                        TestInput.classNaming("com/ibm/wsspi/uow/UOWManager javax/faces/Any")))));
 
         assertThat(input.runsOn()).contains("WildFly", "Liberty");
         assertThat(input.written("liberty-server.xml")).doesNotContain("faces-");

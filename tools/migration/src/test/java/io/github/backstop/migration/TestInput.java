@@ -4,6 +4,7 @@ package io.github.backstop.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -81,6 +82,22 @@ final class TestInput {
             new ClassConverter().convert(entry(type), in, converted, TO_JAVAX);
         }
         return converted.toByteArray();
+    }
+
+    /** Returns the smallest class file that has the text among its constants. */
+    static byte[] classNaming(String text) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        out.writeInt(0xCAFEBABE);
+        out.writeInt(52);
+        out.writeShort(6);
+        for (String constant : List.of("Any", "java/lang/Object", text)) {
+            out.writeByte(1);
+            out.writeUTF(constant);
+        }
+        // two class constants; then flags, this class, its superclass, and no interfaces, members or attributes
+        out.write(new byte[] {7, 0, 1, 7, 0, 2, 0, 0, 0, 4, 0, 5, 0, 0, 0, 0, 0, 0, 0, 0});
+        return bytes.toByteArray();
     }
 
     private static byte[] bytes(Object contents) {
