@@ -126,7 +126,7 @@ final class Consumer {
         return beginAgain(false);
     }
 
-    CompletableFuture<PortState> beginAgain(boolean obeys) {
+    private CompletableFuture<PortState> beginAgain(boolean obeys) {
         return begin(() -> new Begin(settingsSource.get(), null, obeys));
     }
 
@@ -391,6 +391,10 @@ final class Consumer {
         }
     }
 
+    void stopAtPoison(FailedDelivery failure) {
+        beginStop(StoppedBy.POISON, EventText.poison(failure, guarded.settings()), Optional.of(failure));
+    }
+
     void beginProbeFailed(FailedDelivery failure) {
         beginStop(halfOpen.owner(), "the message that was to decide failed as well, as delivery "
                 + failure.deliveryCount() + " " + EventText.last(failure), Optional.of(failure));
@@ -432,7 +436,7 @@ final class Consumer {
         closeUntilRetry(waiting, wait, () -> guarded.transition(waiting, failure, text));
     }
 
-    /** Replaces the consumer of an attempt with the usual one. */
+    /** Opens the consumer anew, in place of a wait or of an attempt's consumer. */
     void reopen() {
         forgetStart();
         beginAgain(true);

@@ -40,7 +40,7 @@ record Judgement(GuardedState guarded, Consumer consumer) {
         }
         boolean stops = delivery.verdict instanceof Verdict.Stop;
         if (stops && (kind == Kind.STARTED || kind == Kind.RECOVERING)) {
-            consumer.beginStop(StoppedBy.POISON, EventText.poison(failure.get(), guarded.settings()), failure);
+            consumer.stopAtPoison(failure.get());
         } else if (countedInARow) {
             stops |= stopIfTooManyInARow(failure.map(EventText::last).orElse(""), failure);
         }
@@ -112,7 +112,7 @@ record Judgement(GuardedState guarded, Consumer consumer) {
                             + "have crashed it (stopBeforeDelivery=true)", ""), guarded.now())
                     .withFingerprint(delivery.fingerprint());
             guarded.deliveries.withheld(failure);
-            consumer.beginStop(StoppedBy.POISON, EventText.poison(failure, settings), Optional.of(failure));
+            consumer.stopAtPoison(failure);
         }
         return true;
     }

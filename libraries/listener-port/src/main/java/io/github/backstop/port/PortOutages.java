@@ -18,7 +18,6 @@ import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState.Kind;
-import io.github.backstop.port.state.StoppedBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -29,8 +28,8 @@ import java.util.Set;
 
 /**
  * Pauses a port while its environment fails, and resumes it. A paused port is RECOVERING with its consumer closed. Each
- * attempt opens a consumer with one session for a {@link Trial}. The public methods and those for {@link Activation} take
- * the port's lock; the others are called under it.
+ * attempt opens a consumer with one session for a {@link Trial}. The public methods and those for
+ * {@link Activation} take the port's lock; the others are called under it.
  */
 public final class PortOutages {
     /**
@@ -98,7 +97,7 @@ public final class PortOutages {
         guarded.change(() -> {
             requirePause();
             if (pause.nextAttempt != null) {
-                consumer.beginAgain(true);
+                consumer.reopen();
             }
         });
     }
@@ -310,8 +309,9 @@ public final class PortOutages {
             return Optional.empty();
         }
         PoisonPolicy policy = policy();
-        Trial trial = new Trial(new Trial.Plan(pause.attempt, pause.firstSuspect, Set.copyOf(pause.excused.keySet()),
-                choosesMessages(), guarded.settings().maximumSessions() == 1 && threshold == 0 && !policy.delays()), counts);
+        Trial trial = new Trial(new Trial.Plan(pause.attempt, pause.firstSuspect,
+                Set.copyOf(pause.excused.keySet()), choosesMessages(),
+                guarded.settings().maximumSessions() == 1 && threshold == 0 && !policy.delays()), counts);
         opened.trials.add(trial);
         return Optional.of(trial);
     }
@@ -346,7 +346,7 @@ public final class PortOutages {
             recent.proved(trial.suspect(), pause.excused.values(), trial.ahead());
         }
         if (stops) {
-            consumer.beginStop(StoppedBy.POISON, EventText.poison(first, guarded.settings()), Optional.of(first));
+            consumer.stopAtPoison(first);
         } else {
             resume();
         }

@@ -43,7 +43,7 @@ public final class PortLifecycle {
 
     /** Closes a bean whose activation has failed. */
     public void close(ActiveBean failed) {
-        CoordinatedStop.await(stop.begin(ADAPTER_STOPS, failed::equals, none()));
+        CoordinatedStop.await(stop.begin(ADAPTER_STOPS, failed::equals, any -> false));
     }
 
     /** The server deactivates the bean. Returns when it has drained, with all that are likely to follow it. */
@@ -52,18 +52,10 @@ public final class PortLifecycle {
             left.deactivated(LeftEndpoint.of(ending));
         }
         CoordinatedStop.await(switch (DeactivationScope.ofCaller()) {
-            case BEAN -> stop.begin("the server has deactivated its bean", ending::equals, none());
+            case BEAN -> stop.begin("the server has deactivated its bean", ending::equals, any -> false);
             case APPLICATION -> stop.begin(APPLICATION_ENDED, ending::equals, of(ending.application()));
-            case ADAPTER -> stop.begin("the server is ending the adapter's beans", ending::equals, all());
+            case ADAPTER -> stop.begin("the server is ending the adapter's beans", ending::equals, any -> true);
         });
-    }
-
-    private static Predicate<ActiveBean> all() {
-        return bean -> true;
-    }
-
-    private static Predicate<ActiveBean> none() {
-        return bean -> false;
     }
 
     private static Predicate<ActiveBean> of(String application) {
@@ -75,7 +67,7 @@ public final class PortLifecycle {
         List<ActiveBean> open = stop.open();
         List<LeftEndpoint> leaving = left.stop(open.stream().map(LeftEndpoint::of).toList());
         try {
-            CoordinatedStop.await(stop.begin(ADAPTER_STOPS, all(), none()));
+            CoordinatedStop.await(stop.begin(ADAPTER_STOPS, any -> true, any -> false));
         } finally {
             ServerWatch.remove(this);
         }
@@ -96,21 +88,21 @@ public final class PortLifecycle {
         List<ActiveBean> restored = stop.open().stream().filter(ActiveBean::isRestored).toList();
         List<ActiveBean> closing = restored.stream().filter(bean -> ended.test(bean.factory())).toList();
         if (!closing.isEmpty()) {
-            CoordinatedStop.await(stop.begin(APPLICATION_ENDED, closing::contains, none()));
+            CoordinatedStop.await(stop.begin(APPLICATION_ENDED, closing::contains, any -> false));
             closing.forEach(bean -> AdapterMessage.RESTORED_ENDED.log(bean.portName()));
         }
         return closing.size() < restored.size();
     }
 
     CompletableFuture<Void> serverStops() {
-        return stop.begin("the server is stopping", all(), none());
+        return stop.begin("the server is stopping", any -> true, any -> false);
     }
 
     CompletableFuture<Void> adapterWillStop() {
-        return stop.begin("the server is about to stop the adapter", none(), all());
+        return stop.begin("the server is about to stop the adapter", any -> false, any -> true);
     }
 
     CompletableFuture<Void> applicationWillEnd(String application) {
-        return stop.begin("application " + application + " is being undeployed", none(), of(application));
+        return stop.begin("application " + application + " is being undeployed", any -> false, of(application));
     }
 }

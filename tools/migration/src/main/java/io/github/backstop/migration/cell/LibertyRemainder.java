@@ -62,7 +62,7 @@ final class LibertyRemainder {
             kept.add(new ConfigElement("featureManager", Map.of(), "", platforms.stream().map(one -> copy(one, false))
                     .toList()));
         }
-        boolean jakarta = features.isEmpty() && platforms.isEmpty() ? !usedByAdapter.contains("javax.")
+        boolean jakarta = (features.isEmpty() && platforms.isEmpty()) ? !usedByAdapter.contains("javax.")
                 : LibertyFeatures.namespaceOf(Stream.concat(features.stream(), platforms.stream().map(XmlElement::text))
                         .toList()) == Namespace.JAKARTA;
         return new Origin(Origin.Type.LIBERTY, jakarta ? Namespace.JAKARTA : Namespace.JAVAX, server.notes,

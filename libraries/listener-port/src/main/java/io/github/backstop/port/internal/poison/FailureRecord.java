@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All that is known of the failures of messages: causes, times, counts, and moves that are still to be made. It lives as
- * long as its port, across stops and reconnections. Keys are those of {@link FailedDelivery#key}. Thread safe.
+ * All that is known of the failures of messages: causes, times, counts, and moves that are still to be made. It lives
+ * as long as its port, across stops and reconnections. Keys are those of {@link FailedDelivery#key}. Thread safe.
  */
 public final class FailureRecord {
     /** A message that was rejected may also be gone for good. If it comes after all, the bean can reject it again. */
