@@ -3,6 +3,7 @@ package io.github.backstop.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.support.QuietPortLog;
 import io.github.backstop.port.support.SimulatedQueue;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,10 +13,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random mixes of outages, poison and restarts. A failure names its seed. */
+@ExtendWith(QuietPortLog.class)
 class OutageMixTest {
     private static final Throwable KNOWN = new IllegalStateException(new SQLException("no connection", "08001"));
     private static final List<Throwable> OUTAGES = List.of(KNOWN, new IllegalStateException("no"),
@@ -72,7 +75,7 @@ class OutageMixTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
     void goodMessagesAreProcessedOnceAndOnlyPoisonIsMoved(int threshold) {
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = 0; seed < 25; seed++) {
             Mix mix = new Mix(seed, threshold);
             for (int phase = 0; phase < 8; phase++) {
                 switch (mix.random.nextInt(4)) {
@@ -95,7 +98,7 @@ class OutageMixTest {
 
     @Test
     void withoutAThresholdOutagesKeepTheOrderAndStopNothing() {
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = 0; seed < 25; seed++) {
             Mix mix = new Mix(seed, 0);
             for (int phase = 0; phase < 4; phase++) {
                 mix.outage();

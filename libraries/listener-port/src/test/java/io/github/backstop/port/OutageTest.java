@@ -8,6 +8,7 @@ import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.support.PortFixture;
+import io.github.backstop.port.support.QuietPortLog;
 import io.github.backstop.port.support.SimulatedQueue;
 import java.net.ConnectException;
 import java.sql.SQLException;
@@ -18,12 +19,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a port with outageDetection decides, on a simulated queue. Messages named "bad" always fail. */
+@ExtendWith(QuietPortLog.class)
 class OutageTest {
     private static final Throwable REFUSED = new IllegalStateException(new ConnectException("Connection refused"));
     private static final Throwable OWN = new IllegalStateException("the service said no");
