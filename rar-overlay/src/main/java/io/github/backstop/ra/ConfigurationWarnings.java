@@ -9,6 +9,7 @@ import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.LibertyServer;
 import io.github.backstop.ra.config.SubscriptionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
+import io.github.backstop.ra.log.AdapterMessage;
 import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import java.util.List;
@@ -48,6 +49,9 @@ final class ConfigurationWarnings {
         }
         if (config.connection().isGroup() && !config.readAllMembers()) {
             ConfigurationMessage.GROUP.log(port, config.connection().queueManager());
+        }
+        if (config.connection().userName().isEmpty() && !config.connection().password().isEmpty()) {
+            AdapterMessage.NO_EFFECT.log(subject, AdapterProperties.PASSWORD.name(), "***", "Why: userName is blank.");
         }
         if (config.subscription().isEmpty() && "Durable".equalsIgnoreCase(spec.getSubscriptionDurability())) {
             UnusedSettings.log(subject, spec, AdapterProperties.SUBSCRIPTION_DURABILITY.name(),

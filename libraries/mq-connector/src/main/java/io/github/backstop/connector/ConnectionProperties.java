@@ -63,7 +63,7 @@ public final class ConnectionProperties {
             .of("userName", String.class, "", "User ID sent to the queue manager. Also accepted as username.");
 
     public static final PropertyDefinition<String> PASSWORD = PropertyDefinition
-            .of("password", String.class, "", "Password of userName. Refused without it.").asConfidential();
+            .of("password", String.class, "", "Password of userName. Not sent without it.").asConfidential();
 
     public static final PropertyDefinition<String> PASSWORD_FILE = PropertyDefinition
             .of("passwordFile", String.class, "", "File that holds the password of userName. It is read for each new "

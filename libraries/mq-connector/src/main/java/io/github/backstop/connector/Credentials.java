@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
-import static io.github.backstop.connector.ConnectionProperties.PASSWORD;
 import static io.github.backstop.connector.ConnectionProperties.PASSWORD_FILE;
 import static io.github.backstop.connector.ConnectionProperties.TOKEN_FILE;
 import static io.github.backstop.connector.ConnectionProperties.USER_NAME;
@@ -39,7 +38,7 @@ record Credentials(String user, String secret) {
                     "a security exit of Backstop sends the token; remove securityExit");
         }
         refuseIf(password && passwordFile, config, PASSWORD_FILE, "it replaces password; remove one of them");
-        refuseIf(password && !user, config, PASSWORD, "it requires userName; for a token, use tokenFile");
+        // Released set-ups start with a password alone, which the adapter logs as unused.
         refuseIf(passwordFile && !user, config, PASSWORD_FILE, "it requires userName; for a token, use tokenFile");
     }
 
@@ -52,7 +51,9 @@ record Credentials(String user, String secret) {
 
     /** Reads the file, if there is one. */
     static Credentials of(ConnectionConfig config) throws ConnectFailure {
-        if (config.get(TOKEN_FILE).isEmpty()) {
+        if (config.get(TOKEN_FILE).isEmpty() && config.get(USER_NAME).isEmpty()) {
+            return new Credentials("", ""); // a password alone must not pass for a token
+        } else if (config.get(TOKEN_FILE).isEmpty()) {
             return new Credentials(config.get(USER_NAME),
                     config.get(PASSWORD_FILE).isEmpty() ? config.password() : readPassword(config));
         }

@@ -111,7 +111,6 @@ class SecretFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            password=sesame                             | requires userName
             passwordFile=f                              | requires userName
             userName=app password=sesame passwordFile=f | remove one of them
             userName=app tokenFile=f                    | a token names its user

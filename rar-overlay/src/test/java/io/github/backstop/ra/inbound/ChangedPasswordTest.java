@@ -119,10 +119,9 @@ class ChangedPasswordTest {
     }
 
     @Test
-    void aPasswordWithoutAUserIsRefused() {
+    void aPasswordFileWithoutAUserIsRefused() {
         site.adapter().setUserName(null);
         assertThatThrownBy(() -> site.activate("port", TestBean.transacted("bean", (message, transaction) -> { }),
-                spec -> spec.setPassword("sesame"))).hasMessageContaining("requires userName")
-                .hasMessageNotContaining("sesame");
+                spec -> spec.setPasswordFile("secret"))).hasMessageContaining("requires userName");
     }
 }
