@@ -80,11 +80,7 @@ final class Deliveries {
         delivery.providerCount = providerCount;
         delivery.deliveryCount = recounted(delivery, messageId,
                 ledger.begun(delivery.ledgerKey(messageId), providerCount));
-        delivery.sequence = ++delivered;
-    }
-
-    long begun() {
-        return delivered;
+        delivered++;
     }
 
     /** The provider also counts the failures of an outage, and forgets all others at a put-back. */

@@ -20,20 +20,19 @@ public final class Delivery implements Admission {
      * What each thread is delivering, of whatever port: a slot that a thread keeps, as to make and remove one costs more
      * than the rest of a delivery. Nothing in it is a class of ours when the slot is empty.
      */
-    private static final ThreadLocal<Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
+    private static final ThreadLocal<Object[]> CURRENT =
+            ThreadLocal.withInitial(() -> new Object[] {null, Thread.currentThread()});
 
     private static final long NOT_STARTED = Long.MIN_VALUE;
 
     private final ListenerPort port;
     private final Object[] slot = CURRENT.get(); // of the thread that entered
-    final Thread thread = Thread.currentThread();
     final Object bean;
     final boolean probe; // it decides whether a port that is half open goes on
     // guarded by the port's lock
     String messageId;
     int deliveryCount;
     int providerCount;
-    long sequence; // the first delivery of the port is 1
     Verdict verdict; // null unless it has failed
     FailureCause reported = FailureCause.NONE;
     volatile Rejection rejection; // null unless the bean has asked; read without the lock, by the thread that delivers
@@ -89,6 +88,11 @@ public final class Delivery implements Admission {
     /** Returns the W3C trace context that the sender attached, or an empty string. */
     String traceParent() {
         return traits.getOrDefault("usr.traceparent", "");
+    }
+
+    /** Returns the thread that entered. It is kept in the slot, which saves a field in every delivery. */
+    Thread thread() {
+        return (Thread) slot[1];
     }
 
     MessageKey key() {

@@ -53,7 +53,7 @@ record Judgement(GuardedState guarded, Consumer consumer) {
         PoisonPolicy policy = consumer.outages.policy();
         boolean detects = policy.detection() != PoisonPolicy.Detection.OFF;
         Blame cause = cause(delivery, thrown, detects);
-        Suspect suspect = Suspect.of(failure, cause, guarded.deliveries.begun());
+        Suspect suspect = Suspect.of(failure, cause, System.nanoTime());
         Evidence evidence = detects ? consumer.outages.evidence(suspect) : Evidence.NONE;
         boolean putBack = policy.detection() == PoisonPolicy.Detection.BY_CAUSE_AND_EVIDENCE
                 && record.counts().of(suspect.message()).own();

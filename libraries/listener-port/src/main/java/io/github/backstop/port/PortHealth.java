@@ -110,7 +110,7 @@ public final class PortHealth {
 
     private String describe(Delivery delivery) {
         return "the delivery of message " + delivery.messageId + " has been running for " + age(delivery).toSeconds()
-                + " s on thread " + delivery.thread.getName()
+                + " s on thread " + delivery.thread().getName()
                 + (delivery.judged ? ", and its transaction has timed out" : "");
     }
 
@@ -166,7 +166,7 @@ public final class PortHealth {
     }
 
     void reportHung(Delivery delivery) {
-        String frame = Arrays.stream(delivery.thread.getStackTrace())
+        String frame = Arrays.stream(delivery.thread().getStackTrace())
                 .filter(element -> !"java.base".equals(element.getModuleName()))
                 .findFirst().map(element -> ", at " + element).orElse("");
         notices.write(PortMessage.DELIVERY_HUNG, delivery.messageId, guarded.read(() -> describe(delivery)) + frame);

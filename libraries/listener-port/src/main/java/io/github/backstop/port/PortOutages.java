@@ -177,7 +177,7 @@ public final class PortOutages {
             recent.drop(delivery.key());
         }
         boolean inRun = recent.isInRun();
-        recent.succeeded(delivery.sequence);
+        recent.succeeded(delivery.startedAtNanos);
         if (inRun) {
             consumer.restoreSessions();
         }
@@ -233,7 +233,7 @@ public final class PortOutages {
     private void tell(Delivery delivery, java.util.function.Consumer<Trial> outcome) {
         Activation current = consumer.current();
         if (pause != null && current != null && delivery.activation == current) {
-            current.trials.stream().filter(trial -> trial.isFor(delivery.thread)).forEach(outcome);
+            current.trials.stream().filter(trial -> trial.isFor(delivery.thread())).forEach(outcome);
             if (!choosesMessages()) {
                 review();
             }

@@ -57,15 +57,15 @@ public final class RecentOutcomes {
         }
     }
 
-    /** @param sequence of the delivery that succeeded */
-    public void succeeded(long sequence) {
+    /** @param startNanos when the delivery that succeeded reached its bean */
+    public void succeeded(long startNanos) {
         run = 0;
         overruled = false;
         if (!open.isEmpty()) {
             unexplained.clear();
             for (Suspect suspect : List.copyOf(open.values())) {
                 // A delivery that began earlier may have done its work before an outage.
-                if (suspect.sequence() < sequence) {
+                if (startNanos - suspect.nanos() >= 0) {
                     counts.update(suspect.message(), count -> count.failingAlone(suspect.cause()));
                     drop(suspect.message());
                 }
