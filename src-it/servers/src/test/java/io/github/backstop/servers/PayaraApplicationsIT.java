@@ -32,8 +32,7 @@ class PayaraApplicationsIT extends ApplicationsContract {
         ProbeResource.ALL.forEach(resource -> commands.add(create(resource)));
         beans().forEach(bean -> commands.add("deploy " + bean.archive()));
         commands.add("deploy probe.war");
-        commands.add("set configs.config.server-config.connector-service.property.required-rars-for-websphere"
-                + "=backstop");
+        commands.add("set configs.config.server-config.connector-service.class-loading-policy=global");
         commands.add("deploy websphere.war");
         commands.add("deploy " + site.add("backstop-no-rar.ear").getFileName());
         server = payara.launch(site);

@@ -133,7 +133,7 @@ class ApplicationsTest {
         assertThat(input.converted("shop.ear", "shop.war", "WEB-INF/spring.xml")).contains("mq.jakarta.jms.MQQueue");
         assertThat(input.converted("shop.ear", "META-INF/MANIFEST.MF")).contains("deployment.backstop.rar export");
         assertThat(input.written("liberty-server.xml")).contains("<classloader classProviderRef=\"backstop\"/>");
-        assertThat(input.written("payara.sh")).contains("required-rars-for-shop=backstop");
+        assertThat(input.written("payara.sh")).contains("class-loading-policy=global");
         for (String file : List.of("liberty-server.xml", "payara.sh", "wildfly.cli")) {
             assertThat(input.written(file)).contains("jms/Out", "BackstopMQQueue");
         }

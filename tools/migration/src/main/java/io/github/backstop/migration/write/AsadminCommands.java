@@ -81,13 +81,11 @@ public final class AsadminCommands {
         return command(words, operand);
     }
 
-    /** Payara shows an adapter's classes only to applications that have a reference to it, or that require it. */
+    /** By default Payara shows an adapter's classes only to applications that have a reference to it. */
     private static Stream<List<String>> visibleClasses(ServerPlan plan) {
-        return plan.applications().stream().filter(application -> application.contents().needsMqClient())
-                .map(application -> Dialect.text(application.fileName()).replaceFirst("\\.\\w+$", "")
-                .replace(".", "\\."))
-                .map(name -> List.of("set", "configs.config.server-config.connector-service.property."
-                        + "required-rars-for-" + name + "=" + ADAPTER));
+        return plan.applications().stream().filter(application -> application.contents().needsMqClient()).limit(1)
+                .map(any -> List.of("set",
+                        "configs.config.server-config.connector-service.class-loading-policy=global"));
     }
 
     /** For a POSIX shell; ends at the first command that fails. */
