@@ -35,7 +35,7 @@ final class ServerWatch {
                 watch("Payara's shutdown and undeployments", () -> PayaraEvents.onStop(ServerWatch::serverStops,
                         ServerWatch::undeploys));
                 watch("changes of the adapter's configuration", () -> PayaraEvents.onReconfiguration(
-                        () -> ADAPTERS.forEach(PortLifecycle::adapterWillStop)));
+                        ServerWatch::reconfigures));
             }
         }
         if (!ADAPTERS.contains(adapter)) {
@@ -73,6 +73,12 @@ final class ServerWatch {
 
     private static void serverStops() {
         await(PortLifecycle::serverStops);
+    }
+
+    /** Payara does not wait for this listener, and the adapter's stop waits for the drain. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private static void reconfigures() {
+        ADAPTERS.forEach(PortLifecycle::adapterWillStop);
     }
 
     private static void undeploys(String name) {

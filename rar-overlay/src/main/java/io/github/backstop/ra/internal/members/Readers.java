@@ -14,7 +14,6 @@ import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -32,7 +31,7 @@ final class Readers {
 
     // guarded by this
     /** Those that are open or opening. */
-    private final Map<Member, Reader> current = new IdentityHashMap<>();
+    private final IdentityHashMap<Member, Reader> current = new IdentityHashMap<>();
     private final List<CompletableFuture<Void>> closing = new ArrayList<>();
     private PortScheduler.Timer timer = () -> { };
     private boolean started;

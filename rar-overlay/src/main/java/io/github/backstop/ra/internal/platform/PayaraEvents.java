@@ -31,7 +31,7 @@ public final class PayaraEvents {
         }
     }
 
-    /** Payara waits for both listeners. Returns what removes them. @param undeployment gets the application's name */
+    /** Payara waits for both listeners; the second gets the application's name. Returns what removes them. */
     public static Runnable onStop(Runnable shutdown, Consumer<String> undeployment)
             throws ReflectiveOperationException {
         Class<?> event = Class.forName("org.glassfish.api.event.EventListener$Event");

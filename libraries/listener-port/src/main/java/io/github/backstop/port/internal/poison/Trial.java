@@ -122,7 +122,7 @@ public final class Trial {
         }
         // The reversed bits of 1, 2, 3... are 1/2, 1/4, 3/4...
         int number = turn - plan.attempt();
-        return (int) (Integer.toUnsignedLong(Integer.reverse(number)) * positions.size() >>> Integer.SIZE);
+        return (int) ((Integer.toUnsignedLong(Integer.reverse(number)) * positions.size()) >>> Integer.SIZE);
     }
 
     public synchronized void succeeded() {
