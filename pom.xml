@@ -40,6 +40,7 @@
     <module>tools/command</module>
     <module>examples/sample-bean</module>
     <module>examples/orders</module>
+    <module>tools/javax-edition</module>
     <module>tools/distribution</module>
     <module>examples/demo</module>
     <module>bench</module>

@@ -25,6 +25,7 @@
     <excludedGroups/>
     <archives.directory>${project.build.directory}/archives</archives.directory>
     <servers.directory>${project.build.directory}/servers</servers.directory>
+    <wildfly-javax.version>26.1.3.Final</wildfly-javax.version>
     <h2.version>2.3.232</h2.version>
   </properties>
 
@@ -105,6 +106,18 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <version>42.7.13</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- applications for the javax edition -->
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-javax-edition</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-ejb-module</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- a javax application and its converter -->
@@ -221,6 +234,7 @@
             <configuration>
               <target>
                 <echo level="warning">The first run downloads application servers: WildFly ${wildfly.version} (260 MB),
+                  WildFly ${wildfly-javax.version} (210 MB),
 Open Liberty ${openliberty.version} (340 MB), Payara ${payara.version} (170 MB), Payara Micro
 ${payara-micro.version} (100 MB), Payara embedded ${payara-embedded.version} (140 MB).
 They are unpacked below ${servers.directory} and run on free ports of the loopback address.</echo>
@@ -287,6 +301,19 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                     <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                       <pattern>^wildfly-[^/\\]*</pattern>
                       <replacement>wildfly</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.wildfly</groupId>
+                  <artifactId>wildfly-dist</artifactId>
+                  <version>${wildfly-javax.version}</version>
+                  <type>zip</type>
+                  <outputDirectory>${servers.directory}</outputDirectory>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^wildfly-[^/\\]*</pattern>
+                      <replacement>wildfly-javax</replacement>
                     </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                   </fileMappers>
                 </artifactItem>
@@ -399,6 +426,20 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                   <type>rar</type>
                   <outputDirectory>${archives.directory}/providers</outputDirectory>
                   <destFileName>activemq.rar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.activemq</groupId>
+                  <artifactId>activemq-rar</artifactId>
+                  <version>5.18.3</version>
+                  <type>rar</type>
+                  <outputDirectory>${archives.directory}/providers</outputDirectory>
+                  <destFileName>activemq-javax.rar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>javax</groupId>
+                  <artifactId>javaee-api</artifactId>
+                  <version>7.0</version>
+                  <destFileName>javaee-api-7.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>

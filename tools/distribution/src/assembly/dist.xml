@@ -47,6 +47,18 @@
   </files>
   <fileSets>
     <fileSet>
+      <directory>${project.basedir}/../javax-edition/target/edition/deploy</directory>
+      <outputDirectory>deploy/javax</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../javax-edition/target/edition/lib</directory>
+      <outputDirectory>lib/javax</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
       <directory>src/dist/setup</directory>
       <outputDirectory>setup</outputDirectory>
     </fileSet>

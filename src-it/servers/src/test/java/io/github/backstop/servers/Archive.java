@@ -39,9 +39,13 @@ final class Archive {
     /** Adds the jars that hold these classes. */
     Archive libraries(String prefix, Class<?>... types) throws IOException, URISyntaxException {
         for (Class<?> type : types) {
-            Path jar = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-            entries.put(prefix + jar.getFileName(), Files.readAllBytes(jar));
+            file(prefix, Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
         }
+        return this;
+    }
+
+    Archive file(String prefix, Path file) throws IOException {
+        entries.put(prefix + file.getFileName(), Files.readAllBytes(file));
         return this;
     }
 

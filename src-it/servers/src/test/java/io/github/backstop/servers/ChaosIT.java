@@ -30,7 +30,7 @@ class ChaosIT {
     static Stream<Arguments> runs() {
         String form = System.getProperty("chaos", "short");
         String runs = FORMS.getOrDefault(form, form);
-        assertThat(runs).as("-Dchaos is short, long, or a list of server:faults").matches("(\\w+:\\d+,?)+");
+        assertThat(runs).as("-Dchaos is short, long, or a list of server:faults").matches("([\\w-]+:\\d+,?)+");
         return Stream.of(runs.split(",")).map(run -> run.split(":"))
                 .map(run -> Arguments.of(run[0], Integer.parseInt(run[1])));
     }
@@ -73,7 +73,8 @@ class ChaosIT {
     }
 
     private static Site site(String name, int port) throws IOException {
-        Site site = Site.prepare("ChaosIT-" + name, System.getProperty("servers.client"), port, List.of());
+        Site site = Site.prepare("ChaosIT-" + name, System.getProperty("servers.client"), port, List.of())
+                .with(name.endsWith("-javax") ? Edition.JAVAX : Edition.JAKARTA);
         String rar = System.getProperty("chaos.rar");
         if (rar != null) {
             Files.copy(Path.of(rar), site.directory().resolve("backstop.rar"), StandardCopyOption.REPLACE_EXISTING);
@@ -84,9 +85,9 @@ class ChaosIT {
     private static ChaosServer server(String name, Site site) {
         return switch (name) {
             case "payara" -> new ChaosServer.OnPayara(site);
-            case "wildfly" -> new ChaosServer.OnWildFly(site);
-            case "liberty" -> new ChaosServer.OnLiberty(site);
-            default -> throw new IllegalArgumentException(name + " is not payara, wildfly or liberty");
+            case "wildfly", "wildfly-javax" -> new ChaosServer.OnWildFly(site);
+            case "liberty", "liberty-javax" -> new ChaosServer.OnLiberty(site);
+            default -> throw new IllegalArgumentException(name + " is not payara, wildfly[-javax] or liberty[-javax]");
         };
     }
 }

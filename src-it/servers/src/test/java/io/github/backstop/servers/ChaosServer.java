@@ -59,6 +59,7 @@ abstract class ChaosServer implements AutoCloseable {
             }
             add(jar, "META-INF/jboss-ejb3.xml", "chaos/jboss-ejb3.xml");
         }
+        site.edition().adapt(site.directory().resolve("chaos.jar"));
         install(String.valueOf(databasePort));
     }
 

@@ -53,6 +53,10 @@ abstract class DeadLettersContract {
 
     abstract int httpPort();
 
+    Edition edition() {
+        return Edition.JAKARTA;
+    }
+
     @AfterAll
     void end() {
         if (server != null) {
@@ -64,7 +68,7 @@ abstract class DeadLettersContract {
     @BeforeAll
     void startServer() {
         Site site = Site.prepare(getClass().getSimpleName(), System.getProperty("servers.client"), queues.port(),
-                List.of());
+                List.of()).with(edition());
         site.add("backstop-no-rar.ear");
         rules = site.directory().resolve("dlq.rules");
         server = start(site, rules);

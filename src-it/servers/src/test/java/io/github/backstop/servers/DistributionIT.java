@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Unpacks the distribution outside the checkout, and runs the README's quick start on each server. */
 class DistributionIT {
@@ -68,23 +70,25 @@ class DistributionIT {
         }
     }
 
-    @Test
-    void wildFly() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void wildFly(Edition edition) throws IOException {
         WildFly wildFly = new WildFly();
-        Site home = Site.prepare("quick-start", "", mqPort, List.of());
-        home.copy(Site.server("wildfly").resolve("standalone"), "standalone");
+        Site home = Site.prepare("quick-start", "", mqPort, List.of()).with(edition);
+        home.copy(WildFly.home(home).resolve("standalone"), "standalone");
         wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
         try (ServerProcess server = wildFly.launch(home)) {
-            wildFly.configure(site, setup("wildfly.cli"));
+            wildFly.configure(site.with(edition), setup(edition, "wildfly.cli"));
             stopAndRestartThePort(wildFly.httpPort());
         }
     }
 
-    @Test
-    void liberty() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void liberty(Edition edition) throws IOException {
         int httpPort = FreePorts.one();
         Site home = Site.prepare("quick-start", "", mqPort, List.of());
-        home.write(Files.readString(setup("liberty.xml")).replace("\"9080\"", "\"" + httpPort + "\""),
+        home.write(Files.readString(setup(edition, "liberty.xml")).replace("\"9080\"", "\"" + httpPort + "\""),
                 Liberty.SERVER + "server.xml");
         home.write(Files.readString(setup("bootstrap.properties")), Liberty.SERVER + "bootstrap.properties");
         home.write("BACKSTOP_HOME=" + site.directory() + "\nOPERATOR_PASSWORD=" + PASSWORD + "\n",
@@ -108,6 +112,20 @@ class DistributionIT {
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(run("bin/backstop show LP.ORDERS --json"))
                 .contains("\"state\":\"STARTED\"", "\"committed\":1", "\"rolledBack\":3"));
+    }
+
+    @Test
+    void theJavaxOverlayToolAddsPortsToAJavaxAdapter() {
+        Path provider = Path.of(System.getProperty("servers.target"), "archives/providers/activemq-javax.rar");
+        Command overlay = new Command(site.directory(), "overlay", Path.of(System.getProperty("java.home"), "bin/java"),
+                "-jar", "lib/javax/backstop-javax-overlay.jar", provider, "deploy/javax/backstop-javax.rar", "out.rar");
+        overlay.run();
+
+        assertThat(overlay.text()).contains("BSTP0531I");
+    }
+
+    private Path setup(Edition edition, String name) throws IOException {
+        return setup(edition == Edition.JAVAX ? "javax/" + name : name);
     }
 
     private Path setup(String name) throws IOException {

@@ -44,7 +44,11 @@ final class OrderBackend implements AutoCloseable {
 
     /** @param otherUsers of the queue manager besides "orders"; they have the same password and no authority */
     OrderBackend(String name, String... otherUsers) throws Exception {
-        site = Site.prepare(name, System.getProperty("servers.client"), FreePorts.one(), List.of());
+        this(name, Edition.JAKARTA, otherUsers);
+    }
+
+    OrderBackend(String name, Edition edition, String... otherUsers) throws Exception {
+        site = Site.prepare(name, System.getProperty("servers.client"), FreePorts.one(), List.of()).with(edition);
         site.add("order-service.jar");
         site.add("h2.jar");
         new Command(site.directory(), "keys", "sh", SETUP.resolve("keys.sh")).run();

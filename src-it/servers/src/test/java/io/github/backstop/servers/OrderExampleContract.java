@@ -25,9 +25,13 @@ abstract class OrderExampleContract {
     /** Starts {@link #server} and installs the applications. */
     abstract void install() throws Exception;
 
+    Edition edition() {
+        return Edition.JAKARTA;
+    }
+
     @BeforeAll
     void start() throws Exception {
-        backend = new OrderBackend(getClass().getSimpleName(), "probe", "other");
+        backend = new OrderBackend(getClass().getSimpleName(), edition(), "probe", "other");
         install();
         ports = ServerPorts.of(server.java());
     }

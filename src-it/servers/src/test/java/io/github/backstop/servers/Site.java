@@ -19,10 +19,20 @@ import java.util.stream.Stream;
  * @param mqPort    of the queue manager, on the loopback address; the guide's files say 1414
  * @param providers others than IBM MQ; their brokers run
  */
-record Site(Path directory, int mqPort, List<Provider> providers) {
+record Site(Path directory, int mqPort, List<Provider> providers, Edition edition) {
 
     private static final Path TARGET = Path.of(System.getProperty("servers.target"));
     private static final String PORT_OF_THE_GUIDE = "1414";
+
+    Site(Path directory, int mqPort, List<Provider> providers) {
+        this(directory, mqPort, providers, Edition.JAKARTA);
+    }
+
+    /** Changes the edition of a site that has just been prepared. */
+    Site with(Edition other) {
+        Stream.of("backstop.rar", "orders.jar").map(directory::resolve).filter(Files::exists).forEach(other::adapt);
+        return new Site(directory, mqPort, providers, other);
+    }
 
     /** @param client version of IBM's client that is in backstop.rar */
     static Site prepare(String name, String client, int mqPort, List<Provider> providers) {
@@ -48,7 +58,7 @@ record Site(Path directory, int mqPort, List<Provider> providers) {
     /** Adds an archive of the build that not every site has. */
     Path add(String archive) {
         try {
-            return Files.copy(TARGET.resolve("archives").resolve(archive), directory.resolve(archive));
+            return edition.adapt(Files.copy(TARGET.resolve("archives").resolve(archive), directory.resolve(archive)));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -85,7 +95,7 @@ record Site(Path directory, int mqPort, List<Provider> providers) {
         try {
             Path file = directory.resolve(destination);
             Files.createDirectories(file.getParent());
-            return Files.writeString(file, text);
+            return Files.writeString(file, edition.setup(text));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

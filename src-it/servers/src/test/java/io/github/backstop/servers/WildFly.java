@@ -14,7 +14,6 @@ final class WildFly implements Server {
     private static final int CONNECT_MILLIS = 120_000;
     private static final int[] OTHERS = {8443, 8009, MANAGEMENT, 9993, 4712, 4713, 3528, 3529};
 
-    private final Path home = Site.server("wildfly");
     private int offset;
 
     @Override
@@ -28,14 +27,18 @@ final class WildFly implements Server {
     ServerProcess launch(Site site, String... options) {
         Path base = site.directory().resolve("standalone");
         if (!Files.isDirectory(base)) {
-            site.copy(home.resolve("standalone"), "standalone");
+            site.copy(home(site).resolve("standalone"), "standalone");
         }
         offset = FreePorts.offset(HTTP, OTHERS);
-        List<Object> words = new ArrayList<>(List.of("bash", home.resolve("bin/standalone.sh"), "-c",
+        List<Object> words = new ArrayList<>(List.of("bash", home(site).resolve("bin/standalone.sh"), "-c",
                 "standalone-full.xml", "-Djboss.server.base.dir=" + base,
                 "-Djboss.socket.binding.port-offset=" + offset));
         words.addAll(List.of(options));
         return new Command(site.directory(), "server", words.toArray()).start().awaitOutput("WFLYSRV0025");
+    }
+
+    static Path home(Site site) {
+        return Site.server(site.edition().wildFly());
     }
 
     /** TCP, on the loopback address. */
@@ -46,12 +49,12 @@ final class WildFly implements Server {
     /** A user of the realm for applications. */
     void addUser(Site site, String name, String password, String group) {
         Path configuration = site.directory().resolve("standalone/configuration");
-        new Command(site.directory(), "add-user", "bash", home.resolve("bin/add-user.sh"), "-a", "-s", "-sc",
+        new Command(site.directory(), "add-user", "bash", home(site).resolve("bin/add-user.sh"), "-a", "-s", "-sc",
                 configuration, "-dc", configuration, "-u", name, "-p", password, "-g", group).run();
     }
 
     void configure(Site site, Path commands) {
-        new Command(site.directory(), "cli", "bash", home.resolve("bin/jboss-cli.sh"), "--connect",
+        new Command(site.directory(), "cli", "bash", home(site).resolve("bin/jboss-cli.sh"), "--connect",
                 "--controller=127.0.0.1:" + (MANAGEMENT + offset), "--timeout=" + CONNECT_MILLIS,
                 "--file=" + commands).run();
     }
