@@ -21,7 +21,7 @@ enum Edition {
     private static final Map<String, String> JAVAX_FEATURES = Map.of("mdb-4.0", "mdb-3.2", "connectors-2.1", "jca-1.7",
             "messaging-3.1", "jms-2.0", "servlet-6.0", "servlet-4.0", "restfulWS-3.1", "jaxrs-2.1",
             "cdi-4.0", "cdi-2.0", "jsonp-2.1", "jsonp-1.1", "pages-3.1", "jsp-2.3",
-            "enterpriseBeans-4.0", "ejb-3.2", "appSecurity-5.0", "appSecurity-3.0");
+            "enterpriseBeans-4.0", "ejbLite-3.2", "appSecurity-5.0", "appSecurity-3.0");
 
     String wildFly() {
         return this == JAVAX ? "wildfly-javax" : "wildfly";

@@ -8,8 +8,7 @@ import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.Caller;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.NotAllowedException;
-import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.ClientErrorException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
@@ -18,20 +17,24 @@ import jakarta.ws.rs.core.Response.StatusType;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import java.util.NoSuchElementException;
+import java.util.Set;
 
 /** Answers each failure with a status and a sentence, never with the server's error page. */
 @Provider
 public class ErrorMapper implements ExceptionMapper<RuntimeException> {
+
+    private static final Set<Integer> NO_ROUTE = Set.of(404, 405);
 
     @Context
     private HttpServletRequest request;
 
     @Override
     public Response toResponse(RuntimeException failure) {
-        if (failure instanceof NotFoundException || failure instanceof NotAllowedException) {
+        StatusType status = status(failure);
+        // by status, because CXF does not throw NotFoundException and NotAllowedException
+        if (failure instanceof ClientErrorException && NO_ROUTE.contains(status.getStatusCode())) {
             return answer(Status.NOT_FOUND, "there is nothing here; api/openapi.json tells what there is");
         }
-        StatusType status = status(failure);
         String what = request.getMethod() + " " + request.getPathInfo();
         if (status.equals(Status.INTERNAL_SERVER_ERROR)) {
             ApiLog.failed(what, failure);
