@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +42,11 @@ public final class MigrateCommand implements Callable<Integer> {
     @Option(names = "--ear", paramLabel = "FILE", description = "An EAR, EJB jar or WAR to convert, if the cell does "
             + "not hold it or you have a newer build. Repeat it for several.")
     private List<Path> archives = new ArrayList<>();
+
+    @Option(names = "--target", paramLabel = "NAMESPACE", converter = NamespaceName.class, description = "jakarta, or "
+            + "javax to leave classes untouched. Default: jakarta, but a Liberty or WildFly configuration "
+            + "keeps its own.")
+    private Namespace target;
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
@@ -81,7 +87,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
     private void migrate(Summary summary) throws UnreadableCellException, IOException {
         Cell read = Cell.read(cell, archives);
-        List<ServerPlan> plans = Planner.of(read, Namespace.JAKARTA);
+        List<ServerPlan> plans = target == null ? Planner.of(read) : Planner.of(read, target);
         for (Path archive : archives) {
             if (plans.stream().flatMap(plan -> plan.applications().stream())
                     .flatMap(application -> application.archive().stream())
@@ -93,6 +99,14 @@ public final class MigrateCommand implements Callable<Integer> {
         Output output = new Output(directory, summary::converting);
         for (ServerPlan plan : plans) {
             summary.written(plan, output.write(plan));
+        }
+    }
+
+    static final class NamespaceName implements CommandLine.ITypeConverter<Namespace> {
+        @Override
+        public Namespace convert(String name) {
+            return Stream.of(Namespace.values()).filter(one -> one.toString().equalsIgnoreCase(name)).findFirst()
+                    .orElseThrow(() -> new CommandLine.TypeConversionException(name + " is neither jakarta nor javax"));
         }
     }
 

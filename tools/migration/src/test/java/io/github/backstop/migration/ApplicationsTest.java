@@ -17,6 +17,7 @@ import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Queue;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -120,6 +121,23 @@ class ApplicationsTest {
     }
 
     @Test
+    void forJavaxTheClassesStayUntouched() throws Exception {
+        input.migrate(orders());
+        input.migrate(orders(), "--target", "javax");
+
+        assertThat(input.runsOn()).containsExactly("WildFly", "Liberty");
+        assertThat(input.converted("shop.ear", "orders.jar", TestInput.entry(Orders.class)))
+                .isEqualTo(new String(TestInput.javax(Orders.class), StandardCharsets.ISO_8859_1));
+        assertThat(input.converted("shop.ear", "orders.jar", "META-INF/jboss-ejb3.xml")).doesNotContain("jakarta")
+                .contains("java:/lp/OrderPort");
+        assertThat(input.converted("shop.ear", "orders.jar", "META-INF/SIGNER.SF")).isEmpty();
+        assertThat(input.written("liberty-server.xml")).contains("backstop-javax.rar", "mdb-3.2", "cdi-2.0")
+                .doesNotContain("-4.0", "jakarta");
+        assertThat(input.output("payara.sh")).doesNotExist();
+        assertThat(input.run(orders(), "--target", "ee8").err()).contains("neither jakarta nor javax");
+    }
+
+    @Test
     void ibmsPackagesAreRenamedInLibrariesAndXmlAndBecomeVisible() throws Exception {
         Path ear = input.write("shop.ear", zip("lib/util.jar", zip(Casts.class), "shop.war", zip("WEB-INF/lib/util.jar",
                 zip(Casts.class), "WEB-INF/spring.xml", "<bean class='com.ibm.mq.jms.MQQueue'/>")));
@@ -173,10 +191,10 @@ class ApplicationsTest {
         input.migrate(input.write("shop.war", zip("WEB-INF/a.xml", "<a><!-- com.ibm.websphere.cache.Map --></a>",
                 "WEB-INF/classes/com/ibm/ws/own/Own.class", TestInput.classNaming("com/ibm/ws/own/Own"),
                 "WEB-INF/lib/spring-tx.jar", zip("org/springframework/Uow.class",
-                        TestInput.classNaming("com/ibm/wsspi/uow/UOWManager javax/faces/Any")))));
+                        TestInput.classNaming("com/ibm/wsspi/uow/UOWManager javax/faces/Any")))), "--target=javax");
 
-        assertThat(input.runsOn()).contains("WildFly", "Liberty");
-        assertThat(input.written("liberty-server.xml")).doesNotContain("faces-");
+        assertThat(input.runsOn()).containsExactly("WildFly", "Liberty");
+        assertThat(input.written("liberty-server.xml")).doesNotContain("jsf");
     }
 
     @Test

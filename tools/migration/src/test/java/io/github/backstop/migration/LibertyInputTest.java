@@ -50,7 +50,7 @@ class LibertyInputTest {
 
         assertThat(input.written("liberty-server.xml")).contains("maximumRetries=\"-1\"", "maximumSessions=\"10\"",
                 "maxSequentialDeliveryFailures=\"-1\"", "recoveryRetries=\"3600\" recoveryInterval=\"5\"",
-                "destinationLookup=\"jms/in\"", "<jmsActivationSpec id=\"orders/OrderBean\">", "backstop.rar")
+                "destinationLookup=\"jms/in\"", "<jmsActivationSpec id=\"orders/OrderBean\">", "backstop-javax.rar")
                 .doesNotContain("wmq", "applicationSessions");
     }
 
@@ -104,7 +104,7 @@ class LibertyInputTest {
     @Test
     void aGivenApplicationIsBoundAndKeepsItsElement() throws Exception {
         input.migrate(with("<featureManager><feature>jaxrs-2.0</feature></featureManager>"
-                + "<application location='orders-1.0.jar' name='orders'/>"),
+                + "<application location='orders-1.0.jar' name='orders'/>"), "--target=jakarta",
                 "--ear", input.write("beans.jar", zip(OrderBean.class)));
 
         assertThat(input.runsOn()).containsExactly("Payara", "WildFly", "Liberty");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write.internal;
 
+import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.internal.Verdict;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.PortPlan;
@@ -26,6 +27,10 @@ public final class Advice {
                                 : "BSTP2401W " + application.name() + " needs these changes on " + servers + ":");
                         changes.forEach(change -> lines.add("  - " + change.file() + " " + change.text()));
                     });
+        }
+        if (plan.namespace() == Namespace.JAVAX) {
+            lines.add("BSTP2406I the files are for javax: install backstop-javax.rar on Open Liberty or WildFly 26, "
+                    + "with Java 17; for Jakarta EE, migrate with --target jakarta");
         }
         suggestions(plan).forEach(text -> lines.add("BSTP2405I " + text));
         return lines;
