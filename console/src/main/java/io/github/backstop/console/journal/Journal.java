@@ -64,6 +64,10 @@ public final class Journal implements AutoCloseable {
         return start(properties, server);
     }
 
+    public LoginTable logins() {
+        return new LoginTable(database);
+    }
+
     /** Never waits for the database. */
     public JournalStatus status() {
         String problem = writer.problem();
