@@ -2,6 +2,7 @@
 package io.github.backstop.ejb;
 
 import io.github.backstop.port.event.JournalRecorder;
+import io.github.backstop.port.internal.platform.ActiveMqSession;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryLedger;

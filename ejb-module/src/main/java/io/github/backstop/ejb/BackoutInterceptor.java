@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
+import io.github.backstop.port.internal.platform.ActiveMqSession;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;
@@ -69,6 +70,7 @@ public class BackoutInterceptor implements Serializable {
         }
         DeliveryTransaction transaction = new DeliveryTransaction(context.transactions());
         if (ActiveMqSession.isActiveMq(message)) {
+            ActiveMqSession.checkNamesOnce();
             Optional<ActiveMqSession> losing = transaction.isActive() ? Optional.empty()
                     : ActiveMqSession.current().filter(ActiveMqSession::acknowledgesFailures);
             if (losing.isPresent()) {

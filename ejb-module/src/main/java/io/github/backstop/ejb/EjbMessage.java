@@ -25,9 +25,6 @@ enum EjbMessage {
                     + "a queue that takes it, or put a listener port in front of the bean, which stops"),
     POLICY_REFUSED("BSTP0207E", Level.ERROR,
             "bean %s: its backout policy is refused: %s; until that is corrected each delivery fails"),
-    UNKNOWN_ACTIVEMQ("BSTP2103W", Level.WARNING,
-            "this version of ActiveMQ's adapter does not deliver through %s, so it may acknowledge a message that "
-                    + "fails; use a tested version, or a container transaction with useRAManagedTransaction=false"),
     RETRYING("BSTP0208W", Level.WARNING,
             "bean %s: delivery %s of message %s failed; ActiveMQ's adapter would acknowledge it, so the interceptor "
                     + "retries or moves it itself");

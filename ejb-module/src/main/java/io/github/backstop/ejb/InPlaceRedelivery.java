@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
+import io.github.backstop.port.internal.platform.ActiveMqSession;
 import jakarta.interceptor.InvocationContext;
 import jakarta.jms.Message;
 import jakarta.transaction.Status;
@@ -34,7 +35,8 @@ final class InPlaceRedelivery implements AutoCloseable {
     }
 
     Object deliver(BackoutGuard guard, InvocationContext call, Message message) throws Exception {
-        Message original = ActiveMqSession.copy(message); // the bean may read, change or forward the one it gets
+        // the bean may read, change or forward the one it gets
+        Message original = (Message) ActiveMqSession.copy(message);
         Optional<Duration> delay = Optional.empty();
         BackoutGuard.Delivery delivery = guard.begin(original);
         while (!guard.isPoison(delivery)) {

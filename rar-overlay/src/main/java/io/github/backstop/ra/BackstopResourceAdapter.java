@@ -14,6 +14,7 @@ import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.internal.lifecycle.PortLifecycle;
 import io.github.backstop.ra.internal.lifecycle.Restorer;
 import io.github.backstop.ra.internal.log.RepeatedWarnings;
+import io.github.backstop.ra.internal.platform.BeanName;
 import io.github.backstop.ra.internal.platform.PlatformCheck;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.outbound.TransactionRegistrySource;

@@ -34,6 +34,7 @@ import io.github.backstop.ra.inbound.Succession;
 import io.github.backstop.ra.internal.lifecycle.ActiveBean;
 import io.github.backstop.ra.internal.lifecycle.StalledConsumer;
 import io.github.backstop.ra.internal.members.GroupPort;
+import io.github.backstop.ra.internal.platform.BeanName;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.log.AdapterMessage;

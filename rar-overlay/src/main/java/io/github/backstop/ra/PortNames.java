@@ -5,6 +5,7 @@ import io.github.backstop.port.retention.StateFile;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.ra.config.ActivationConfig;
+import io.github.backstop.ra.internal.platform.BeanName;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.ra.internal.platform.BeanName;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.requeue;
 
+import io.github.backstop.port.internal.platform.ActiveMqSession;
 import io.github.backstop.requeue.RequeueConnection.NotConnectedException;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.ConnectionFactory;
@@ -33,7 +34,7 @@ public enum AnsweredSend {
         @Override
         void send(MessageProducer producer, Message message, Delivery as) throws JMSException {
             try {
-                message.getClass().getMethod("setResponseRequired", boolean.class).invoke(message, true);
+                ActiveMqSession.requireAnswer(message);
             } catch (ReflectiveOperationException e) {
                 throw new NotConnectedException(e);
             }

@@ -3,11 +3,9 @@ package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.exits.MQCD;
-import com.ibm.mq.internal.MQCommonServices;
-import com.ibm.mq.jmqi.JmqiException;
-import com.ibm.mq.jmqi.system.internal.CCDT;
+import io.github.backstop.port.internal.platform.IbmTableParser;
 import io.github.backstop.port.text.SafeText;
-import java.util.ArrayList;
+import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +13,8 @@ import java.util.Optional;
 /**
  * Refuses a channel table that would ignore the TLS properties and send the password in clear text.
  *
- * <p>IBM's client has no option that requires TLS of a table, and the binary format is not published. So this uses the
- * client's own parser, which is not a documented API. If that fails, the connection is refused.
+ * <p>IBM's client has no option that requires TLS of a table, so this reads it with the client's own parser.
+ * If that fails, the connection is refused.
  */
 final class ChannelTableCheck {
     private ChannelTableCheck() { }
@@ -43,7 +41,7 @@ final class ChannelTableCheck {
         try {
             return Optional.of(parse(table).stream().map(entry -> "'" + text(entry.getQMgrName()) + "'").distinct()
                     .sorted().toList());
-        } catch (JmqiException | RuntimeException | LinkageError e) {
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             return Optional.empty();
         }
     }
@@ -51,15 +49,15 @@ final class ChannelTableCheck {
     private static List<MQCD> entries(Route.Table table) throws ConnectFailure {
         try {
             return parse(table);
-        } catch (JmqiException | RuntimeException | LinkageError e) {
+        } catch (InvocationTargetException e) {
+            throw ConnectFailure.ofTable(CMQC.MQRC_CLIENT_CONN_ERROR, table, e.getCause());
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             throw ConnectFailure.ofTable(CMQC.MQRC_CLIENT_CONN_ERROR, table, e);
         }
     }
 
-    private static List<MQCD> parse(Route.Table table) throws JmqiException {
-        List<MQCD> entries = new ArrayList<>();
-        new CCDT(MQCommonServices.jmqiEnv, table.url()).getChannelDefinitions().forEachRemaining(entries::add);
-        return entries;
+    private static List<MQCD> parse(Route.Table table) throws ReflectiveOperationException {
+        return IbmTableParser.parse(table.url(), MQCD.class);
     }
 
     private static String text(String padded) {

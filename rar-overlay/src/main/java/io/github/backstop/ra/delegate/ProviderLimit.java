@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.port.internal.platform.ActiveMqSession;
 import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
@@ -51,11 +52,7 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
 
     /** Until a redelivery property is set, ActiveMQ's getter answers 0, while its client's default applies. */
     private static boolean hasNoRedeliveryPolicy(ActivationSpec spec) {
-        try {
-            return spec.getClass().getMethod("redeliveryPolicy").invoke(spec) == null;
-        } catch (ReflectiveOperationException otherVersion) {
-            return false;
-        }
+        return ActiveMqSession.hasNoRedeliveryPolicy(spec);
     }
 
     private static Optional<ProviderLimit> redeliveries(String text, String name, String remedy) {

@@ -3,6 +3,9 @@ package io.github.backstop.ra.internal.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.platform.PrivateName;
+import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
+import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.ra.delegate.ActiveMqContext;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
@@ -52,6 +55,9 @@ class PlatformCheckTest {
         "com.sun.aas.instanceRoot, ConnectorMessageBeanClient, can count as poison",
         "com.sun.aas.instanceRoot, getAutomaticRecovery, nothing warns if automatic recovery is off",
         "jboss.server.data.dir, EJBComponentUnavailableException, be committed unseen",
+        "com.sun.aas.instanceRoot, PoolingException, exhausted connection pool",
+        "com.sun.aas.instanceRoot, bean names, does not find its stored state",
+        "jboss.server.data.dir, bean names, does not find its stored state",
         "server.output.dir, TransactionManagerFactory, cannot commit"})
     void aServerWithoutANameIsToldOnceWhatItLoses(String property, String name, String loss) {
         List<String> lines = startOn(property);
@@ -73,8 +79,24 @@ class PlatformCheckTest {
     }
 
     @Test
+    void activeMqHasEveryNameThatTheInterceptorUses() {
+        assertThat(Product.ACTIVEMQ.check(SeenFrom.INTERCEPTOR, ActiveMQResourceAdapter.class)).isTrue();
+    }
+
+    @Test
+    void aClientWithoutItsTableParserIsFound() throws Exception {
+        PlatformCheck.clientStarts(getClass());
+        assertThat(lines()).isEmpty();
+
+        PlatformCheck.clientStarts(new Patching("", "", PrivateName.IBM_TABLE_PARSER.className())
+                .load(ActiveMQResourceAdapter.class));
+
+        assertThat(lines()).singleElement().asString().contains("BSTP2100W", "IBM's client", "CCDT", "is refused");
+    }
+
+    @Test
     void aRenamedMemberIsFound() throws Exception {
-        Class<?> patched = new Patching("endpointWorkers", "endpointRunners").load(ActiveMQResourceAdapter.class);
+        Class<?> patched = new Patching("endpointWorkers", "endpointRunners", "").load(ActiveMQResourceAdapter.class);
 
         ActiveMqContext.forAdapter(patched, server);
 
@@ -88,15 +110,25 @@ class PlatformCheckTest {
                 .contains(Arrays.stream(PrivateName.values()).map(PrivateName::simpleName).toList());
     }
 
-    /** Defines one class again, with a name in it replaced by another of the same length. */
+    /** Defines one class again, with a name in it replaced by another of the same length, and hides one class. */
     private static final class Patching extends ClassLoader {
         private final String name;
         private final String replacement;
+        private final String hidden;
 
-        Patching(String name, String replacement) {
+        Patching(String name, String replacement, String hidden) {
             super(PlatformCheckTest.class.getClassLoader());
             this.name = name;
             this.replacement = replacement;
+            this.hidden = hidden;
+        }
+
+        @Override
+        protected Class<?> loadClass(String wanted, boolean resolve) throws ClassNotFoundException {
+            if (wanted.equals(hidden)) {
+                throw new ClassNotFoundException(wanted);
+            }
+            return super.loadClass(wanted, resolve);
         }
 
         Class<?> load(Class<?> original) throws IOException {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.platform.PrivateName;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +20,7 @@ final class KnownCauses {
             "jakarta.jms.ResourceAllocationException", "jakarta.jms.ResourceAllocationRuntimeException",
             "jakarta.resource.spi.CommException", "jakarta.resource.spi.ResourceAllocationException",
             "jakarta.ws.rs.ServiceUnavailableException",
-            "com.sun.appserv.connectors.internal.api.PoolingException",
+            PrivateName.PAYARA_EMPTY_POOL.className(),
             "com.ibm.websphere.ce.cm.ConnectionWaitTimeoutException",
             "com.ibm.websphere.ce.j2c.ConnectionWaitTimeoutException",
             "com.ibm.websphere.ce.cm.StaleConnectionException",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The classes and members of other products on which a feature depends, and whose change would otherwise be silent. */
-enum PrivateName {
+public enum PrivateName {
     PAYARA_RECOVERY(Product.PAYARA, SeenFrom.CONTEXT, Loss.RECOVERY_WAIT,
             "com.sun.enterprise.resource.recovery.ConnectorsRecoveryResourceHandler", ""),
+    PAYARA_EMPTY_POOL(Product.PAYARA, SeenFrom.CONTEXT, Loss.EMPTY_POOL,
+            "com.sun.appserv.connectors.internal.api.PoolingException", ""),
     PAYARA_SERVICES(Product.PAYARA, SeenFrom.ADAPTER, Loss.PAYARA_SERVICES,
             "org.glassfish.internal.api.Globals", "getDefaultHabitat"),
     PAYARA_LOCATOR(Product.PAYARA, SeenFrom.ADAPTER, Loss.PAYARA_SERVICES,
@@ -42,7 +44,41 @@ enum PrivateName {
     ACTIVEMQ_DEAD_CONNECTION(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.DEAD_CONNECTION,
             "org.apache.activemq.ConnectionFailedException", ""),
     ACTIVEMQ_POOLED_CONNECTION(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.DEAD_CONNECTION,
-            "org.apache.activemq.ra.ManagedConnectionProxy", "getManagedConnection");
+            "org.apache.activemq.ra.ManagedConnectionProxy", "getManagedConnection"),
+    ACTIVEMQ_LIMIT(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.PROVIDER_LIMIT,
+            "org.apache.activemq.ra.ActiveMQActivationSpec", "redeliveryPolicy"),
+    ACTIVEMQ_ANSWER(Product.ACTIVEMQ, SeenFrom.MOVER, Loss.CONFIRMED_MOVES,
+            "org.apache.activemq.command.ActiveMQMessage", "setResponseRequired"),
+    ACTIVEMQ_SERVER_SESSION(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.ra.ServerSessionImpl", "getSession"),
+    ACTIVEMQ_CONTEXT(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.ra.InboundContextSupport", "getActiveSessionAndProducer"),
+    ACTIVEMQ_CONNECTION(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.ActiveMQSession", "getConnection"),
+    ACTIVEMQ_TRANSACTION(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.ActiveMQSession", "getTransactionContext"),
+    ACTIVEMQ_IN_TRANSACTION(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.TransactionContext", "isInTransaction"),
+    ACTIVEMQ_IN_LOCAL_TRANSACTION(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.TransactionContext", "isInLocalTransaction"),
+    ACTIVEMQ_CLOSED(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.ActiveMQConnection", "isClosed"),
+    ACTIVEMQ_FAILED(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.ActiveMQConnection", "isTransportFailed"),
+    ACTIVEMQ_POLICY(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.ActiveMQConnection", "getRedeliveryPolicy"),
+    ACTIVEMQ_FIRST_DELAY(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.RedeliveryPolicy", "getInitialRedeliveryDelay"),
+    ACTIVEMQ_NEXT_DELAY(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.RedeliveryPolicy", "getNextRedeliveryDelay"),
+    ACTIVEMQ_COPY(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.command.ActiveMQMessage", "copy"),
+    ACTIVEMQ_REDELIVERED(Product.ACTIVEMQ, SeenFrom.INTERCEPTOR, Loss.INTERCEPTOR_RETRY,
+            "org.apache.activemq.command.ActiveMQMessage", "incrementRedeliveryCounter"),
+    IBM_TABLE_PARSER(Product.IBM_CLIENT, SeenFrom.ADAPTER, Loss.TABLE_CIPHERS,
+            "com.ibm.mq.jmqi.system.internal.CCDT", "getChannelDefinitions"),
+    IBM_ENVIRONMENT(Product.IBM_CLIENT, SeenFrom.ADAPTER, Loss.TABLE_CIPHERS,
+            "com.ibm.mq.internal.MQCommonServices", "jmqiEnv");
 
     private static final int MOST_ANONYMOUS_CLASSES = 20;
 
@@ -53,7 +89,7 @@ enum PrivateName {
     private final String member;
 
     /** Servers hide their modules from an adapter, so a name is looked up beside an object that the product gave us. */
-    enum SeenFrom { ADAPTER, CONTEXT, ENDPOINT_FACTORY, PROVIDER }
+    public enum SeenFrom { ADAPTER, CONTEXT, ENDPOINT_FACTORY, PROVIDER, MOVER, INTERCEPTOR }
 
     /** @param member a field or method; empty if only the class matters */
     PrivateName(Product product, SeenFrom seenFrom, Loss loss, String className, String member) {
@@ -95,28 +131,37 @@ enum PrivateName {
         return false;
     }
 
-    Class<?> type() throws ClassNotFoundException {
+    public Class<?> type() throws ClassNotFoundException {
         return Class.forName(className);
     }
 
-    Method method(Class<?>... parameters) throws ReflectiveOperationException {
+    public Method method(Class<?>... parameters) throws ReflectiveOperationException {
         return type().getMethod(member, parameters);
     }
 
-    String className() {
+    /** Calls this public method of the target. */
+    public Object call(Object target) throws ReflectiveOperationException {
+        return target.getClass().getMethod(member).invoke(target);
+    }
+
+    public <T> Object call(Object target, Class<T> parameter, T argument) throws ReflectiveOperationException {
+        return target.getClass().getMethod(member, parameter).invoke(target, argument);
+    }
+
+    public String className() {
         return className;
     }
 
-    String simpleName() {
+    public String simpleName() {
         return className.substring(className.lastIndexOf('.') + 1);
     }
 
-    String member() {
+    public String member() {
         return member;
     }
 
     /** Returns the class without its package, and the member. */
-    String frame() {
+    public String frame() {
         return simpleName() + '.' + member;
     }
 

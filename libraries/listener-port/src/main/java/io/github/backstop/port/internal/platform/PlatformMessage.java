@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
 import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
 
 /** What the log says about other products' private names. The ids are stable. */
-enum PlatformMessage {
+public enum PlatformMessage {
     NAME_MISSING("BSTP2100W", Level.WARNING, "this version of %s has no %s, so %s; use a tested version, and report "
             + "this one"),
     NAMES_FOUND("BSTP2101I", Level.INFO, "%s has the internals that Backstop uses"),
     NOT_REMOVED("BSTP2102W", Level.WARNING, "a listener for Payara's events could not be removed: %s; it keeps the "
-            + "adapter's classes in memory until the server restarts");
+            + "adapter's classes in memory until the server restarts"),
+    UNKNOWN_ACTIVEMQ("BSTP2103W", Level.WARNING, "this version of ActiveMQ's adapter does not deliver through %s, so "
+            + "it may acknowledge a message that fails; use a tested version, or a container transaction with "
+            + "useRAManagedTransaction=false");
 
     private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
 
@@ -25,7 +28,7 @@ enum PlatformMessage {
         this.pattern = pattern;
     }
 
-    void log(Object... facts) {
+    public void log(Object... facts) {
         LOG.log(level, id + " " + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra;
+package io.github.backstop.ra.internal.platform;
 
+import io.github.backstop.port.internal.platform.Product;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
+import java.util.Properties;
 
 /** What a message-driven bean is called in the log and in the console; unique in the server. */
-final class BeanName {
+public final class BeanName {
 
     private static final String PAYARA_INSTANCE = "com.sun.aas.instanceName";
 
@@ -13,7 +15,7 @@ final class BeanName {
     }
 
     /** The server's name for the activation, else the class of the bean, else the identity of the factory. */
-    static String of(MessageEndpointFactory factory) {
+    public static String of(MessageEndpointFactory factory) {
         String name = factory.getActivationName();
         Class<?> bean = factory.getEndpointClass();
         if (bean != null && isGeneric(factory)) {
@@ -27,14 +29,28 @@ final class BeanName {
                 : factory.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(factory));
     }
 
+    /** Returns what the server calls the bean, if that is not of the form which this class reads. */
+    static Optional<String> unknownForm(Product server, MessageEndpointFactory factory, Properties system) {
+        Class<?> bean = factory.getEndpointClass();
+        String name = String.valueOf(factory.getActivationName());
+        String instance = system.getProperty(PAYARA_INSTANCE);
+        boolean known = bean == null || switch (server) {
+            case PAYARA -> instance != null && !readable(name, bean.getName(), instance).equals(name);
+            case WILDFLY -> isGeneric(factory)
+                    && !inDeployment(bean.getClassLoader().getName(), bean.getName()).equals(bean.getName());
+            default -> true;
+        };
+        return known ? Optional.empty() : Optional.of(name);
+    }
+
     /** Whether the host names neither the activation nor the bean, so that no name outlasts a restart. */
-    static boolean isAnonymous(MessageEndpointFactory factory) {
+    public static boolean isAnonymous(MessageEndpointFactory factory) {
         String name = factory.getActivationName();
         return factory.getEndpointClass() == null && (name == null || name.isBlank());
     }
 
     /** WildFly gives every activation the same name: that of the adapter, followed by the listener interface. */
-    static boolean isGeneric(MessageEndpointFactory factory) {
+    public static boolean isGeneric(MessageEndpointFactory factory) {
         return String.valueOf(factory.getActivationName()).endsWith("jakarta.jms.MessageListener");
     }
 
@@ -49,12 +65,12 @@ final class BeanName {
                 : archive.replaceFirst("\\.[jwe]ar$", "")) + "/" + bean;
     }
 
-    static boolean isOnPayara() {
+    public static boolean isOnPayara() {
         return System.getProperty(PAYARA_INSTANCE) != null;
     }
 
     /** As Payara's commands have it; empty if that cannot be told. */
-    static Optional<String> application(MessageEndpointFactory factory) {
+    public static Optional<String> application(MessageEndpointFactory factory) {
         String activation = factory.getActivationName();
         Class<?> bean = factory.getEndpointClass();
         String instance = System.getProperty(PAYARA_INSTANCE);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
 /** What stops working when a private name has changed, and what to do meanwhile. */
 enum Loss {
@@ -16,7 +16,17 @@ enum Loss {
     LIBERTY_MOVES("moves behind a wrapped adapter cannot commit"),
     LEFT_CONSUMER("a stopped port can leave a consumer that holds prefetched messages until the server "
             + "restarts"),
-    DEAD_CONNECTION("a port can report its broker as lost after the broker is back");
+    DEAD_CONNECTION("a port can report its broker as lost after the broker is back"),
+    BEAN_NAMES("a port without listenerPort gets another name and does not find its stored state; set "
+            + "listenerPort"),
+    EMPTY_POOL("outage detection does not recognise an exhausted connection pool at once; list its exception in "
+            + "outageExceptions"),
+    PROVIDER_LIMIT("nothing warns if the broker takes a failing message before the port does; set "
+            + "maximumRedeliveries=-1"),
+    CONFIRMED_MOVES("poison messages cannot be moved, and stay on their queue"),
+    INTERCEPTOR_RETRY("the interceptor cannot keep the adapter from acknowledging a message that fails; use a "
+            + "container transaction with useRAManagedTransaction=false"),
+    TABLE_CIPHERS("a connection with both ccdtURL and TLS properties is refused; use connectionNameList");
 
     private final String text;
 
