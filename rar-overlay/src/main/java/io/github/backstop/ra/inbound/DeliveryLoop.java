@@ -219,6 +219,11 @@ public final class DeliveryLoop {
         }
 
         @Override
+        public boolean waits() {
+            return true;
+        }
+
+        @Override
         public boolean run() {
             try {
                 while (isAdmitting()) {

@@ -9,19 +9,25 @@ import io.github.backstop.ra.loader.ContextLoader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Runs the jobs of a delivery loop on the server's threads. While the server cannot begin a delivery, the jobs are
- * parked without a thread, and a timer sends one of them as a probe. Thread safe.
+ * Runs the jobs of a delivery loop: on the server's threads, unless they wait for messages. While the server cannot
+ * begin a delivery, the jobs are parked without a thread, and a timer sends one of them as a probe. Thread safe.
  */
 final class Dispatcher {
 
-    /** What one session does on a thread of the server. */
+    /** What one session does. */
     interface Job {
+        /** Returns whether the job keeps its thread while idle, which would starve the server's other work. */
+        default boolean waits() {
+            return false;
+        }
+
         /** Returns false if no delivery could begin, and the job is to run again. */
         boolean run();
 
-        /** The server had no thread in time. The job does not run. */
+        /** There was no thread in time. The job does not run. */
         void rejected(Throwable cause);
 
         /** The loop closed while the job was parked. */
@@ -61,7 +67,7 @@ final class Dispatcher {
 
     private void schedule(Job job) {
         QueuedWork.Ticket ticket = queued.add();
-        source.schedule(() -> {
+        Runnable run = () -> {
             ticket.served();
             boolean done = true;
             try {
@@ -69,14 +75,24 @@ final class Dispatcher {
             } finally {
                 ended(job, done);
             }
-        }, cause -> {
+        };
+        Consumer<Throwable> rejected = cause -> {
             ticket.served();
             try {
                 job.rejected(cause);
             } finally {
                 ended(job, true);
             }
-        });
+        };
+        if (!job.waits()) {
+            source.schedule(run, rejected);
+            return;
+        }
+        try {
+            OwnThreads.start("session", source.port(), run);
+        } catch (OutOfMemoryError noNativeThread) {
+            rejected.accept(noNativeThread);
+        }
     }
 
     private void ended(Job job, boolean done) {

@@ -40,8 +40,8 @@ public enum AdapterMessage {
     CLOSE_FAILED("BSTP0115W", "port %s: %s did not close cleanly: %s; the queue manager drops it when the connection "
             + "ends"),
     PROVIDER_ERROR("BSTP0116I", "port %s: the provider reported: %s"),
-    NO_LISTENER_THREAD("BSTP0117W", "port %s: the server had no thread for each of its %s sessions: %s; the port "
-            + "starts again; give the server's work manager more threads than all ports have sessions, or unset "
+    NO_LISTENER_THREAD("BSTP0117W", "port %s: there was no thread for each of its %s sessions: %s; the port "
+            + "starts again; raise the limit of threads for the process, lower maximumSessions, or unset "
             + "nonASFTimeout"),
     RECOVERY_RESOURCE("BSTP0120W", "transaction recovery: %s cannot be reached: %s; the server tries again"),
     DELEGATE_STARTED("BSTP0140I", "wrapped adapter %s started"),

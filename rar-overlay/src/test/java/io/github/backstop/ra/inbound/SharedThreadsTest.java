@@ -77,6 +77,16 @@ class SharedThreadsTest {
     }
 
     @Test
+    void sessionsThatWaitForAMessageHoldNoThread() throws Exception {
+        ListenerPortMXBean port = site.start("idle", TestBean.transacted("idle", (message, transaction) -> { }),
+                Consumers.NON_ASF.with(spec -> spec.setMaximumSessions(String.valueOf(SESSIONS))));
+        site.send("first");
+        soon().until(() -> port.getCommitted() == 1);
+
+        anotherPortStartsAndDelivers();
+    }
+
+    @Test
     void aRedeliveryDelayHoldsNoThread() throws Exception {
         ListenerPortMXBean port = site.start("delayed", failing, Consumers.MARKING.with(spec -> {
             spec.setMaximumRetries("-1");
