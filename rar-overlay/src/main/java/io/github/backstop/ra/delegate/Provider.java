@@ -68,6 +68,11 @@ enum Provider {
         return this == ARTEMIS || this == IBM;
     }
 
+    /** Whether its sessions run without the server's work manager. */
+    boolean deliversOnOwnThreads() {
+        return this == ARTEMIS;
+    }
+
     AnsweredSend sending() {
         return switch (this) {
             case ACTIVEMQ -> AnsweredSend.RESPONSE_REQUIRED;

@@ -60,11 +60,11 @@ public final class WrappedAdapter implements Delegate {
     }
 
     /**
-     * From the next activation on, tells whoever may close a stalled consumer. Not if the port relies on the provider's
-     * delivery count, which the closing would raise.
+     * From the next activation on, tells whoever may close a stalled consumer. Closing can cost a message a delivery,
+     * so it is left open where its sessions hold none of the server's threads.
      */
     public void reportStallsTo(TransactedBegin.Listener listener) {
-        if (!source.provider().countsExactly()) {
+        if (!source.provider().deliversOnOwnThreads()) {
             stalls = listener;
         }
     }

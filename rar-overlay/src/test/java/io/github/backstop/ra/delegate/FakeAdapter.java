@@ -9,6 +9,7 @@ import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.transaction.xa.XAResource;
 
 /** A foreign adapter that notes what is asked of it. */
@@ -16,7 +17,7 @@ public class FakeAdapter implements ResourceAdapter {
     static final List<FakeAdapter> STARTED = new ArrayList<>();
     static boolean failsToStart;
 
-    final List<FakeActivationSpec> active = new ArrayList<>();
+    final List<FakeActivationSpec> active = new CopyOnWriteArrayList<>();
     MessageEndpointFactory factory;
     boolean stopped;
     volatile CompletableFuture<Void> network = CompletableFuture.completedFuture(null);

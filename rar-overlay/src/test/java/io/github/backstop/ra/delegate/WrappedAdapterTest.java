@@ -17,8 +17,11 @@ import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +78,25 @@ class WrappedAdapterTest {
             assertThat(spec.getResourceAdapter()).isSameAs(fake);
             assertThat(spec.getDestination()).isEqualTo("orders::all");
         });
+    }
+
+    @Test
+    void aLastingStallClosesTheConsumerAndGivesItsThreadBack() throws Exception {
+        ListenerPortMXBean port = activate("stalled", spec -> { });
+        FakeAdapter fake = FakeAdapter.STARTED.get(0);
+        XAResource neverStarted = (XAResource) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {XAResource.class}, (self, method, arguments) -> {
+                    throw new AssertionError(method.getName());
+                });
+        MessageEndpoint endpoint = fake.factory.createEndpoint(neverStarted);
+        bean.refuseToBegin(true);
+
+        assertThatThrownBy(() -> endpoint.beforeDelivery(GatedEndpoint.ON_MESSAGE))
+                .hasMessageContaining("before the server could begin a delivery");
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> fake.active.isEmpty() && port.isStalled());
+        bean.refuseToBegin(false);
+        await().atMost(Duration.ofMinutes(1)).until(() -> !fake.active.isEmpty() && !port.isStalled());
     }
 
     @Test
