@@ -9,10 +9,13 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,20 @@ class CoordinatedStopTest {
         failAndDrain(site.adapter()::stop);
 
         assertThat(Ports.all()).isEmpty();
+    }
+
+    @Test
+    void aStopThatAnotherArchiveAnnouncesClosesAllGates() throws Exception {
+        startBusy(Consumers.ASF, 60);
+        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+        ObjectName listeners = new ObjectName("io.github.backstop.internal:type=ServerStop,*");
+
+        for (ObjectName listener : server.queryNames(listeners, null)) {
+            server.invoke(listener, "run", null, null);
+        }
+
+        failAndDrain(site.adapter()::stop);
+        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP1801I") && line.contains("server is stopping"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import javax.management.JMException;
 
 /**
  * Tells the adapters of this class loader of a stop before the server acts on it. By the time of endpointDeactivation a
@@ -21,7 +22,7 @@ final class ServerWatch {
     /** Starts to watch, and returns what ends that. */
     @FunctionalInterface
     private interface Source {
-        Runnable watch() throws ReflectiveOperationException;
+        Runnable watch() throws ReflectiveOperationException, JMException;
     }
 
     private ServerWatch() { }
@@ -29,6 +30,7 @@ final class ServerWatch {
     static synchronized void add(PortLifecycle adapter) {
         if (ADAPTERS.isEmpty()) {
             watch("the end of the JVM", ServerWatch::shutdownHook);
+            watch("the stop of other adapters", () -> OtherArchives.listen(ServerWatch::closeGates));
             watch("SIGTERM", () -> Signals.before("TERM", ServerWatch::serverStops));
             watch("SIGINT", () -> Signals.before("INT", ServerWatch::serverStops));
             if (PayaraEvents.exist()) {
@@ -53,7 +55,7 @@ final class ServerWatch {
     private static void watch(String what, Source source) {
         try {
             REMOVALS.add(source.watch());
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+        } catch (ReflectiveOperationException | JMException | RuntimeException | LinkageError e) {
             LifecycleMessage.NOT_WATCHED.log(what, e.getCause() == null ? e : e.getCause());
         }
     }
@@ -71,7 +73,14 @@ final class ServerWatch {
         };
     }
 
+    /** This archive's own handler waits for the drain, in its turn. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private static void closeGates() {
+        ADAPTERS.forEach(PortLifecycle::serverStops);
+    }
+
     private static void serverStops() {
+        OtherArchives.announceStop();
         await(PortLifecycle::serverStops);
     }
 
