@@ -16,6 +16,9 @@ public enum InboundMessage {
     MANAGED_QUEUE_REFUSED("BSTP0372W", "cannot look for an unreadable message on the subscription's managed queue: %s; "
             + "only IBM's client can move it, at BOTHRESH of that queue; grant the port's user GET, BROWSE and INQ on "
             + "SYSTEM.MANAGED.**"),
+    MOVES_REPEATED("BSTP1920W", "cannot get from the subscription's managed queue: %s; IBM's client moves a poison "
+            + "publication in the next delivery's transaction, and again if that fails; grant the port's user GET, "
+            + "BROWSE and INQ on SYSTEM.MANAGED.**"),
     UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
             + "causes on this port were: %s; inspect the messages, and fix the sender"),
     HEAP_SHORTAGE("BSTP1910W", "the server's heap had no room for a message of up to %s bytes; the message stays on "

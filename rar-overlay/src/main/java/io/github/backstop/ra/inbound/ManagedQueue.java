@@ -13,7 +13,7 @@ import jakarta.jms.JMSException;
  * The queue that the queue manager keeps for a subscription, opened by its name. A subscriber has no authority for
  * that unless an administrator grants it.
  */
-final class ManagedQueue implements AutoCloseable {
+public final class ManagedQueue implements AutoCloseable {
 
     /** All that a move needs, so that a refusal comes now and does not stop the port later. */
     private static final int OPEN = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_INQUIRE | CMQC.MQOO_SAVE_ALL_CONTEXT;
@@ -28,14 +28,20 @@ final class ManagedQueue implements AutoCloseable {
     static ManagedQueue open(DeliveryLoop loop, PortTopic topic, PooledSession session)
             throws JMSException, MQException {
         MessageSource source = loop.source();
-        String name = name(loop, session);
-        SourceQueue origin = new SourceQueue(source.port(), source.connections().queueManager(), name);
-        SearchedQueue searched = new SearchedQueue(PortQueue.named(name, origin),
+        PortQueue queue = of(loop, session);
+        SearchedQueue searched = new SearchedQueue(queue,
                 Requeue.ofSubscription(loop.activation, source.connections(), source.port(), source.bean(),
-                        topic.subscription().topic(), origin, loop.type.keepsUnmovableMessages()), null);
+                        topic.subscription().topic(), queue.origin(), loop.type.keepsUnmovableMessages()), null);
         searched.requeue().connectedTo(loop.connection());
         DescriptorBrowser.open(source, searched, OPEN).close();
         return new ManagedQueue(searched);
+    }
+
+    /** Returns the queue behind the session's subscription, without opening it. */
+    public static PortQueue of(DeliveryLoop loop, PooledSession session) throws JMSException {
+        MessageSource source = loop.source();
+        String name = name(loop, session);
+        return PortQueue.named(name, new SourceQueue(source.port(), source.connections().queueManager(), name));
     }
 
     /** The client records the name on a consumer, and for a connection consumer on its connection. */

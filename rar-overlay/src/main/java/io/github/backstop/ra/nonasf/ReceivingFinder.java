@@ -27,7 +27,7 @@ final class ReceivingFinder implements Finder, Fetch {
     private final NonAsfConsumer settings;
     private final QueueAccess access;
     private final PoisonSweep sweep;
-    /** Selectors of the messages that this finder's failures have taken to the threshold. */
+    /** Ids of the messages that this finder's failures have taken to the threshold. */
     private final Deque<String> toSweep = new ArrayDeque<>();
     private final List<String> inLastDelivery = new ArrayList<>();
     private long backoutsBefore;
@@ -48,10 +48,8 @@ final class ReceivingFinder implements Finder, Fetch {
     @Override
     public void run(PooledSession session, Bean bean) throws JMSException {
         backoutsBefore = loop.backouts();
-        // nobody else can back out a message of an exclusive queue
-        Optional<String> poison = Optional.ofNullable(toSweep.poll())
-                .or(() -> sweep.dueLook(idle && !access.exclusive()));
         try {
+            Optional<String> poison = poisonSelector(session);
             if (poison.isPresent()) {
                 sweep(session, poison.get(), bean);
             } else {
@@ -66,13 +64,23 @@ final class ReceivingFinder implements Finder, Fetch {
         }
     }
 
+    private Optional<String> poisonSelector(PooledSession session) throws JMSException {
+        String id = toSweep.poll();
+        Optional<String> failed = id == null ? Optional.empty() : ContextLoader.callAsAdapter(() -> {
+            sweep.findSubscriptionQueue(session);
+            return sweep.selectorFor(id, access.byId());
+        });
+        // nobody else can back out a message of an exclusive queue
+        return failed.or(() -> sweep.dueLook(idle && !access.exclusive()));
+    }
+
     /** A message comes only if BOTHRESH was raised or another message has the same id. It is delivered as usual. */
     private void sweep(PooledSession session, String selector, Bean bean) throws JMSException {
         Message message = ContextLoader.callAsAdapter(() -> {
             if (access.exclusive()) {
                 session.closeConsumer();
             }
-            try (MessageConsumer consumer = loop.source().destination().consumer(session.jms(), selector)) {
+            try (MessageConsumer consumer = sweep.consumer(session.jms(), selector)) {
                 return consumer.receiveNoWait();
             }
         });
@@ -107,7 +115,7 @@ final class ReceivingFinder implements Finder, Fetch {
         for (String id : inLastDelivery) {
             sweep.delivered(id);
             if (loop.backouts() != backoutsBefore) {
-                sweep.selectorFor(id, access.byId()).ifPresent(toSweep::add);
+                toSweep.add(id);
             }
         }
         inLastDelivery.clear();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.record.Verb;
+import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.TestBean;
@@ -14,6 +15,8 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
+import java.util.Collections;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +86,32 @@ class PoisonRunTest {
 
         assertEachIsMovedOnce();
         soon().until(() -> port.getMoved() == movedByThePort);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 1", "true, 3"})
+    void soIsEachPublication(boolean durable, int sessions) throws Exception {
+        site.queueManager().mqsc("""
+                DEFINE QMODEL(MODEL) DEFTYPE(PERMDYN) DEFSOPT(SHARED) SHARE BOTHRESH(3) BOQNAME(BOQ)
+                DEFINE TOPIC(NEWS) TOPICSTR('news') MDURMDL(MODEL) MNDURMDL(MODEL)""");
+        Consumer<BackstopActivationSpec> values = spec -> {
+            spec.setNonASFTimeout("600000");
+            spec.setMaximumRetries("-1");
+            spec.setMaximumSessions(String.valueOf(sessions));
+            spec.setSharedSubscription(String.valueOf(sessions > 1));
+        };
+        site.subscribe("port", bean, "news", durable ? Site.durable("server1", "news", values) : values);
+
+        site.publish("news", IntStream.range(0, 3 * MESSAGES).mapToObj(number -> "bad " + number)
+                .toArray(String[]::new));
+
+        soon().until(() -> site.queueManager().recorder().calls(Verb.MQPUT, "BOQ").size() >= 3 * MESSAGES
+                && bean.bodies().size() == 9 * MESSAGES);
+        site.publish("news", Collections.nCopies(sessions, "good").toArray(String[]::new));
+        soon().until(() -> site.queueManager().queue("BOQ").browse().size() == 3 * MESSAGES);
+        // sessions that share a subscription can undo a move; without the sweep it takes 852 puts
+        assertThat(site.queueManager().recorder().calls(Verb.MQPUT, "BOQ"))
+                .hasSizeBetween(3 * MESSAGES, 3 * MESSAGES * (sessions == 1 ? 1 : 10));
     }
 
     @Test
