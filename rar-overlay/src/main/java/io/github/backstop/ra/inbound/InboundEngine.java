@@ -43,7 +43,7 @@ public final class InboundEngine implements Delegate {
         ConsumerType type = activation.isTrial() && choosesMessages() ? new TrialConsumer(usual) : usual;
         source.forget();
         if (!activation.isRecovery()) {
-            source.connections().allowLogin();
+            source.connections().allowLogin(source.port());
         }
         boolean xa = factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE);
         DeliveryLoop fresh = new DeliveryLoop(source, type, factory, activation);

@@ -102,9 +102,9 @@ public final class MqConnections {
         return RefusedLogins.SHARED.base(settings, () -> connector().baseConnection(wanted(queueManagerId)));
     }
 
-    /** Ends the pause after a refused login, for a start that somebody has asked for. */
-    public void allowLogin() {
-        RefusedLogins.SHARED.allowNext(settings);
+    /** Ends the pause after a refused login, for the start of a port. Ports that start together end it once. */
+    public void allowLogin(String port) {
+        RefusedLogins.SHARED.allowNext(settings, port);
     }
 
     /** Returns whether a connection failed during the pause after a refused login, without being tried. */

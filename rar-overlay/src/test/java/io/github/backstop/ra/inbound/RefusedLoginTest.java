@@ -23,6 +23,19 @@ class RefusedLoginTest {
     }
 
     @Test
+    void manyPortsThatAreDeployedOneAfterAnotherSendTwoLogins() throws Exception {
+        for (int number = 0; number < 8; number++) {
+            String name = "refused" + number;
+            ListenerPortMXBean port = site.activate(name, TestBean.transacted(name, (message, transaction) -> { }),
+                    spec -> spec.setRecoveryInterval("3600"));
+            await().atMost(Duration.ofMinutes(1)).until(() -> port.getState().equals("RECOVERING"));
+        }
+
+        // a third is right if a busy machine has taken a minute for this
+        assertThat(site.queueManager().recorder().calls(Verb.MQCONN)).hasSizeBetween(2, 3);
+    }
+
+    @Test
     void recoveryAndOperatorsShareOnePauseWhichAStartEnds() throws Exception {
         try (AdapterLog log = new AdapterLog("io.github.backstop")) {
             TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });

@@ -82,7 +82,7 @@ final class Readers {
 
     private List<Member> firstSurvey() throws ProviderException {
         if (!activation.isRecovery()) {
-            roster.connections().allowLogin();
+            roster.connections().allowLogin(port);
         }
         try {
             return roster.survey();
