@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.connector.DeadHost;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenQueueDepth;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.AdapterLog;
@@ -16,6 +17,8 @@ import jakarta.resource.spi.ActivationSpec;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A port reaches the standby when the first host of its list stops answering. */
 @Tag("client")
@@ -54,6 +57,21 @@ class DeadFirstHostTest extends MoverFixture {
                     .isEmpty();
             assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP2000W")).singleElement().asString()
                     .contains(frozen.address(), "15 s");
+        }
+    }
+
+    /** The port is stopped, so that it cannot have found the standby for the watch. */
+    @ParameterizedTest
+    @EnumSource(DeadHost.Kind.class)
+    void theQueueWatchReachesTheStandby(DeadHost.Kind kind) throws Exception {
+        try (DeadHost dead = new DeadHost(kind)) {
+            site.adapter().setConnectionNameList(dead.address() + "," + standby());
+            site.adapter().setAddressTimeout("2");
+            site.adapter().setQueueWatchInterval("1");
+            ListenerPortMXBean port = stoppedPort("Q1");
+
+            soon().until(() -> port.getQueueDepths().size() == 2);
+            assertThat(port.getQueueDepths()).extracting(OpenQueueDepth::getQueue).containsExactly("BOQ", "DLQ");
         }
     }
 

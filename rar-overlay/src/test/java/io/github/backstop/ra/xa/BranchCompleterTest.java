@@ -136,6 +136,32 @@ class BranchCompleterTest {
     }
 
     @Test
+    void aCommitIsFinishedOnTheStandbyWhenTheFirstHostFreezes() throws Exception {
+        resource.rollback(xid);
+        try (Wire standby = new Wire(queueManager.port())) {
+            adapter.setConnectionNameList("127.0.0.1(" + wire.port() + "),127.0.0.1(" + standby.port() + ")");
+            adapter.setAddressTimeout("2");
+            standby.silent(true); // until the first host has the connection, however slow it is
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().ignoreExceptions().until(() -> {
+                connect();
+                return true;
+            });
+            resource.start(xid, XAResource.TMNOFLAGS);
+            session.createProducer(session.createQueue("OUT")).send(session.createTextMessage("reply"));
+            resource.end(xid, XAResource.TMSUCCESS);
+            resource.prepare(xid);
+            standby.silent(false);
+            wire.silent(true);
+            wire.cut();
+
+            resource.commit(xid, false);
+
+            awaitMessages(1);
+            assertThat(wire.connections()).as("attempts that hang on the first host").isPositive();
+        }
+    }
+
+    @Test
     void closingWaitsForTheBranchAndANormalCommitWritesNothing() throws Exception {
         List<String> closed = new ArrayList<>();
         guard.closeWhenIdle(() -> closed.add("connection"));
