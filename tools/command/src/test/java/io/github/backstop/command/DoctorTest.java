@@ -70,7 +70,10 @@ class DoctorTest {
             assertThat(run.exitCode()).as(run.toString()).isZero();
             assertThat(run.out().lines().filter(line -> line.contains("after 2 XA rollbacks"))).hasSize(6);
             assertThat(run.out()).contains("OK      direct receive", "rolls back with its connection", "PASS    Cut")
-                    .doesNotContain("FAIL", "UNTRIED");
+                    .doesNotContain("FAIL");
+            assertThat(run.out().lines().filter(line -> line.startsWith("UNTRIED"))).containsExactly(
+                    "UNTRIED Ports on topics", "UNTRIED Moves to the dead-letter queue",
+                    "UNTRIED Failover of the queue manager");
             assertThat(List.of("IN", "BOQ", "DLQ")).allMatch(name -> mq.queue(name).depth() == 0);
         }
     }

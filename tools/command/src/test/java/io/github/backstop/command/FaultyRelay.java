@@ -4,6 +4,7 @@ package io.github.backstop.command;
 import io.github.backstop.qmgr.wire.SegmentType;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ final class FaultyRelay implements AutoCloseable {
     static final class Frame {
         private final ByteBuffer bytes;
         private final int typeOffset;
+        private boolean cuts;
 
         private Frame(ByteBuffer bytes) {
             this.bytes = bytes;
@@ -47,6 +49,11 @@ final class FaultyRelay implements AutoCloseable {
 
         boolean answers(SegmentType request) {
             return Byte.toUnsignedInt(bytes.get(typeOffset)) == request.number() + SegmentType.REPLY;
+        }
+
+        /** Ends the connection instead of passing this segment on. */
+        void cut() {
+            cuts = true;
         }
 
         void retype(int number) {
@@ -108,7 +115,12 @@ final class FaultyRelay implements AutoCloseable {
                 int length = in.readInt();
                 ByteBuffer frame = ByteBuffer.allocate(length).putInt(eyecatcher).putInt(length);
                 in.readFully(frame.array(), frame.position(), frame.remaining());
-                fault.accept(new Frame(frame));
+                Frame segment = new Frame(frame);
+                fault.accept(segment);
+                if (segment.cuts) {
+                    close(from);
+                    throw new EOFException();
+                }
                 to.getOutputStream().write(frame.array());
             }
         } catch (IOException ended) {

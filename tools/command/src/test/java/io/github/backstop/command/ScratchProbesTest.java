@@ -2,6 +2,7 @@
 package io.github.backstop.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.command.FaultyRelay.Frame;
@@ -9,10 +10,16 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.Variant;
 import io.github.backstop.qmgr.wire.SegmentType;
 import io.github.backstop.qmgr.wire.XaHeader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -31,6 +38,9 @@ class ScratchProbesTest {
             DEFINE QLOCAL(IN) BOTHRESH(2) BOQNAME(BOQ) DEFREADA(YES)
             DEFINE QLOCAL(BOQ) DEFREADA(YES)
             ALTER QMGR DEADQ(' ')
+            DEFINE QLOCAL(DLQ)
+            DEFINE QMODEL(MODEL) DEFTYPE(PERMDYN) BOTHRESH(2) BOQNAME(BOQ)
+            DEFINE TOPIC(SCRATCH) TOPICSTR('scratch') MDURMDL(MODEL) MNDURMDL(MODEL)
             """;
     private static final int OPTIONS = 8;
     private static final int MATCH_OPTIONS = 72;
@@ -86,6 +96,10 @@ class ScratchProbesTest {
                         frame.replace("backstop doctor", "another manager");
                     }
                 }),
+                fault("topic-move", "got []", answers(SegmentType.XA_ROLLBACK, SegmentType.XA_COMMIT, true)),
+                fault("durable-subscription", "counts [1, 0]", answers(SegmentType.MQBACK, SegmentType.MQCMIT, false)),
+                fault("dead-letter", "has the format", frame -> frame.replace("MQDEAD  ", "MQSTR   ")),
+                fault("failover", "does not list", forgetsInAFailover()),
                 fault("cut-during-delivery", "still locked", NONE),
                 fault("cut-after-end", "stays locked", frame -> {
                     if (frame.is(SegmentType.XA_ROLLBACK)) {
@@ -102,14 +116,30 @@ class ScratchProbesTest {
         return frame -> frame.change(structure, offset, options -> options & ~option);
     }
 
-    /** Carries out one XA call in place of another. */
+    /** Ends the connection on which doctor watches for the failover, and then denies the branch. */
+    private static Consumer<Frame> forgetsInAFailover() {
+        AtomicBoolean prepared = new AtomicBoolean();
+        return frame -> {
+            if (frame.answers(SegmentType.XA_PREPARE)) {
+                prepared.set(true);
+            } else if (frame.is(SegmentType.MQINQ) && prepared.getAndSet(false)) {
+                frame.cut();
+            } else if (frame.answers(SegmentType.XA_RECOVER)) {
+                frame.replace("backstop doctor", "another manager");
+            }
+        };
+    }
+
+    /** Carries out one call in place of another. */
     private static Consumer<Frame> answers(SegmentType asked, SegmentType done, boolean onePhase) {
         AtomicBoolean swapped = new AtomicBoolean();
         return frame -> {
             if (frame.is(asked)) {
                 swapped.set(true);
                 frame.retype(done.number());
-                frame.change("TSHM", XA_RETURN_VALUE + 4, flags -> onePhase ? XaHeader.ONE_PHASE : flags);
+                if (onePhase) {
+                    frame.change("TSHM", XA_RETURN_VALUE + 4, flags -> XaHeader.ONE_PHASE);
+                }
             } else if (frame.answers(done) && swapped.getAndSet(false)) {
                 frame.retype(asked.number() + SegmentType.REPLY);
             }
@@ -123,12 +153,18 @@ class ScratchProbesTest {
             if (probe.equals("cut-during-delivery")) {
                 relay.hideCuts();
             }
-            CommandRun run = doctor(relay, "--timeout=2 --probe=" + probe);
+            if (probe.equals("dead-letter")) {
+                mq.mqsc("ALTER QMGR DEADQ(DLQ)");
+            }
+            // the short limit is for the probes that fail by running into it
+            String options = probe.matches("topic-move|dead-letter|failover") ? "" : "--timeout=2 ";
+            CommandRun run = doctor(relay, options + "--probe=" + probe
+                    + (probe.matches("topic-move|durable-subscription") ? " --scratch-topic=scratch" : ""));
 
             assertThat(run.out().lines().filter(line -> line.contains("(probe " + probe + ")"))).as(run.toString())
                     .singleElement().asString().contains(symptom);
             assertThat(run.out().lines().filter(line -> line.startsWith("FAIL"))).singleElement().asString()
-                    .containsAnyOf(": set ", "no setting avoids");
+                    .containsAnyOf(": set ", ": define ", "no setting avoids");
             assertThat(run.exitCode()).isEqualTo(probe.equals("new-messages") ? 0 : 1);
         }
     }
@@ -145,14 +181,52 @@ class ScratchProbesTest {
     void everyFeaturePassesThroughTheSameRelayWithoutAFault() throws IOException {
         mq.mqsc("ALTER QLOCAL(IN) BOTHRESH(1)");
         try (FaultyRelay relay = new FaultyRelay(mq.port(), NONE)) {
-            CommandRun run = doctor(relay, "--json");
+            CommandRun run = doctor(relay, "--json --scratch-topic=scratch");
 
             assertThat(run.exitCode()).as(run.toString()).isZero();
-            assertThat(new JSONObject(run.out()).getJSONArray("verdicts")).hasSize(10)
-                    .allMatch(verdict -> ((JSONObject) verdict).getString("result").equals("PASS"));
+            assertThat(new JSONObject(run.out()).getJSONArray("verdicts")).hasSize(13)
+                    .filteredOn(verdict -> !((JSONObject) verdict).getString("result").equals("PASS"))
+                    .map(Object::toString).hasSize(2).allMatch(verdict -> verdict.contains("UNTRIED"));
             assertThat(run.out()).contains("outlives its connection");
             assertThat(List.of("IN", "BOQ")).allMatch(name -> mq.queue(name).depth() == 0);
         }
+    }
+
+    @Test
+    void theOptionalProbesPassOverARestartAndLeaveOtherDeadLettersAlone(@TempDir Path store) throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream terminal = new PrintStream(out, true, StandardCharsets.UTF_8);
+        CompletableFuture<Integer> doctor;
+        int port;
+        try (EmbeddedQueueManager active = EmbeddedQueueManager.named("QM1").store(store)
+                .mqsc(QUEUES + "ALTER QMGR DEADQ(DLQ)").start()) {
+            port = active.port();
+            CommandRun.on(active, "put DLQ other");
+            doctor = CompletableFuture.supplyAsync(() -> Backstop.run(terminal, terminal, "doctor", "--scratch=IN,BOQ",
+                    "--probe=dead-letter,failover", "--timeout=120", "--address=127.0.0.1(" + port + ")"));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> doctor.isDone() || out.toString(StandardCharsets.UTF_8).contains("Switch over"));
+        }
+        try (EmbeddedQueueManager standby = EmbeddedQueueManager.named("QM1").store(store).port(port).start()) {
+            int exitCode = doctor.get(3, TimeUnit.MINUTES);
+
+            assertThat(out.toString(StandardCharsets.UTF_8)).contains("PASS    Moves to the dead", "PASS    Failover");
+            assertThat(exitCode).isZero();
+            assertThat(standby.queue("IN").depth()).isZero();
+            assertThat(standby.queue("DLQ").depth()).isOne();
+        }
+    }
+
+    @Test
+    void nothingIsPublishedOnATopicWhoseModelNamesAnotherBackoutQueue() {
+        mq.mqsc("ALTER QMODEL(MODEL) BOQNAME(DLQ)");
+
+        CommandRun run = CommandRun.on(mq, "doctor --scratch IN,BOQ --scratch-topic scratch "
+                + "--probe topic-move,durable-subscription");
+
+        assertThat(run.out().lines().filter(line -> line.contains("model queues must give it"))).hasSize(2);
+        assertThat(mq.queue("DLQ").depth()).isZero();
+        assertThat(CommandRun.on(mq, "doctor --scratch IN,BOQ --probe topic-move").err()).contains("need each other");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -19,47 +20,58 @@ final class Acceptance {
     private final ScratchOptions options;
     private final Consumer<Finding> report;
     private final Map<Probe, Finding> results = new EnumMap<>(Probe.class);
+    private final Consumer<String> operator;
+    private Optional<Scratch> checked = Optional.empty();
 
-    Acceptance(ScratchOptions options, Consumer<Finding> report) {
+    Acceptance(ScratchOptions options, Consumer<Finding> report, Consumer<String> operator) {
         this.options = options;
         this.report = report;
+        this.operator = operator;
     }
 
-    void run(MQQueueManager manager, Map<String, String> connection, AuthorityChecks authorities)
-            throws MQException, IOException, InterruptedException {
+    void checkQueues(MQQueueManager manager, Map<String, String> connection, AuthorityChecks authorities)
+            throws MQException, IOException {
         Map<String, String> properties = new HashMap<>(connection);
         properties.remove("clientId"); // the probes open several connections, and only one may have it
-        Scratch scratch = new Scratch(manager, QueueInquiry.identifier(manager), properties, options.input(),
-                options.backout(), options.timeout());
+        Scratch scratch = new Scratch(manager, QueueInquiry.identifier(manager), properties, options, operator);
+        if (rollBackLeftover(scratch)) {
+            scratch.messages().remove(scratch.input());
+            report.accept(Finding.ok(ScratchQueues.SUBJECT, "rolled back the branch of an interrupted run"));
+        }
+        List<Finding> problems = new ScratchQueues(manager, authorities).problems(options.input(), options.backout());
+        problems.forEach(report);
+        checked = problems.isEmpty() ? Optional.of(scratch) : Optional.empty();
+    }
+
+    /** Call it with no connection open, because one would keep the queue manager from ending for a failover. */
+    void run() throws MQException, IOException, InterruptedException {
         // the ports log each staged failure, which would bury the findings
         Logger log = Logger.getLogger("io.github.backstop");
         Level level = log.getLevel();
         log.setLevel(Level.OFF);
         try {
-            if (rollBackLeftover(scratch)) {
-                scratch.messages().remove(scratch.input());
-                report.accept(Finding.ok(ScratchQueues.SUBJECT, "rolled back the branch of an interrupted run"));
-            }
-            List<Finding> problems = new ScratchQueues(manager, authorities).problems(options.input(),
-                    options.backout());
-            problems.forEach(report);
-            for (Probe probe : problems.isEmpty() ? options.probes() : List.<Probe>of()) {
-                run(probe, scratch);
+            for (Probe probe : checked.isPresent() ? options.probes() : List.<Probe>of()) {
+                run(probe, checked.orElseThrow());
             }
         } finally {
             log.setLevel(level);
         }
     }
 
-    private void run(Probe probe, Scratch scratch) throws MQException, IOException, InterruptedException {
-        Finding finding = probe.run(scratch);
+    private void run(Probe probe, Scratch queues) throws MQException, IOException, InterruptedException {
+        Finding finding;
+        try (Scratch scratch = queues.reconnect()) {
+            finding = probe.run(scratch);
+        }
         results.put(probe, finding);
         report.accept(finding);
-        if (finding.status() != Finding.Status.OK) {
-            rollBackLeftover(scratch);
+        try (Scratch scratch = queues.reconnect()) {
+            if (finding.status() != Finding.Status.OK) {
+                rollBackLeftover(scratch);
+            }
+            scratch.messages().remove(scratch.input());
+            scratch.messages().remove(scratch.backout());
         }
-        scratch.messages().remove(scratch.input());
-        scratch.messages().remove(scratch.backout());
     }
 
     private static boolean rollBackLeftover(Scratch scratch) {

@@ -58,7 +58,10 @@ public final class DoctorCommand implements Callable<Integer> {
         Mqsc mqsc = new Mqsc(features.grantee(properties.getOrDefault("userName", "")),
                 properties.containsKey("ccdtURL") ? "<channel in the table>"
                         : properties.getOrDefault("channel", "SYSTEM.DEF.SVRCONN"));
-        Acceptance acceptance = new Acceptance(scratch, this::report);
+        Acceptance acceptance = new Acceptance(scratch, this::report, request -> {
+            spec.commandLine().getErr().println(request);
+            spec.commandLine().getErr().flush();
+        });
         SupportReport support = new SupportReport(properties);
         int exitCode;
         try {
@@ -68,11 +71,12 @@ public final class DoctorCommand implements Callable<Integer> {
                 AuthorityChecks authorities = check(manager, properties, mqsc);
                 if (scratch.isRequested()) {
                     support.describe(manager);
-                    acceptance.run(manager, properties, authorities);
+                    acceptance.checkQueues(manager, properties, authorities);
                 }
             } finally {
                 manager.disconnect();
             }
+            acceptance.run();
             exitCode = (count(Finding.Status.ERROR) == 0 ? ExitCode.DONE : ExitCode.REFUSED).number();
         } catch (MQException failure) {
             report(ConnectionChecks.failure(connector.toString(), failure, mqsc));
@@ -99,7 +103,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         if (!verdicts.isEmpty()) {
             out.println();
-            out.println("Verdict by feature. Topics and the dead-letter queue are not tried.");
+            out.println("Verdict by feature. To try them all, add --scratch-topic STRING and --probe all.");
             verdicts.forEach(verdict -> verdict.print(out));
             out.println(scratch.report().map(file -> SafeText.line("The report is in " + file + "."))
                     .orElse("Add --report FILE for a report without secrets that you can send us."));

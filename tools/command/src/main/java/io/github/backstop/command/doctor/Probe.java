@@ -32,7 +32,11 @@ enum Probe {
     TWO_PHASE_COMMIT(ProbedFeature.TWO_PHASE_COMMIT, "two-phase commit", TransactionProbes::twoPhaseCommit),
     RECOVERY(ProbedFeature.TWO_PHASE_COMMIT, "recovery", TransactionProbes::recovery),
     CUT_DURING_DELIVERY(ProbedFeature.CUT_CONNECTION, "cut during delivery", TransactionProbes::cutDuringDelivery),
-    CUT_AFTER_END(ProbedFeature.CUT_CONNECTION, "cut after xa_end", TransactionProbes::cutAfterEnd);
+    CUT_AFTER_END(ProbedFeature.CUT_CONNECTION, "cut after xa_end", TransactionProbes::cutAfterEnd),
+    TOPIC_MOVE(ProbedFeature.TOPICS, "subscription", TopicProbes::move),
+    DURABLE_SUBSCRIPTION(ProbedFeature.TOPICS, "durable subscription", TopicProbes::durable),
+    DEAD_LETTER(ProbedFeature.DEAD_LETTERS, "dead letter", DeadLetterProbe::run),
+    FAILOVER(ProbedFeature.FAILOVER, "failover", FailoverProbe::run);
 
     private final ProbedFeature feature;
     private final String subject;
@@ -53,6 +57,11 @@ enum Probe {
 
     ProbedFeature feature() {
         return feature;
+    }
+
+    /** Returns whether it runs only when asked for, because others notice it or an operator must act. */
+    boolean isOptional() {
+        return this == DEAD_LETTER || this == FAILOVER;
     }
 
     /** Returns its name on the command line. */

@@ -14,7 +14,11 @@ enum ProbedFeature {
     TWO_PHASE_COMMIT("Two-phase commit and recovery", "set the bean's transaction attribute to NOT_SUPPORTED, and make "
             + "it tolerate a repeated message"),
     CUT_CONNECTION("Cut connections", "set the bean's transaction attribute to NOT_SUPPORTED if only cut-after-end "
-            + "fails; otherwise lower the channel's HBINT");
+            + "fails; otherwise lower the channel's HBINT"),
+    TOPICS("Ports on topics", "define a subscription whose DEST is a queue, and set the port's destination to it"),
+    DEAD_LETTERS("Moves to the dead-letter queue", "set BOQNAME on every input queue, and give that queue room"),
+    FAILOVER("Failover of the queue manager", "set the bean's transaction attribute to NOT_SUPPORTED, or list only "
+            + "instances of one queue manager that share its log");
 
     private final String label;
     private final String avoidance;

@@ -17,7 +17,7 @@ import java.util.List;
 /** Doctor's own messages. They share a correlation id, and only they are ever removed. */
 final class ScratchMessages {
     /** Ten minutes, in tenths of a second: an interrupted run leaves nothing behind for long. */
-    private static final int EXPIRY = 6000;
+    static final int EXPIRY = 6000;
     private static final int INPUT = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_NO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING;
     private static final String TAG = "backstop doctor --scratch".substring(0, CMQC.MQ_CORREL_ID_LENGTH);
 
@@ -67,10 +67,15 @@ final class ScratchMessages {
         return getAll(name, CMQC.MQOO_BROWSE | CMQC.MQOO_NO_READ_AHEAD, CMQC.MQGMO_BROWSE_NEXT);
     }
 
+    /** Removes the messages, and returns them in queue order. */
+    List<MQMessage> take(String name) throws MQException {
+        return getAll(name, INPUT, CMQC.MQGMO_NO_SYNCPOINT);
+    }
+
     /** Returns the bodies in queue order. */
     List<String> remove(String name) throws MQException, IOException {
         List<String> bodies = new ArrayList<>();
-        for (MQMessage message : getAll(name, INPUT, CMQC.MQGMO_NO_SYNCPOINT)) {
+        for (MQMessage message : take(name)) {
             bodies.add(message.readStringOfByteLength(message.getDataLength()));
         }
         return bodies;

@@ -14,13 +14,19 @@ import picocli.CommandLine.Option;
 /** The options of the acceptance test. */
 final class ScratchOptions {
     private static final int DEFAULT_TIMEOUT_SECONDS = 60;
+    private static final String ALL = "all";
 
     @Option(names = "--scratch", split = ",", paramLabel = "INPUT,BACKOUT", hideParamSyntax = true,
             description = "Two empty queues that no application uses. Runs the acceptance test on them.")
     private List<String> queues;
 
+    @Option(names = "--scratch-topic", paramLabel = "STRING",
+            description = "A topic string that no application uses. Adds the probes of topics.")
+    private String topic;
+
     @Option(names = "--probe", split = ",", paramLabel = "NAME", completionCandidates = ProbeNames.class,
-            description = "Run only these probes: ${COMPLETION-CANDIDATES}.")
+            description = "Run only these probes: ${COMPLETION-CANDIDATES}. dead-letter and failover run only if they "
+                    + "are named, or with " + ALL + ".")
     private List<String> probes;
 
     @Option(names = "--timeout", paramLabel = "SECONDS",
@@ -43,6 +49,9 @@ final class ScratchOptions {
         if (queues == null && (probes != null || timeout != null || report != null)) {
             throw new IllegalArgumentException("--probe, --timeout and --report need --scratch");
         }
+        if (topic != null && (queues == null || topic.isBlank() || topic.matches(".*[#+].*"))) {
+            throw new IllegalArgumentException("--scratch-topic needs --scratch, and a topic string without wildcards");
+        }
         if (queues != null && (queues.size() != 2 || queues.get(0).equals(queues.get(1)))) {
             throw new IllegalArgumentException("--scratch needs two different queues: INPUT,BACKOUT");
         }
@@ -52,9 +61,12 @@ final class ScratchOptions {
         if (report != null && (Files.exists(report) || !Files.isWritable(report.toAbsolutePath().getParent()))) {
             throw new IllegalArgumentException("--report " + report + " must be a new file in a writable directory");
         }
-        if (probes != null && probes().size() != Set.copyOf(probes).size()) {
+        if (!namesAll() && probes != null && probes().size() != Set.copyOf(probes).size()) {
             throw new IllegalArgumentException("unknown probe in " + String.join(",", probes) + "; choose from "
                     + String.join(", ", new ProbeNames()));
+        }
+        if (topic().isPresent() != probes().stream().anyMatch(probe -> probe.feature() == ProbedFeature.TOPICS)) {
+            throw new IllegalArgumentException("--scratch-topic and the probes of topics need each other");
         }
     }
 
@@ -71,7 +83,22 @@ final class ScratchOptions {
     }
 
     List<Probe> probes() {
-        return Arrays.stream(Probe.values()).filter(probe -> probes == null || probes.contains(probe.id())).toList();
+        return Arrays.stream(Probe.values()).filter(this::isChosen).toList();
+    }
+
+    private boolean isChosen(Probe probe) {
+        if (probes != null && !namesAll()) {
+            return probes.contains(probe.id());
+        }
+        return probe.feature() == ProbedFeature.TOPICS ? topic != null : namesAll() || !probe.isOptional();
+    }
+
+    private boolean namesAll() {
+        return List.of(ALL).equals(probes);
+    }
+
+    Optional<String> topic() {
+        return Optional.ofNullable(topic);
     }
 
     Duration timeout() {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Makes sure that the scratch queues are fit for the probes, and that no application uses them. */
 final class ScratchQueues {
     static final String SUBJECT = "scratch queues";
-    private static final int MAX_THRESHOLD = 10;
+    static final int MAX_THRESHOLD = 10;
 
     private final MQQueueManager manager;
     private final AuthorityChecks authorities;

@@ -47,8 +47,14 @@ final class TransactionProbes {
     static String recovery(Scratch scratch)
             throws MQException, IOException, JMSException, XAException, InterruptedException, ProbeFailure {
         crash(scratch, ScratchBranch.State.PREPARED);
+        commitRecovered(scratch, "of a killed client");
+        return "the prepared branch of a killed client is listed, and commits on a new connection";
+    }
+
+    static void commitRecovered(Scratch scratch, String which)
+            throws MQException, JMSException, XAException, InterruptedException, ProbeFailure {
         try (ScratchBranch branch = new ScratchBranch(scratch)) {
-            ProbeFailure.unless(branch.isListed(), "xa_recover does not list the prepared branch of a killed client");
+            ProbeFailure.unless(branch.isListed(), "xa_recover does not list the prepared branch " + which);
             ProbeFailure.unless(scratch.available().isEmpty(), "the prepared branch does not hold its message");
             AtomicInteger code = new AtomicInteger();
             Scratch.await(scratch.timeout(), () -> {
@@ -59,7 +65,6 @@ final class TransactionProbes {
             ProbeFailure.unless(!branch.isListed() && scratch.available().isEmpty(),
                     "the branch or its message is still there after xa_commit");
         }
-        return "the prepared branch of a killed client is listed, and commits on a new connection";
     }
 
     static String cutDuringDelivery(Scratch scratch)
