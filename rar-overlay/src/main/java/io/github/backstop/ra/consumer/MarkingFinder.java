@@ -49,12 +49,14 @@ final class MarkingFinder implements Finder {
     /**
      * How a session gets a marked message. For a new message each way follows a miss of the one before. Its id alone
      * comes last, because another session may receive it and fail in the meantime, and it would then skip its delay.
+     * Without a delay, any message with the same backout count will do for a redelivery.
      */
-    private enum Get { FIRST_NEW, NEW_BY_ID, BY_ID }
+    private enum Get { FIRST_NEW, NEW_BY_ID, FIRST_WITH_COUNT, BY_ID }
 
     private final DeliveryLoop loop;
     private final QueueAccess access;
     private final RedeliveryTimes times;
+    private final RedeliveryConsumers redeliveries;
     private final Supplier<Optional<List<String>>> selectors;
     private final Set<MarkedMessage> inFlight = ConcurrentHashMap.newKeySet();
     private DescriptorBrowser browser;
@@ -69,6 +71,7 @@ final class MarkingFinder implements Finder {
         this.access = access;
         this.times = times;
         this.selectors = selectors;
+        redeliveries = new RedeliveryConsumers(loop.source());
     }
 
     @Override
@@ -135,9 +138,17 @@ final class MarkingFinder implements Finder {
             }
             return null;
         }
-        boolean byId = found.backoutCount() > 0 || found.equals(missedById) || suspect;
-        return fetch(found, byId || !loop.direct().isEnabled() ? Get.BY_ID
-                : due == null ? Get.FIRST_NEW : Get.NEW_BY_ID);
+        return fetch(found, suspect ? Get.BY_ID : way(found, due == null));
+    }
+
+    private Get way(MessageReference found, boolean justMarked) {
+        if (found.equals(missedById) || !loop.direct().isEnabled()) {
+            return Get.BY_ID;
+        } else if (found.backoutCount() == 0) {
+            return justMarked ? Get.FIRST_NEW : Get.NEW_BY_ID;
+        }
+        return justMarked && !hasDelay() && found.backoutCount() <= RedeliveryConsumers.HIGHEST_COUNT
+                ? Get.FIRST_WITH_COUNT : Get.BY_ID;
     }
 
     /** Returns null if the get would take another message that must still wait. This one then waits behind it. */
@@ -218,7 +229,11 @@ final class MarkingFinder implements Finder {
                 if (way != Get.BY_ID && !loop.direct().open(session)) {
                     way = Get.BY_ID;
                 }
-                received = way == Get.FIRST_NEW ? loop.direct().receive(session) : getById(session);
+                received = switch (way) {
+                    case FIRST_NEW -> loop.direct().receive(session);
+                    case FIRST_WITH_COUNT -> redeliveries.receiveLike(message, session);
+                    case NEW_BY_ID, BY_ID -> getById(session);
+                };
                 return received;
             } finally {
                 asked = true;
@@ -245,7 +260,8 @@ final class MarkingFinder implements Finder {
 
         @Override
         public Optional<String> messageId() {
-            return way == Get.FIRST_NEW ? Optional.empty() : Optional.of(message.messageId());
+            return way == Get.FIRST_NEW || way == Get.FIRST_WITH_COUNT ? Optional.empty()
+                    : Optional.of(message.messageId());
         }
 
         @Override

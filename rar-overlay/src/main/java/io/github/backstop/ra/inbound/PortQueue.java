@@ -53,8 +53,11 @@ public record PortQueue(String name, Queue queue, SourceQueue origin) implements
                 Session second = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
                 MessageConsumer nobody = session.createConsumer(queue, NO_MESSAGE)) {
             boolean byId = !failsWith(CMQC.MQRC_MSG_ID_ERROR, nobody::receiveNoWait);
-            return new QueueAccess(name,
-                    failsWith(CMQC.MQRC_OBJECT_IN_USE, () -> second.createConsumer(queue, NO_MESSAGE)), byId);
+            boolean exclusive = failsWith(CMQC.MQRC_OBJECT_IN_USE, () -> second.createConsumer(queue, NO_MESSAGE));
+            if (!exclusive) {
+                origin.foundShared();
+            }
+            return new QueueAccess(name, exclusive, byId);
         }
     }
 

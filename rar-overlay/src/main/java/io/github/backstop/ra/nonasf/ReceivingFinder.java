@@ -114,7 +114,7 @@ final class ReceivingFinder implements Finder, Fetch {
     public void finished() {
         for (String id : inLastDelivery) {
             sweep.delivered(id);
-            if (loop.backouts() != backoutsBefore) {
+            if (loop.backouts() != backoutsBefore && !loop.requeue().hasJustMoved(id)) {
                 toSweep.add(id);
             }
         }

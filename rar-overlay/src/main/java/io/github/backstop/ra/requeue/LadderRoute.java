@@ -3,11 +3,9 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
-import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MoveResult;
 import io.github.backstop.dlq.move.Mover;
-import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.dlq.move.Target;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.formats.ReportOption;
@@ -31,16 +29,15 @@ final class LadderRoute implements Mover.Route {
         void refused(Step.Put put, String queue, String why);
     }
 
-    private final MQQueueManager manager;
+    private final MoveHandles handles;
     private final SourceQueue source;
     private final MoveOrder order;
     private final FailureDetails details;
     private final Refusals refusals;
     private Step last;
 
-    LadderRoute(MQQueueManager manager, SourceQueue source, MoveOrder order, FailureDetails details,
-                Refusals refusals) {
-        this.manager = manager;
+    LadderRoute(MoveHandles handles, SourceQueue source, MoveOrder order, FailureDetails details, Refusals refusals) {
+        this.handles = handles;
         this.source = source;
         this.order = order;
         this.details = details;
@@ -48,14 +45,12 @@ final class LadderRoute implements Mover.Route {
     }
 
     /** Moves the message under the cursor. Returns the final Commit or Keep; empty if another consumer was faster. */
-    Optional<Step> move(QueueCursor cursor) throws MQException {
-        try (Mover mover = new Mover(manager, cursor)) {
-            if (mover.move(this) instanceof MoveResult.Refused refused && last != null
-                    && !(last instanceof Step.Keep)) {
-                throw new MQException(CMQC.MQCC_FAILED, refused.reason(), this); // the queue manager backed it out
-            }
-            return Optional.ofNullable(last);
+    Optional<Step> move() throws MQException {
+        if (handles.mover().move(this) instanceof MoveResult.Refused refused && last != null
+                && !(last instanceof Step.Keep)) {
+            throw new MQException(CMQC.MQCC_FAILED, refused.reason(), this); // the queue manager backed it out
         }
+        return Optional.ofNullable(last);
     }
 
     @Override
@@ -64,7 +59,7 @@ final class LadderRoute implements Mover.Route {
             return CMQC.MQRC_NO_MSG_AVAILABLE;
         }
         PoisonedMessage message = PoisonedMessage.of(got);
-        Places places = new Places(source.name(), order.backoutQueue(), QueueInquiry.deadLetterQueue(manager));
+        Places places = new Places(source.name(), order.backoutQueue(), handles.deadLetterQueue());
         Writing writing = writing(message);
         List<Integer> reasons = new ArrayList<>();
         while (true) {

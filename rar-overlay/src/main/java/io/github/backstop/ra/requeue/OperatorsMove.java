@@ -66,8 +66,11 @@ final class OperatorsMove {
 
     /** Whatever the threshold, and never to nowhere. Without a backout queue it goes to the dead-letter queue. */
     String move(SourceQueue source, String backoutQueue) throws MQException {
-        Step end = new LadderRoute(manager, source, MoveOrder.operators(backoutQueue), FailureDetails.NONE,
-                this::refused).move(cursor).orElseThrow(() -> notThere(queue));
+        Step end;
+        try (MoveHandles handles = new MoveHandles(manager, cursor)) {
+            end = new LadderRoute(handles, source, MoveOrder.operators(backoutQueue), FailureDetails.NONE,
+                    this::refused).move().orElseThrow(() -> notThere(queue));
+        }
         if (end instanceof Step.Keep kept) {
             throw new MessageRefusedException(refusals.isEmpty() ? kept.why() + "; name a backout queue (BOQNAME of "
                     + queue + ", or backoutRequeueQueue of the port) or a dead-letter queue (DEADQ)"

@@ -4,7 +4,6 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.MovedMessage;
 import io.github.backstop.port.event.JournalRecorder;
@@ -66,6 +65,7 @@ final class PortRequeue implements Requeue {
 
     private volatile RequeueRule rule;
     private volatile String inquiryFailure = "";
+    private volatile String lastMovedId;
 
     PortRequeue(Activation activation, MqConnections connections, Origin origin, Clock clock) {
         this.activation = activation;
@@ -164,6 +164,11 @@ final class PortRequeue implements Requeue {
                 ? move(message, due) : MoveOutcome.NOT_DUE;
     }
 
+    @Override
+    public boolean hasJustMoved(String messageId) {
+        return messageId.equals(lastMovedId);
+    }
+
     private String historyKey(MessageReference message) {
         return history.key(message.messageId(), Fingerprint.of(message.traits()));
     }
@@ -222,13 +227,10 @@ final class PortRequeue implements Requeue {
         }
         Optional<Step> end;
         try {
-            end = connection.call(manager -> {
-                try (QueueCursor cursor = QueueCursor.open(manager, origin.queue().name(), QueueCursor.INPUT)) {
-                    LadderRoute route = new LadderRoute(manager, origin.queue(), order, details,
-                            (put, queue, why) -> refused(message.messageId(), put, queue, why));
-                    return search.find(cursor, message, order.counts()) ? route.move(cursor) : Optional.empty();
-                }
-            });
+            end = connection.move(handles -> search.find(handles.cursor(), message, order.counts())
+                    ? new LadderRoute(handles, origin.queue(), order, details,
+                            (put, queue, why) -> refused(message.messageId(), put, queue, why)).move()
+                    : Optional.empty());
         } catch (MQException e) {
             failed(message.messageId(), e);
             return MoveOutcome.FAILED;
@@ -240,6 +242,7 @@ final class PortRequeue implements Requeue {
             return MoveOutcome.KEPT;
         }
         Step.Commit where = (Step.Commit) end.get();
+        lastMovedId = message.messageId();
         record.left(historyKey(message));
         search.moved(message, settings.maximumSessions());
         activation.moved(new MovedMessage(message.messageId(), where.disposition(), describe.apply(where),

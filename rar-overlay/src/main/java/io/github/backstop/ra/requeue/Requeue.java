@@ -80,6 +80,11 @@ public interface Requeue extends AutoCloseable {
         return MoveOutcome.NOT_DUE;
     }
 
+    /** Returns whether the latest move was of a message with this id. */
+    default boolean hasJustMoved(String messageId) {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -27,6 +27,7 @@ public final class SourceQueue {
     private volatile String identifier = "";
     private volatile String base = "";
     private volatile String consumedAt = "";
+    private volatile boolean shared;
 
     /**
      * @param port         for logs
@@ -66,6 +67,17 @@ public final class SourceQueue {
         identifier = "";
         base = "";
         consumedAt = "";
+        shared = false;
+    }
+
+    /** The port's consumer has found that other handles may get from the queue beside it. */
+    public void foundShared() {
+        shared = true;
+    }
+
+    /** False also while it is not known. */
+    boolean isShared() {
+        return shared;
     }
 
     /** The port's consumer has reached the queue manager with this QMID. */

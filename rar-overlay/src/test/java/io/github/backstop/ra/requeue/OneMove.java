@@ -20,11 +20,12 @@ public final class OneMove {
      * @return whether the message was moved, not kept or not found
      */
     public static boolean of(MQQueueManager connection, byte[] messageId, String backoutQueue) throws MQException {
-        try (QueueCursor cursor = QueueCursor.open(connection, "Q1", QueueCursor.INPUT)) {
-            LadderRoute route = new LadderRoute(connection, new SourceQueue("port", "QM1", "Q1"),
+        try (MoveHandles handles = new MoveHandles(connection, QueueCursor.open(connection, "Q1", QueueCursor.INPUT))) {
+            LadderRoute route = new LadderRoute(handles, new SourceQueue("port", "QM1", "Q1"),
                     MoveOrder.poison(new RequeueRule(1, backoutQueue), false), FailureDetails.NONE,
                     (put, queue, why) -> { });
-            return cursor.next(messageId, 0, 0).isPresent() && route.move(cursor).orElse(null) instanceof Step.Commit;
+            return handles.cursor().next(messageId, 0, 0).isPresent()
+                    && route.move().orElse(null) instanceof Step.Commit;
         }
     }
 }

@@ -109,7 +109,15 @@ public final class Mover implements AutoCloseable {
         }
     }
 
+    /** A handle from an earlier move may be stale, which says nothing about the target. */
     private int put(Target target, MQMessage message, boolean keepId) throws MQException {
+        boolean kept = targets.containsKey(target);
+        int reason = putOnce(target, message, keepId);
+        return kept && (reason == CMQC.MQRC_OBJECT_CHANGED || reason == CMQC.MQRC_Q_DELETED)
+                ? putOnce(target, message, keepId) : reason;
+    }
+
+    private int putOnce(Target target, MQMessage message, boolean keepId) throws MQException {
         MQPutMessageOptions options = new MQPutMessageOptions();
         options.options = keepId ? PUT : PUT | CMQC.MQPMO_NEW_MSG_ID;
         options.contextReference = source.handle();
