@@ -63,6 +63,10 @@ finish() {
     echo "== end of $work/$name.log"
     tail -200 "$work/$name.log" | cut -c-1000
   done
+  for name in $(awk '$3 == "FAILED" { print $2 }' "$results"); do
+    echo "== failures of $name"
+    python3 .ci/checks/failures.py "$work/$name.log" $((48 / $(grep -c FAILED "$results")))
+  done
   echo "== summary after $(duration $SECONDS)"
   cat "$results"
   rm "$results"

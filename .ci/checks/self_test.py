@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 import compatibility
+import failures
 import links
 import lint
 import messages
@@ -90,6 +91,17 @@ class Checks(unittest.TestCase):
         old = compatibility.pages('@WebServlet("/api/*")')
         self.assertEqual([], compatibility.removed(old, compatibility.pages('@ApplicationPath("api")')))
         self.assertIn("/api/*", compatibility.removed(old, compatibility.pages('@ApplicationPath("rest")'))[0])
+
+    def test_failures(self) -> None:
+        log = ("[ERROR] Tests run: 2, Failures: 1, Time elapsed: 1 s <<< FAILURE! -- in io.github.backstop.ATest\n"
+               "[ERROR] io.github.backstop.ATest.stops(String)[1] -- Time elapsed: 0.1 s <<< FAILURE!\n"
+               "java.lang.AssertionError: no stop\n\tat org.junit.Assert.fail(Assert.java:1)\n"
+               "\tat io.github.backstop.ATest.stops(ATest.java:7)\n\n[INFO] Results:\nother output\n")
+        self.assertEqual(["ATest.stops(String)[1]", "    java.lang.AssertionError: no stop",
+                          "    at io.github.backstop.ATest.stops(ATest.java:7)"], failures.digest(log, 9))
+        self.assertEqual(["ATest.stops(String)[1]", "and 2 more"], failures.digest(log * 3, 2))
+        self.assertEqual(["[ERROR] no symbol"], failures.digest("[ERROR] no symbol\n[ERROR] help\n", 1))
+        self.assertEqual(["last"], failures.digest("first\nlast\n", 1))
 
     def test_links(self) -> None:
         self.assertEqual([], links.broken_links(self.file("a.md", "# A port's state\n[x](a.md#a-ports-state)")))
