@@ -122,6 +122,27 @@
     <finalName>backstop-console</finalName>
     <plugins>
       <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>version</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="${project.basedir}/../.mvn/version.xml" inheritAll="false">
+                  <property name="version" value="${project.version}"/>
+                  <property name="file"
+                            value="${project.build.outputDirectory}/io/github/backstop/console/pages/html/version.txt"/>
+                </ant>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- a resource and not a library, so that the server's H2 cannot replace it: see H2Loader -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -65,6 +65,7 @@
                   <artifact>io.github.backstop:backstop-mq-formats</artifact>
                   <includes>
                     <include>io/github/backstop/formats/text/**</include>
+                    <include>io/github/backstop/formats/internal/**</include>
                   </includes>
                 </filter>
                 <filter>

@@ -1,5 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import gg.jte.Content
+@import io.github.backstop.console.pages.html.ConsoleVersion
 @import io.github.backstop.console.pages.html.Visit
 @param Visit visit
 @param String title
@@ -38,6 +39,7 @@
     <p id="announcement" class="hidden" role="status"></p>
     <div id="toast" role="alert" hidden><p></p><button type="button" id="dismiss">Dismiss</button></div>
   </main>
+  <footer class="quiet">Backstop ${ConsoleVersion.text()}</footer>
   <dialog id="confirm" aria-labelledby="confirm-title" aria-describedby="confirm-text">
     <form method="dialog" class="stack">
       <h2 id="confirm-title"></h2>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.formats.text.TextFileException;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -62,8 +62,7 @@ public final class QueueManagerCommand implements Callable<Integer> {
 
         @Override
         public String[] getVersion() {
-            return new String[] {"Backstop " + Objects.requireNonNullElse(
-                    QueueManagerCommand.class.getPackage().getImplementationVersion(), "(development build)")};
+            return new String[] {"Backstop " + BuildVersion.text()};
         }
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
-import java.util.Objects;
+import io.github.backstop.formats.internal.BuildVersion;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,8 +27,7 @@ public final class DlqCommand implements Callable<Integer> {
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"Backstop " + Objects.requireNonNullElse(
-                    DlqCommand.class.getPackage().getImplementationVersion(), "(development build)")};
+            return new String[] {"Backstop " + BuildVersion.text()};
         }
     }
 }

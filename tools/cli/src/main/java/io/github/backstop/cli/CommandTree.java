@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.cli;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import java.io.Console;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,8 +68,7 @@ public final class CommandTree {
     private static int run(ParseResult parsed) {
         CommandLine program = parsed.commandSpec().commandLine();
         if (parsed.asCommandLineList().stream().anyMatch(CommandLine::isVersionHelpRequested)) {
-            program.getOut().println("Backstop " + Objects.requireNonNullElse(
-                    CommandTree.class.getPackage().getImplementationVersion(), "(development build)"));
+            program.getOut().println("Backstop " + BuildVersion.text());
             return ExitCode.DONE.number();
         }
         if (!parsed.hasSubcommand() && !parsed.isUsageHelpRequested()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.UnreadableCellException;
 import io.github.backstop.migration.internal.Namespace;
@@ -12,7 +13,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -113,8 +113,7 @@ public final class MigrateCommand implements Callable<Integer> {
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"Backstop " + Objects.requireNonNullElse(
-                    MigrateCommand.class.getPackage().getImplementationVersion(), "(development build)")};
+            return new String[] {"Backstop " + BuildVersion.text()};
         }
     }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.builder;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.json.JSONObject;
 import picocli.CommandLine.Command;
@@ -51,12 +51,10 @@ public final class OverlayCommand implements Callable<Integer> {
         }
     }
 
-    /** Reads the version from the jar's manifest. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"Backstop " + Objects.requireNonNullElse(
-                    OverlayCommand.class.getPackage().getImplementationVersion(), "(development build)")};
+            return new String[] {"Backstop " + BuildVersion.text()};
         }
     }
 }
