@@ -15,6 +15,7 @@
   <description>One page and a small REST API over the listener ports of this server. It reads them by JMX alone.</description>
 
   <properties>
+    <h2.version>2.5.252</h2.version>
     <jte.version>3.2.5</jte.version>
   </properties>
 
@@ -65,7 +66,7 @@
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
       <!-- Payara substitutes its own H2, so use only what 2.2 has -->
-      <version>2.3.232</version>
+      <version>${h2.version}</version>
     </dependency>
     <dependency>
       <groupId>io.github.backstop</groupId>
@@ -157,7 +158,7 @@
                 <artifactItem>
                   <groupId>com.h2database</groupId>
                   <artifactId>h2</artifactId>
-                  <version>2.3.232</version>
+                  <version>${h2.version}</version>
                   <destFileName>h2.bin</destFileName>
                 </artifactItem>
               </artifactItems>
