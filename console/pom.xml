@@ -206,12 +206,39 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Embedded GlassFish loads every class in WEB-INF/classes, and this one needs MicroProfile Health. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>health</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>health</classifier>
+              <outputDirectory>${project.build.directory}/optional</outputDirectory>
+              <includes>
+                <include>**/PortsReadiness.class</include>
+                <include>META-INF/beans.xml</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-war-plugin</artifactId>
         <configuration>
           <failOnMissingWebXml>false</failOnMissingWebXml>
           <!-- for the benchmark -->
           <attachClasses>true</attachClasses>
-          <packagingExcludes>**/OpenApiConventions.class,**/openapi.yaml,**/openapi-fields.*</packagingExcludes>
+          <packagingExcludes>**/OpenApiConventions.class,**/openapi.yaml,**/openapi-fields.*,**/PortsReadiness.class,**/classes/META-INF/beans.xml</packagingExcludes>
+          <webResources>
+            <resource>
+              <directory>${project.build.directory}/optional</directory>
+              <targetPath>WEB-INF/lib</targetPath>
+            </resource>
+          </webResources>
         </configuration>
       </plugin>
     </plugins>

@@ -8,6 +8,8 @@ import { selectAll, selected } from "./selection.js";
 const STOP_EFFECT = "Deliveries in progress finish. Other messages wait on the queue until the next start.";
 
 const pathOf = (button) => `ports/${button.port.split("/").map(encodeURIComponent).join("/")}`;
+// GlassFish refuses a path that has a colon.
+const segmentOf = (id) => encodeURIComponent(id.replace(/^ID:(?=[0-9a-f]{48}(-[0-9a-f]{12})?$)/, ""));
 const onPort = (button) => post(`${pathOf(button)}/${button.action}`);
 const confirmStop = (what) => confirmed({ title: `Stop ${what}?`, text: STOP_EFFECT, yes: "Stop" });
 
@@ -26,7 +28,7 @@ async function postAndLeave(button, path) {
 
 function onMessage(button) {
   const { action, message, place } = button;
-  return postAndLeave(button, `messages/${encodeURIComponent(message)}/${action}?place=${place}`);
+  return postAndLeave(button, `messages/${segmentOf(message)}/${action}?place=${place}`);
 }
 
 async function eraseHistory(button) {
@@ -73,7 +75,7 @@ export const portActions = {
     text: `The failures, moves and events of ${button.message} cannot be restored. The message and the audit stay.`,
     yes: "Erase",
   }) && eraseHistory(button),
-  redrive: (button) => postAndLeave(button, `dead-letters/${encodeURIComponent(button.message)}/redrive`),
+  redrive: (button) => postAndLeave(button, `dead-letters/${segmentOf(button.message)}/redrive`),
   "try-redrive": (button) => redrive(button, true),
   "redrive-all": async (button) => await confirmed({
     title: `Resend ${fields(button.form).has("filter") ? "the matching" : "all"} dead letters?`,

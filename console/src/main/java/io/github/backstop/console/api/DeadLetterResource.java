@@ -61,8 +61,9 @@ public class DeadLetterResource {
     @GET
     @Path(LETTER)
     @Operation(summary = "Get a dead letter as text: its headers and, for operators, the start of its body.")
-    public Message getDeadLetter(@PathParam("port") String port, @PathParam("messageId") String messageId,
+    public Message getDeadLetter(@PathParam("port") String port, @PathParam("messageId") String id,
             @QueryParam("body") @Accepts(ValueRule.NUMBER) @DefaultValue("4000") Integer body) {
+        String messageId = MessageIds.of(id);
         Caller caller = Caller.of(request);
         int bytes = caller.operator() ? body : 0;
         String shown = letters.show(port, messageId, bytes);
@@ -75,8 +76,9 @@ public class DeadLetterResource {
     @POST
     @Path(LETTER + "/redrive")
     @Operation(summary = "Send a dead letter to its original destination, without its MQDLH.")
-    public Message redriveDeadLetter(@PathParam("port") String port, @PathParam("messageId") String messageId,
+    public Message redriveDeadLetter(@PathParam("port") String port, @PathParam("messageId") String id,
             @BeanParam RedriveParameters parameters) {
+        String messageId = MessageIds.of(id);
         return new PortAudit(request, port, "redrive of message " + messageId)
                 .run(operator -> letters.redrive(port, parameters.forMessage(messageId), operator));
     }

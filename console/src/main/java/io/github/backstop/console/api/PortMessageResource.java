@@ -73,9 +73,10 @@ public class PortMessageResource {
     @GET
     @Path(MESSAGE)
     @Operation(summary = "Get a message's headers and, for operators, the start of its body.")
-    public PortMessage getMessage(@PathParam("port") String port, @PathParam("messageId") String messageId,
+    public PortMessage getMessage(@PathParam("port") String port, @PathParam("messageId") String id,
             @QueryParam("place") @Accepts(ValueRule.ANY) @DefaultValue("") String place,
             @QueryParam("body") @Accepts(ValueRule.BODY_SIZE) @DefaultValue("4000") Integer body) {
+        String messageId = MessageIds.of(id);
         Caller caller = Caller.of(request);
         int bytes = caller.operator() ? body : 0;
         CompositeData found = ports.message(port, place, messageId, bytes).orElseThrow(() -> new NoSuchElementException(
@@ -92,7 +93,8 @@ public class PortMessageResource {
     @GET
     @Path(ConsoleApi.PORT + "/failures/" + ConsoleApi.MESSAGE_ID)
     @Operation(summary = "Get why a message failed, wherever it is now.")
-    public LastFailure getFailure(@PathParam("port") String port, @PathParam("messageId") String messageId) {
+    public LastFailure getFailure(@PathParam("port") String port, @PathParam("messageId") String id) {
+        String messageId = MessageIds.of(id);
         return failure(port, messageId).or(() -> journalled(port, messageId)).orElseThrow(
                 () -> new NoSuchElementException(
                         "port " + port + " does not know that message " + messageId + " has failed"));
@@ -125,13 +127,15 @@ public class PortMessageResource {
     @POST
     @Path(MESSAGE + "/resend")
     @Operation(summary = "Put a failed message back on the input queue, without its dead-letter header.")
-    public Message resendMessage(@PathParam("port") String port, @PathParam("messageId") String messageId,
+    public Message resendMessage(@PathParam("port") String port, @PathParam("messageId") String id,
             @QueryParam("place") @Accepts(ValueRule.PLACE) @DefaultValue("") String place) {
+        String messageId = MessageIds.of(id);
         return audit("resend", port, messageId, place)
                 .run(operator -> new PortResend(server, journal).resend(port, place, messageId, operator));
     }
 
-    private Message handle(String verb, String port, String messageId, String place) {
+    private Message handle(String verb, String port, String id, String place) {
+        String messageId = MessageIds.of(id);
         return audit(verb, port, messageId, place)
                 .run(operator -> ports.handle(port, verb, place, messageId, operator));
     }
