@@ -21,6 +21,7 @@
   </licenses>
 
   <modules>
+    <module>libraries/bom</module>
     <module>libraries/mq-formats</module>
     <module>libraries/listener-port</module>
     <module>queue-manager</module>
@@ -93,6 +94,7 @@
     <openliberty.version>25.0.0.6</openliberty.version>
     <payara.version>6.2025.9</payara.version>
     <payara-micro.version>6.2025.10</payara-micro.version>
+    <payara7-micro.version>7.2026.11</payara7-micro.version>
 
     <!-- What Backstop is measured with and against -->
     <activemq.version>6.1.7</activemq.version>
@@ -638,27 +640,6 @@
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
-        <plugins>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>embedded-payara</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[17,22)</version>
-                      <message>Embedded Payara 6 does not run on JDK ${java.specification.version}. Set JAVA_HOME to JDK 17 or 21, or build the distribution with "mvn package -DskipTests".</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
     <profile>

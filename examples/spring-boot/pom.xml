@@ -19,6 +19,13 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <groupId>io.github.backstop</groupId>
+        <artifactId>backstop-bom</artifactId>
+        <version>${backstop.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
         <version>${spring-boot.version}</version>
@@ -50,7 +57,6 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-queue-manager-junit5</artifactId>
-      <version>${backstop.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- You do not need this. It puts Boot's versions of Netty and Artemis beside the queue manager. -->
