@@ -19,6 +19,10 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- end after the stories; else run until Ctrl-C -->
     <demo.exit>false</demo.exit>
+    <demo.phase>none</demo.phase>
+    <server.groupId>fish.payara.extras</server.groupId>
+    <server.artifactId>payara-embedded-all</server.artifactId>
+    <server.version>${payara-embedded.version}</server.version>
     <!-- of the console; 0 = any free port -->
     <demo.httpPort>0</demo.httpPort>
   </properties>
@@ -67,9 +71,16 @@
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>fish.payara.extras</groupId>
-      <artifactId>payara-embedded-all</artifactId>
+      <groupId>${server.groupId}</groupId>
+      <artifactId>${server.artifactId}</artifactId>
+      <version>${server.version}</version>
       <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -203,6 +214,91 @@
               <excludeArtifactIds>backstop-ejb-module,backstop-jms-requeue,backstop-mq-connector,backstop-listener-port</excludeArtifactIds>
             </configuration>
           </execution>
+          <execution>
+            <id>server</id>
+            <phase>${demo.phase}</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/server</outputDirectory>
+              <includeArtifactIds>${server.artifactId}</includeArtifactIds>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>last-line</id>
+            <phase>${demo.phase}</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.github.backstop.demo.LastLine</mainClass>
+              <arguments>
+                <argument>${project.build.directory}/demo/verdict.txt</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>stories</id>
+            <phase>${demo.phase}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <!-- 1: the next plugin says so without a stack trace -->
+              <successCodes>
+                <successCode>0</successCode>
+                <successCode>1</successCode>
+              </successCodes>
+              <arguments>
+                <argument>@${project.basedir}/src/main/payara/java.options</argument>
+                <argument>-Xmx768m</argument>
+                <argument>-Ddemo.exit=${demo.exit}</argument>
+                <argument>-Ddemo.httpPort=${demo.httpPort}</argument>
+                <argument>-Ddemo.ear=${project.build.directory}/backstop-demo-sample.ear</argument>
+                <argument>-Ddemo.queues=${project.build.directory}/queues</argument>
+                <argument>-Ddemo.work=${project.build.directory}/demo</argument>
+                <!-- what the IBM client writes about itself stays below target -->
+                <argument>-Dcom.ibm.msg.client.commonservices.log.outputName=${project.build.directory}/demo/mqjms.log</argument>
+                <argument>-Dcom.ibm.msg.client.commonservices.ffst.outputName=${project.build.directory}/demo/FFDC</argument>
+                <argument>-Dcom.ibm.msg.client.commonservices.trace.outputName=${project.build.directory}/demo/mqjms_%PID%.trc</argument>
+                <argument>-cp</argument>
+                <argument>${project.build.directory}/server/${server.artifactId}-${server.version}.jar${path.separator}${project.build.directory}/backstop-demo.jar</argument>
+                <argument>io.github.backstop.demo.Demo</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>verdict</id>
+            <phase>${demo.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <loadfile property="found" srcFile="${project.build.directory}/demo/verdict.txt" failonerror="false"/>
+                <fail message="${found}">
+                  <condition>
+                    <not>
+                      <contains string="${found}" substring=", 0 not"/>
+                    </not>
+                  </condition>
+                </fail>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -210,96 +306,37 @@
 
   <profiles>
     <profile>
+      <!-- Embedded Payara 6 does not run here. GlassFish is an embedded server that does. -->
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[22,)</jdk>
+      </activation>
+      <properties>
+        <server.groupId>org.glassfish.main.extras</server.groupId>
+        <server.artifactId>glassfish-embedded-all</server.artifactId>
+        <server.version>7.0.25</server.version>
+      </properties>
+    </profile>
+    <profile>
+      <!-- There "mvn verify" plays the stories in place of the Arquillian tests. -->
+      <id>stories-as-tests</id>
+      <activation>
+        <jdk>[22,)</jdk>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <demo.phase>verify</demo.phase>
+        <demo.exit>true</demo.exit>
+      </properties>
+    </profile>
+    <profile>
       <id>demo</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>server-path</id>
-                <goals>
-                  <goal>properties</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>last-line</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <mainClass>io.github.backstop.demo.LastLine</mainClass>
-                  <arguments>
-                    <argument>${project.build.directory}/demo/verdict.txt</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>stories</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <!-- 1: the next plugin says so without a stack trace -->
-                  <successCodes>
-                    <successCode>0</successCode>
-                    <successCode>1</successCode>
-                  </successCodes>
-                  <arguments>
-                    <argument>@${project.basedir}/src/main/payara/java.options</argument>
-                    <argument>-Xmx768m</argument>
-                    <argument>-Ddemo.exit=${demo.exit}</argument>
-                    <argument>-Ddemo.httpPort=${demo.httpPort}</argument>
-                    <argument>-Ddemo.ear=${project.build.directory}/backstop-demo-sample.ear</argument>
-                    <argument>-Ddemo.queues=${project.build.directory}/queues</argument>
-                    <argument>-Ddemo.work=${project.build.directory}/demo</argument>
-                    <!-- what the IBM client writes about itself stays below target -->
-                    <argument>-Dcom.ibm.msg.client.commonservices.log.outputName=${project.build.directory}/demo/mqjms.log</argument>
-                    <argument>-Dcom.ibm.msg.client.commonservices.ffst.outputName=${project.build.directory}/demo/FFDC</argument>
-                    <argument>-Dcom.ibm.msg.client.commonservices.trace.outputName=${project.build.directory}/demo/mqjms_%PID%.trc</argument>
-                    <argument>-cp</argument>
-                    <argument>${fish.payara.extras:payara-embedded-all:jar}${path.separator}${project.build.directory}/backstop-demo.jar</argument>
-                    <argument>io.github.backstop.demo.Demo</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>verdict</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <loadfile property="found" srcFile="${project.build.directory}/demo/verdict.txt" failonerror="false"/>
-                    <fail message="${found}">
-                      <condition>
-                        <not>
-                          <contains string="${found}" substring=", 0 not"/>
-                        </not>
-                      </condition>
-                    </fail>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <demo.phase>verify</demo.phase>
+        <demo.exit>false</demo.exit>
+      </properties>
     </profile>
   </profiles>
 </project>

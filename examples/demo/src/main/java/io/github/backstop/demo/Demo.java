@@ -4,7 +4,7 @@ package io.github.backstop.demo;
 import io.github.backstop.demo.ports.PortByJmx;
 import io.github.backstop.demo.queues.Queues;
 import io.github.backstop.demo.queues.SeparateQueues;
-import io.github.backstop.demo.server.EmbeddedPayara;
+import io.github.backstop.demo.server.EmbeddedServer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** The stories of Backstop on an embedded Payara, with the real IBM MQ client and the embedded queue manager. */
+/** The stories of Backstop on an embedded server, with the real IBM MQ client and the embedded queue manager. */
 public final class Demo {
 
     private static final String MQSC = """
@@ -81,11 +81,11 @@ public final class Demo {
             // the queues start empty, so the journal must too
             System.setProperty("backstop.journal.directory",
                     Files.createTempDirectory(settings.workDirectory(), "journal").toString());
-            try (EmbeddedPayara server = EmbeddedPayara.start(settings.workDirectory(), settings.httpPort())) {
-                timeline.event("Payara", "embedded server is up");
+            try (EmbeddedServer server = EmbeddedServer.start(settings.workDirectory(), settings.httpPort())) {
+                timeline.event(server.name(), "embedded server is up");
                 server.createUser(USER, password, "backstop-operator");
                 server.deploy(settings.ear());
-                timeline.event("Payara", "deployed " + settings.ear().getFileName()
+                timeline.event(server.name(), "deployed " + settings.ear().getFileName()
                         + ": adapter, sample beans, console");
                 timeline.event("IBM MQ client", "version " + queues.clientVersion() + ", unmodified");
                 Deliveries deliveries = Deliveries.listen(timeline);
@@ -135,7 +135,7 @@ public final class Demo {
         return surprises;
     }
 
-    private void end(EmbeddedPayara server, int surprises) throws InterruptedException {
+    private void end(EmbeddedServer server, int surprises) throws InterruptedException {
         String address = "http://localhost:" + server.httpPort() + "/backstop/";
         timeline.plain("");
         if (settings.exit()) {

@@ -15,32 +15,40 @@ import org.glassfish.embeddable.GlassFishException;
 import org.glassfish.embeddable.GlassFishProperties;
 import org.glassfish.embeddable.GlassFishRuntime;
 
-/** A Payara server inside this JVM that listens on the loopback address only. */
-public final class EmbeddedPayara implements AutoCloseable {
+/** Payara or GlassFish, whichever is on the class path, inside this JVM. It listens on the loopback address only. */
+public final class EmbeddedServer implements AutoCloseable {
+
+    private static final boolean PAYARA =
+            EmbeddedServer.class.getResource("/fish/payara/security/jacc/provider/PolicyProviderImpl.class") != null;
 
     private final GlassFishRuntime runtime;
     private final GlassFish server;
     private final int httpPort;
 
-    private EmbeddedPayara(GlassFishRuntime runtime, GlassFish server, int httpPort) {
+    private EmbeddedServer(GlassFishRuntime runtime, GlassFish server, int httpPort) {
         this.runtime = runtime;
         this.server = server;
         this.httpPort = httpPort;
     }
 
     /** @param workDirectory receives its configuration; @param httpPort 0 = any free port */
-    public static EmbeddedPayara start(Path workDirectory, int httpPort) throws GlassFishException {
+    public static EmbeddedServer start(Path workDirectory, int httpPort) throws GlassFishException {
         int port = httpPort == 0 ? freePort() : httpPort;
         // read by the placeholders in domain.xml
         System.setProperty("backstop.http.port", String.valueOf(port));
         System.setProperty("backstop.iiop.port", String.valueOf(freePort()));
         GlassFishProperties properties = new GlassFishProperties();
-        properties.setConfigFileURI(copy("domain.xml", workDirectory).toUri().toString());
+        Path domain = copy(PAYARA ? "domain.xml" : "glassfish-domain.xml", workDirectory);
+        properties.setConfigFileURI(domain.toUri().toString());
         System.setProperty("java.security.auth.login.config", copy("login.conf", workDirectory).toString());
         GlassFishRuntime runtime = GlassFishRuntime.bootstrap();
         GlassFish server = runtime.newGlassFish(properties);
         server.start();
-        return new EmbeddedPayara(runtime, server, port);
+        return new EmbeddedServer(runtime, server, port);
+    }
+
+    public String name() {
+        return PAYARA ? "Payara" : "GlassFish";
     }
 
     public int httpPort() {
@@ -81,7 +89,7 @@ public final class EmbeddedPayara implements AutoCloseable {
     }
 
     private static Path copy(String name, Path directory) {
-        try (InputStream template = EmbeddedPayara.class.getResourceAsStream(name)) {
+        try (InputStream template = EmbeddedServer.class.getResourceAsStream(name)) {
             Files.createDirectories(directory);
             Path file = directory.resolve(name);
             Files.copy(template, file, StandardCopyOption.REPLACE_EXISTING);
