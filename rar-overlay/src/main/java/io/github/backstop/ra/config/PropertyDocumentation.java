@@ -8,6 +8,7 @@ import io.github.backstop.port.settings.AllowedValues;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.ra.internal.destination.OptionsProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,8 @@ public final class PropertyDocumentation {
             new Group("Queue", "a `jakarta.jms.Queue` object", DestinationProperties.QUEUE),
             new Group("Topic", "a `jakarta.jms.Topic` object, instead of a queue's two base names",
                     DestinationProperties.TOPIC.without(DestinationProperties.COMMON)),
+            new Group("Castable queue or topic", "a `BackstopMQQueue` or `BackstopMQTopic` object, beside its base "
+                    + "names", PropertyTable.of(OptionsProperty.OPTIONS)),
             new Group("[Wrapped adapter](other-providers.md)", "the resource adapter or the activation "
                     + "specification; `delegateActivationProperties` on the latter only",
                     AdapterProperties.DELEGATE.and(PropertyTable.of(AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES))),
