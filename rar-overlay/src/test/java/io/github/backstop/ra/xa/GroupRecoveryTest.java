@@ -16,6 +16,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,9 +93,9 @@ class GroupRecoveryTest {
     }
 
     private static void moveMarkers(Path from, Path to) throws IOException {
-        for (String name : List.of("QM1.active", "QM2.active")) {
-            if (Files.exists(from.resolve(name))) {
-                Files.move(from.resolve(name), to.resolve(name));
+        try (DirectoryStream<Path> markers = Files.newDirectoryStream(from, "*.active")) {
+            for (Path marker : markers) {
+                Files.move(marker, to.resolve(marker.getFileName()));
             }
         }
     }
@@ -229,6 +230,28 @@ class GroupRecoveryTest {
         group.up(2);
         assertThat(pool.get().recover(XAResource.TMSTARTRSCAN)).extracting(BranchId::of)
                 .containsExactly(BranchId.of(branch.xid()));
+    }
+
+    @Test
+    void aQueueManagerIsWaitedForWhateverTheFormOfItsQmid() throws Exception {
+        try (Wire other = new Wire(group.member(1).port())) {
+            other.replace("QM1_2", "QM1.D");
+            adapter.setCcdtURL(null);
+            adapter.setConnectionNameList("127.0.0.1(" + other.port() + ")");
+            adapter.setChannel("APP");
+            adapter.setQueueManager("QM1");
+            startServer(true);
+            prepare();
+            assertThat(MqConnections.queueManagerId(connections.get(0))).startsWith("QM1.D");
+            crashAndRestart(true);
+            group.down(1);
+
+            FutureTask<XAResource> pool = inBackground(this::poolResource);
+            awaitWarning(".active");
+            group.up(1);
+
+            assertThat(pool.get().recover(XAResource.TMSTARTRSCAN)).hasSize(1);
+        }
     }
 
     /** The stand-in for z/OS is one address that leads to either queue manager, and blanks the name asked for. */
