@@ -374,6 +374,7 @@
             <configuration>
               <excludes>
                 <exclude>**/*$*</exclude>
+                <exclude>**/*ArtemisIT.java</exclude>
                 <exclude>**/*FaultsIT.java</exclude>
               </excludes>
             </configuration>
@@ -437,7 +438,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <executions>
               <execution>
-                <!-- lost connections leave state in the embedded server that would fail other tests -->
+                <!-- lost connections and Artemis's client leave threads and state that would fail other tests -->
                 <id>own-jvm</id>
                 <goals>
                   <goal>integration-test</goal>
@@ -445,6 +446,7 @@
                 </goals>
                 <configuration>
                   <includes>
+                    <include>**/*ArtemisIT.java</include>
                     <include>**/*FaultsIT.java</include>
                   </includes>
                   <groups>own-jvm</groups>

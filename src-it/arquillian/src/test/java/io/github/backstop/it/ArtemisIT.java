@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Artemis by its own adapter, which is deployed beside Backstop and wrapped. */
 @Tag("slow")
+@Tag("own-jvm") // its client's threads outlive the archive, and die of the closed class loader
 class ArtemisIT extends WrappedContract {
 
     @Override
@@ -47,13 +48,6 @@ class ArtemisIT extends WrappedContract {
     @Override
     boolean transactsWithoutXa() {
         return true;
-    }
-
-    /** Network threads of its client end some seconds later, and die of the closed class loader: in no other test. */
-    @Override
-    void awaitEnd() {
-        await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(1)).until(() -> Thread.getAllStackTraces()
-                .keySet().stream().noneMatch(thread -> thread.getName().contains("(activemq-client-remoting)")));
     }
 
     /** The count is kept with the message. */

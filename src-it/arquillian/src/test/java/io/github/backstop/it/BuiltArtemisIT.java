@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** A RAR made of Artemis's adapter jar, which has none of its own, with listener ports built into it. */
 @Tag("slow")
+@Tag("own-jvm") // as ArtemisIT
 class BuiltArtemisIT extends ProviderContract {
 
     private Provider provider;
@@ -54,13 +55,6 @@ class BuiltArtemisIT extends ProviderContract {
     @Override
     String reason(int code) {
         return "backstop_reason=" + code;
-    }
-
-    /** As {@link ArtemisIT}. */
-    @Override
-    void awaitEnd() {
-        await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(1)).until(() -> Thread.getAllStackTraces()
-                .keySet().stream().noneMatch(thread -> thread.getName().contains("(activemq-client-remoting)")));
     }
 
     /** The count is kept with the message. */

@@ -66,11 +66,7 @@ abstract class ProviderContract {
     @AfterAll
     void remove() {
         site.close();
-        awaitEnd();
     }
-
-    /** Waits for what of the provider outlives its archive. */
-    void awaitEnd() { }
 
     private static ConditionFactory soon() {
         return await().atMost(Duration.ofSeconds(30));
