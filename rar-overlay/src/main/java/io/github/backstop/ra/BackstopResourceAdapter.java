@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.port.management.ExplanationRegistration;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.settings.InvalidPropertyException;
@@ -91,6 +92,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
 
     /** As much of a start as ports need. */
     void startPorts(BootstrapContext context) {
+        AdapterMessage.VERSION.log(BuildVersion.text());
         platform.adapterStarts(context);
         threads = new ServerThreads(context);
         adapters = new DelegateAdapters(context);

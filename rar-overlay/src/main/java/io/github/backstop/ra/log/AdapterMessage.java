@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
  */
 public enum AdapterMessage {
     REFUSED("BSTP0101E", "%s: the message-driven bean is not activated: %s; correct the value and deploy again"),
+    VERSION("BSTP2900I", "Backstop %s"),
     ADAPTER_STARTED("BSTP0102I", "resource adapter started; default %s"),
     ADAPTER_STOPPED("BSTP0103I", "resource adapter stopped; %s open ports were closed"),
     ADAPTER_DEFAULT_REFUSED("BSTP0104E", "resource adapter: %s; whoever inherits the value is refused until it is "
