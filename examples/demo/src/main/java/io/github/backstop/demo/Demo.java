@@ -91,6 +91,7 @@ public final class Demo {
                 Deliveries deliveries = Deliveries.listen(timeline);
                 PORTS.forEach(this::show);
                 int surprises = tell(queues, deliveries);
+                new ConsoleCheck(server.httpPort(), USER, password).run();
                 write(settings.verdict(), result(surprises));
                 end(server, surprises);
                 return surprises;

@@ -9,6 +9,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.glassfish.embeddable.CommandResult;
 import org.glassfish.embeddable.GlassFish;
 import org.glassfish.embeddable.GlassFishException;
@@ -24,6 +26,7 @@ public final class EmbeddedServer implements AutoCloseable {
     private final GlassFishRuntime runtime;
     private final GlassFish server;
     private final int httpPort;
+    private final List<String> applications = new ArrayList<>();
 
     private EmbeddedServer(GlassFishRuntime runtime, GlassFish server, int httpPort) {
         this.runtime = runtime;
@@ -61,6 +64,7 @@ public final class EmbeddedServer implements AutoCloseable {
         if (name == null) {
             throw new IllegalStateException(archive + " was not deployed; the server's log says why");
         }
+        applications.add(name);
     }
 
     /** A user of the server's file realm, in one group. */
@@ -84,6 +88,10 @@ public final class EmbeddedServer implements AutoCloseable {
 
     @Override
     public void close() throws GlassFishException {
+        // At a shutdown, GlassFish closes an EAR's class loader before it stops the adapter inside.
+        for (String application : applications) {
+            server.getDeployer().undeploy(application);
+        }
         server.dispose();
         runtime.shutdown();
     }
