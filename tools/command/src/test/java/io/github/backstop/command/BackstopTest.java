@@ -12,10 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackstopTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"ports", "put", "explain", "doctor", "dlq", "migrate", "overlay", "qmgr", "completion"})
+    @ValueSource(strings = {"ports", "put", "explain", "doctor", "dlq", "migrate", "overlay", "qmgr", "completion",
+        "install-client"})
     void allCommandsShareTheirConventions(String command) {
         assertThat(CommandRun.of(command, "--help").out()).contains("backstop " + command);
-        assertThat(CommandRun.of(command, "--version").out()).startsWith("Backstop ");
+        assertThat(CommandRun.of(command, "--version").out())
+                .matches("Backstop \\d\\S+ \\(commit ([0-9a-f]{12}(-dirty)?|unknown)\\)\\R");
         assertThat(CommandRun.of(command, "--no-such-option").exitCode()).isEqualTo(2);
     }
 
