@@ -11,9 +11,16 @@
   </parent>
 
   <artifactId>backstop-distribution</artifactId>
-  <packaging>pom</packaging>
   <name>Backstop :: Distribution</name>
-  <description>The download: the command, the archives to deploy, a sample and the manual.</description>
+  <description>The download: the command, the archives to deploy, a sample and the manual. This module's own
+    classes write it, and are not in it.</description>
+
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <zip>${project.build.directory}/backstop-${project.version}-dist.zip</zip>
+    <zip.no-client>${project.build.directory}/backstop-${project.version}-no-client.zip</zip.no-client>
+    <assembled>${project.build.directory}/assembled</assembled>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -59,11 +66,65 @@
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.cyclonedx</groupId>
+      <artifactId>cyclonedx-core-java</artifactId>
+      <version>12.2.0</version>
+      <scope>provided</scope>
+      <!-- so that the command keeps its own versions of these in lib -->
+      <exclusions>
+        <exclusion>
+          <groupId>commons-codec</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>commons-io</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-lang3</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
-    <finalName>backstop-${project.version}</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>assembled</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${assembled}</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <version>${maven-assembly-plugin.version}</version>
@@ -77,10 +138,58 @@
               <descriptors>
                 <descriptor>src/assembly/dist.xml</descriptor>
               </descriptors>
-              <recompressZippedFiles>false</recompressZippedFiles>
+              <outputDirectory>${assembled}</outputDirectory>
+              <finalName>backstop-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>zips</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java classname="io.github.backstop.distribution.internal.Packager"
+                      classpathref="maven.compile.classpath" fork="true" failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                  <arg file="${assembled}/backstop-${project.version}"/>
+                  <arg value="${project.version}"/>
+                  <arg value="${project.build.outputTimestamp}"/>
+                  <arg file="${zip}"/>
+                  <arg file="${zip.no-client}"/>
+                </java>
+                <attachartifact file="${zip}" classifier="dist" type="zip"/>
+                <attachartifact file="${zip.no-client}" classifier="no-client" type="zip"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <systemPropertyVariables>
+            <zip>${zip}</zip>
+            <zip.no-client>${zip.no-client}</zip.no-client>
+            <version>${project.version}</version>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -3,60 +3,50 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
   <id>dist</id>
   <formats>
-    <format>zip</format>
+    <format>dir</format>
   </formats>
-  <!-- Each needs a fileMode, or the builder's umask changes the checksum. -->
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <!-- Packager zips this directory, and sets the modes. -->
   <files>
     <file>
       <source>src/dist/bin/backstop</source>
       <outputDirectory>bin</outputDirectory>
-      <fileMode>0755</fileMode>
       <lineEnding>unix</lineEnding>
     </file>
     <file>
       <source>src/dist/bin/backstop.cmd</source>
       <outputDirectory>bin</outputDirectory>
-      <fileMode>0644</fileMode>
       <lineEnding>dos</lineEnding>
     </file>
     <file>
       <source>${project.basedir}/../../rar-overlay/target/backstop.rar</source>
       <outputDirectory>deploy</outputDirectory>
-      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../ear/target/backstop.ear</source>
       <outputDirectory>deploy</outputDirectory>
-      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../ear/target/backstop-no-rar.ear</source>
       <outputDirectory>deploy</outputDirectory>
-      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../console/target/backstop-console.war</source>
       <outputDirectory>deploy</outputDirectory>
-      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../examples/sample-bean/target/sample.jar</source>
       <outputDirectory>deploy</outputDirectory>
-      <fileMode>0644</fileMode>
     </file>
   </files>
   <fileSets>
     <fileSet>
       <directory>${project.basedir}/../javax-edition/target/edition/deploy</directory>
       <outputDirectory>deploy/javax</outputDirectory>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/../javax-edition/target/edition/lib</directory>
       <outputDirectory>lib/javax</outputDirectory>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>src/dist/setup</directory>

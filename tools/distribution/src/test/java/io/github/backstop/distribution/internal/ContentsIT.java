@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.distribution.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.cyclonedx.Version;
+import org.cyclonedx.exception.ParseException;
+import org.cyclonedx.model.Bom;
+import org.cyclonedx.model.component.evidence.Occurrence;
+import org.cyclonedx.parsers.JsonParser;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a company's review asks of the download. */
+class ContentsIT {
+    private static Unpacked full;
+    private static Unpacked bare;
+
+    @BeforeAll
+    static void unpack(@TempDir Path directory) throws IOException {
+        full = Unpacked.of("zip", directory.resolve("full"));
+        bare = Unpacked.of("zip.no-client", directory.resolve("bare"));
+    }
+
+    private static File sbom(Unpacked distribution) {
+        return distribution.home().resolve("sbom.cdx.json").toFile();
+    }
+
+    private static List<String> places(Bom bom, String name) {
+        return bom.getComponents().stream().filter(component -> component.getName().equals(name))
+                .flatMap(component -> component.getEvidence().getOccurrences().stream()).map(Occurrence::getLocation)
+                .toList();
+    }
+
+    @Test
+    void bothSbomsAreValidCycloneDx() throws IOException {
+        assertThat(new JsonParser().validate(sbom(full), Version.VERSION_16)).isEmpty();
+        assertThat(new JsonParser().validate(sbom(bare), Version.VERSION_16)).isEmpty();
+    }
+
+    @Test
+    void theSbomHasShadedAndEmbeddedPartsOfBothEditions() throws ParseException {
+        Bom bom = new JsonParser().parse(sbom(full));
+
+        for (String shaded : List.of("netty-handler", "artemis-journal", "johnzon-core")) {
+            assertThat(places(bom, shaded)).containsExactly("lib/backstop-queue-manager-" + Unpacked.VERSION + ".jar");
+        }
+        assertThat(places(bom, "h2")).contains("deploy/javax/backstop-javax.ear!/backstop-console.war"
+                + "!/WEB-INF/classes/io/github/backstop/console/journal/h2.bin");
+        assertThat(places(bom, "com.ibm.mq.jakarta.client")).hasSize(3);
+        assertThat(places(bom, "com.ibm.mq.allclient")).hasSize(2);
+        assertThat(bom.getComponents()).allMatch(component -> component.getVersion().matches("\\d[\\w.-]*"));
+    }
+
+    @Test
+    void eachJarInLibIsInTheSbomWithItsChecksum() throws IOException, ParseException {
+        List<String> listed = new JsonParser().parse(sbom(full)).getComponents().stream()
+                .filter(component -> component.getHashes() != null)
+                .map(component -> component.getHashes().get(0).getValue()).toList();
+
+        assertThat(full.checksums().entrySet()).filteredOn(file -> file.getKey().matches("lib/(?!backstop)[^/]*"))
+                .isNotEmpty().allMatch(file -> listed.contains(file.getValue()));
+    }
+
+    @Test
+    void theLicencesAndNoticesAreThere() throws IOException {
+        assertThat(full.home().resolve("THIRD-PARTY.md")).content().contains("io.netty:netty-handler",
+                "com.h2database:h2 ", "IBM International Program License Agreement");
+        assertThat(full.home().resolve("licenses/MPL-2.0.txt")).content().contains("Mozilla Public License");
+        assertThat(full.home().resolve("licenses/backstop-queue-manager-" + Unpacked.VERSION + "/NOTICE")).content()
+                .contains("The Netty Project");
+        assertThat(full.checksums().keySet()).anyMatch(name -> name.matches("licenses/slf4j-api-.*/LICENSE.txt"));
+    }
+
+    @Test
+    void theOtherZipLacksOnlyIbmsClient() throws IOException {
+        assertThat(bare.parts()).extracting(Part::purl).containsExactlyElementsOf(full.parts().stream().map(Part::purl)
+                .filter(purl -> !purl.contains("com.ibm")).toList());
+        assertThat(sbom(bare)).content().doesNotContain("ibm");
+        assertThat(bare.home().resolve("THIRD-PARTY.md")).content().doesNotContain("IBM");
+    }
+
+    @Test
+    void theCommandNamesVersionAndCommit() throws IOException, InterruptedException {
+        assertThat(full.backstop("--version").output())
+                .matches("Backstop " + Unpacked.VERSION + " \\(commit ([0-9a-f]{12}(-dirty)?|unknown)\\)\\R");
+    }
+
+    @Test
+    void theMavenBomHasEachShippedLibraryInThisVersion() throws IOException {
+        String bom = Files.readString(Path.of("../../libraries/bom/pom.xml"));
+
+        assertThat(bom).contains("<version>" + Unpacked.VERSION + "</version>");
+        assertThat(full.parts()).filteredOn(Part::isOwn).extracting(Part::artifact)
+                .filteredOn(name -> !name.matches("backstop-(sample-bean|javax-.*)")).isNotEmpty()
+                .allMatch(name -> bom.contains("<artifactId>" + name + "</artifactId>"));
+    }
+
+    @Test
+    void aLibraryWhoseLicenceNobodyHasReadFailsTheBuild() throws IOException {
+        List<Terms> others = Terms.read().stream().filter(terms -> !terms.artifact().equals("h2")).toList();
+
+        assertThatThrownBy(() -> Inventory.of(bare.home(), others, Unpacked.VERSION))
+                .hasMessageContainingAll("h2.bin", "third-party.txt");
+    }
+}
