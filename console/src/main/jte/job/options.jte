@@ -1,8 +1,11 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.JobPlan
 @import io.github.backstop.console.pages.html.Format
+@import java.time.Duration
+@import java.util.Optional
 @param String verb
 @param JobPlan plan
+@param Optional<Duration> undoPeriod
 @if(verb.equals("export"))
   <p>The file contains headers and bodies. The messages stay on their queues.</p>
   <label class="field">File format
@@ -13,13 +16,18 @@
   </label>
 @else
   @if(verb.equals("delete"))
-    <p class="notice bad"><b>Deleted messages cannot be restored.</b> The audit keeps each id, but no content.</p>
+    @if(undoPeriod.isPresent())
+      <p class="notice warn"><b>You can undo this on the job's page for
+        ${Format.count(undoPeriod.get().toHours(), "hour")}.</b> Behind a wrapped adapter, a delete is final at once.</p>
+    @else
+      <p class="notice bad"><b>Deleted messages cannot be restored.</b> The audit keeps each id, but no content.</p>
+    @endif
     <label><input type="checkbox" name="confirm" value="${plan.count()}" required>
-      Delete ${plan.count() == 1 ? "this message" : "these messages"} permanently</label>
+      Delete ${plan.count() == 1 ? "this message" : "these messages"}${undoPeriod.isPresent() ? "" : " permanently"}</label>
   @elseif(verb.equals("move"))
     <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>
   @else
-    <p>Fix the cause first. A resend of more than 10 messages to a queue stops if the first ones fail again.</p>
+    <p>Fix the cause first. A resend of more than 10 messages to a queue stops if they keep failing.</p>
     @if(plan.needsTarget() > 0)
       <p class="notice warn">The origin of ${Format.count(plan.needsTarget(), "message")} is unknown.
         @if(!plan.candidates().isEmpty())Possible origins: ${String.join(", ", plan.candidates())}.@endif</p>

@@ -1,4 +1,5 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.JobState
 @import io.github.backstop.console.failures.JobStatus
 @import io.github.backstop.console.pages.failure.JobPage
 @import io.github.backstop.console.pages.html.Format
@@ -12,10 +13,20 @@
       <div class="heading" data-status="${job.title()}: ${Format.label(status.state().name())}">
         <h1>${job.title()}</h1>
         <span class="badge ${job.tone()}">${job.state()}</span>
-        @if(job.isRunning() && job.visit().operator())
-          <p class="buttons"><button data-action="cancel-job" data-key="${status.id()}">Cancel job</button></p>
+        @if(job.visit().operator())
+          <p class="buttons">
+            @if(status.resumable())
+              <button class="primary" data-action="resume-job" data-key="${status.id()}">Resume</button>
+            @endif
+            @if(job.mayUndo())<button data-action="undo-job" data-key="${status.id()}">Undo delete</button>@endif
+            @if(job.mayCancel())<button data-action="cancel-job" data-key="${status.id()}">Cancel job</button>@endif
+          </p>
         @endif
       </div>
+      @if(status.state() == JobState.INTERRUPTED)
+        <p class="notice bad" data-key="interrupted">Server <bdi>${status.server()}</bdi> stopped while it ran this job.
+          No message is lost, and a resume handles none twice.</p>
+      @endif
       @if(job.newFailures() > 0)
         <p id="new-failures" class="notice warn" data-key="new-failures">
           <a href="${job.newFailuresHref()}">${Format.count(job.newFailures(), "message")} failed</a>
@@ -30,11 +41,20 @@
           <div><dt>Already gone</dt><dd>${Format.number(status.gone())}</dd></div>
           <div><dt>Remaining</dt><dd>${Format.number(status.total() - job.handled())}</dd></div>
         </dl>
+        @if(job.followsMessages())
+          <dl class="numbers">
+            <div><dt>Processed</dt><dd id="processed">${Format.number(status.processed())}</dd></div>
+            <div><dt>Failed again</dt><dd id="failed-again">${Format.number(status.failedAgain())}</dd></div>
+            <div><dt>Waiting at last check</dt><dd id="waiting">${Format.number(status.waiting())}</dd></div>
+          </dl>
+        @endif
         @if(!status.note().isEmpty())<p class="notice">${status.note()}</p>@endif
         <dl class="facts">
           @template.job.targets(status.targets())
           <dt>Started</dt><dd>@template.part.time(status.started()) by <bdi>${status.operator()}</bdi></dd>
           @if(status.ended().isPresent())<dt>Ended</dt><dd>@template.part.time(status.ended().get())</dd>@endif
+          <dt>Server</dt><dd id="server">${status.server()}</dd>
+          @if(job.mayUndo())<dt>Undo until</dt><dd>@template.part.time(status.undoUntil().get())</dd>@endif
         </dl>
       </div>
     </div>

@@ -2,7 +2,7 @@
 // Actions on failed messages. Each resolves to the answer to show, if there is one.
 
 import { fields, post, url } from "./api.js";
-import { answerIn } from "./dialogs.js";
+import { answerIn, confirmed } from "./dialogs.js";
 
 async function startJob(form, dryRun) {
   const needed = [...form.elements].filter((field) => !(dryRun && field.name === "confirm"));
@@ -43,10 +43,24 @@ async function cancel(kind, button) {
   return !answer.ok && answer;
 }
 
+// Shows the job that goes on: the same one after a resume, a new one after an undo.
+async function continueJob(verb, button) {
+  const job = await post(`jobs/${encodeURIComponent(button.key)}/${verb}`);
+  if (!job.ok) return job;
+  location.assign(url(`job?id=${encodeURIComponent(job.id)}`));
+}
+
 export const jobActions = {
   "start-job": ({ form }) => startJob(form, false),
   "dry-run": ({ form }) => startJob(form, true),
   "cancel-job": (button) => cancel("jobs", button),
+  "resume-job": async (button) => await confirmed({
+    title: "Resume this job?",
+    text: "It goes on with the messages that it has not reached.",
+    yes: "Resume",
+    danger: false,
+  }) && continueJob("resume", button),
+  "undo-job": (button) => continueJob("undo", button),
   "cancel-search": (button) => cancel("searches", button),
   "edit-and-resend": editAndResend,
 };

@@ -40,7 +40,7 @@ public class JobResource {
 
     @POST
     @Path("jobs/resend")
-    @Operation(summary = "Start resending messages to their origin. The job stops if its first messages fail again.")
+    @Operation(summary = "Start resending messages to their origin. The job stops if they keep failing.")
     public JobStatus startResend(@BeanParam JobParameters parameters, @QueryParam("target") String target) {
         return jobs.start(parameters.request(JobRequest.Action.RESEND, target), ConsoleApi.requester(request));
     }
@@ -56,7 +56,7 @@ public class JobResource {
 
     @POST
     @Path("jobs/delete")
-    @Operation(summary = "Start deleting messages permanently.")
+    @Operation(summary = "Start deleting messages: permanently, unless a trash queue is set.")
     public JobStatus startDelete(@BeanParam JobParameters parameters,
             @Parameter(description = "How many messages will be deleted. A dry run does not need it.")
             @QueryParam("confirm") @Accepts(ValueRule.COUNT) Integer confirm) {
@@ -75,7 +75,7 @@ public class JobResource {
 
     @GET
     @Path("jobs")
-    @Operation(summary = "List this server's running and recent jobs, newest first.")
+    @Operation(summary = "List the running and recent jobs of all servers, newest first.")
     public JobList listJobs() {
         return new JobList(jobs.list());
     }
@@ -92,5 +92,19 @@ public class JobResource {
     @Operation(summary = "End a job after its current message.")
     public JobStatus cancelJob(@PathParam("id") String id) {
         return jobs.cancel(id, ConsoleApi.requester(request));
+    }
+
+    @POST
+    @Path("jobs/{id}/resume")
+    @Operation(summary = "Go on with the messages that an interrupted, cancelled, stopped or failed job did not reach.")
+    public JobStatus resumeJob(@PathParam("id") String id) {
+        return jobs.resume(id, ConsoleApi.requester(request));
+    }
+
+    @POST
+    @Path("jobs/{id}/undo")
+    @Operation(summary = "Start a job that moves a delete's messages back from the trash queue.")
+    public JobStatus undoJob(@PathParam("id") String id) {
+        return jobs.undo(id, ConsoleApi.requester(request));
     }
 }

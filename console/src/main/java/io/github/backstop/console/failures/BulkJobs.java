@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Resends, moves and deletes failed messages, each in its own unit of work. Only operators may. Thread safe. */
 public interface BulkJobs {
@@ -13,11 +15,20 @@ public interface BulkJobs {
 
     JobStatus status(String jobId);
 
-    /** Returns this server's running and recent jobs, newest first. */
+    /** Returns the running and recent jobs of all servers, newest first. */
     List<JobStatus> list();
 
     /** Ends a job after its current message. */
     JobStatus cancel(String jobId, Requester requester);
+
+    /** Goes on, on this server, with the messages that a job has not reached. */
+    JobStatus resume(String jobId, Requester requester);
+
+    /** Starts a job that moves a delete's messages from the trash queue back to where they were. */
+    JobStatus undo(String jobId, Requester requester);
+
+    /** Returns for how long a delete can be undone; empty without a trash queue. */
+    Optional<Duration> undoPeriod();
 
     /** Returns whether the system property {@code backstop.messages.edit} is true. */
     boolean isEditEnabled();

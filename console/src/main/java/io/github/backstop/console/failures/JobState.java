@@ -7,5 +7,7 @@ public enum JobState {
     /** The job stopped itself, because resent messages failed again. */
     STOPPED,
     /** A queue or the connection failed. No message is lost or duplicated. */
-    FAILED
+    FAILED,
+    /** The job's server has stopped, and no other one has taken over. */
+    INTERRUPTED
 }

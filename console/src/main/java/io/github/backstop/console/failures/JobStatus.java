@@ -2,6 +2,7 @@
 package io.github.backstop.console.failures;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,8 +14,15 @@ import java.util.Optional;
  * @param refused messages that stay where they were
  * @param targets planned message count by target queue
  * @param note    why the job waits, stopped or failed, or the last refusal
+ * @param processed   resent messages that a consumer took without a failure
+ * @param failedAgain resent messages with another failed delivery
+ * @param waiting     the other resent messages, when the job last looked
+ * @param server      that runs the job, or last ran it
+ * @param ports       where its messages failed; an empty name stands for messages of no known port
+ * @param undoUntil   present while a delete's messages are kept
  */
 public record JobStatus(String id, JobRequest.Action action, boolean dryRun, String operator, JobState state,
         int total, int done, int gone, int refused, Map<String, Integer> targets, String note, Instant started,
-        Optional<Instant> ended) {
+        Optional<Instant> ended, int processed, int failedAgain, int waiting, String server, List<String> ports,
+        boolean resumable, Optional<Instant> undoUntil) {
 }

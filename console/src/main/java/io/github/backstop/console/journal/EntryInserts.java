@@ -59,6 +59,12 @@ final class EntryInserts {
         return rows.size();
     }
 
+    /** Writes entries that never wait in the backlog, because they belong to the caller's transaction. */
+    void insert(Connection connection, List<PendingEntry> entries) throws SQLException {
+        Sql.batch(connection, INSERT, entries.stream().flatMap(entry -> entry.messageIds().stream()
+                .map(id -> row(entry, new MessageKey(cut(id, MAX_KEY_LENGTH), "")))).toList());
+    }
+
     private Object[] row(PendingEntry entry, MessageKey message) {
         return new Object[] {entry.get("kind"), entry.at(), server, key(entry, "port"), key(entry, "code"),
             text(entry, "text"), key(entry, "operator"), key(entry, "job"), message.messageId(), message.fingerprint(),

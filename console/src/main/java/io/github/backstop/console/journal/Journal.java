@@ -26,6 +26,7 @@ public final class Journal implements AutoCloseable {
 
     private final JournalSettings settings;
     private final JournalDatabase database;
+    private final SharedDatabase shared;
     private final JournalQueue queue;
     private final Backlog backlog;
     private final JournalWriter writer;
@@ -35,6 +36,7 @@ public final class Journal implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         database = new JournalDatabase(store, Migrations.CURRENT);
+        shared = new SharedDatabase(database, settings, clock);
         queue = new JournalQueue(server);
         backlog = new Backlog(queue, new JournalSpool(settings.directory()), clock);
         writer = new JournalWriter(database, backlog, settings, clock);
@@ -68,6 +70,11 @@ public final class Journal implements AutoCloseable {
         return new LoginTable(database);
     }
 
+    /** Returns the way to the other tables that servers share. */
+    public SharedDatabase database() {
+        return shared;
+    }
+
     /** Never waits for the database. */
     public JournalStatus status() {
         String problem = writer.problem();
@@ -94,8 +101,7 @@ public final class Journal implements AutoCloseable {
     public void audit(OperatorAction action) {
         List<String> ids = action.messageIds();
         for (List<String> part : ids.isEmpty() ? List.of(ids) : Sql.partition(ids, IDS_PER_ENTRY)) {
-            JournalMessage.AUDIT.log(action.operator(), action.port(),
-                    action.text() + (part.isEmpty() ? "" : ": " + String.join(" ", part)));
+            shared.log(new OperatorAction(action.operator(), action.port(), action.job(), action.text(), part));
             if (settings.enabled()) {
                 queue.offer(PendingEntry.action(clock.instant(), action, part).fields(), Math.max(1, part.size()));
             }

@@ -48,6 +48,22 @@ final class JournalDatabase {
         }
     }
 
+    /** As {@link #transaction}, and the result survives a crash of this process. */
+    <T> T durableTransaction(Work<T> work) {
+        T result = transaction(work);
+        try {
+            store.checkpoint();
+        } catch (SQLException e) {
+            throw new JournalUnavailableException(e);
+        }
+        return result;
+    }
+
+    /** Makes other servers wait at this call until the transaction ends. */
+    void lock(Connection connection) throws SQLException {
+        store.lock(connection);
+    }
+
     private void awaitFirstOpen() {
         try {
             if (!tried.await(FIRST_OPEN.toNanos() - (System.nanoTime() - created), TimeUnit.NANOSECONDS)) {

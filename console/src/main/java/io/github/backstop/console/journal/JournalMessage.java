@@ -11,6 +11,7 @@ enum JournalMessage {
     UNAVAILABLE("BSTP0751W", "%s; deliveries go on, and entries wait in memory until the buffer is full"),
     DROPPED("BSTP0752W", "journal: %s entries were dropped; the causes of some failed messages may be missing"),
     AUDIT("BSTP0753I", "audit: %s: port %s: %s"),
+    ANNOUNCED("BSTP2600I", "audit: %s: port %s: %s"),
     SPOOL_FAILED("BSTP0754W", "journal: unwritten entries could not be kept across the restart in %s: %s"),
     NOT_PRUNED("BSTP0755W", "journal: old entries could not be removed: %s");
 

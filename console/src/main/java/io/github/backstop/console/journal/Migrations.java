@@ -19,6 +19,11 @@ import java.util.Objects;
 record Migrations(List<String> versions) {
 
     static final Migrations CURRENT = new Migrations(List.of("V1.sql"));
+    /**
+     * Tables that an earlier release can ignore. They leave the version alone, because that release would refuse a
+     * higher one, and servers that share a database are upgraded one at a time. They run at every start.
+     */
+    private static final List<String> ADDITIONS = List.of("jobs.sql");
 
     /** Call it under {@link Store#lock}. */
     void apply(Connection connection) throws SQLException {
@@ -27,6 +32,9 @@ record Migrations(List<String> versions) {
         for (int version = supportedVersion(connection) + 1; version <= versions.size(); version++) {
             Sql.execute(connection, read(versions.get(version - 1)));
             Sql.update(connection, "insert into backstop_schema values (?, current_timestamp)", version);
+        }
+        for (String script : ADDITIONS) {
+            Sql.execute(connection, read(script));
         }
     }
 

@@ -25,8 +25,12 @@ record PendingEntry(List<String> fields) {
     }
 
     static PendingEntry action(Instant at, OperatorAction action, List<String> messageIds) {
+        return action(at, JournalMessage.AUDIT, action, messageIds);
+    }
+
+    static PendingEntry action(Instant at, JournalMessage code, OperatorAction action, List<String> messageIds) {
         List<String> fields = new ArrayList<>(List.of("kind", "ACTION", "at", at.toString(), "port", action.port(),
-                "code", JournalMessage.AUDIT.id(), "text", action.text(), "operator", action.operator(),
+                "code", code.id(), "text", action.text(), "operator", action.operator(),
                 "job", action.job()));
         messageIds.forEach(id -> Collections.addAll(fields, MESSAGE_ID, id));
         return new PendingEntry(fields);

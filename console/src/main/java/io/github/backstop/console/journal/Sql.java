@@ -6,26 +6,29 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Runs statements with parameters that mean the same on H2 and PostgreSQL. */
-final class Sql {
+public final class Sql {
 
     /** Reads the current row. */
-    interface RowMapper<T> {
+    public interface RowMapper<T> {
         T map(ResultSet row) throws SQLException;
     }
 
     private Sql() { }
 
-    static <T> List<T> query(Connection connection, String sql, RowMapper<T> mapper, Object... parameters)
+    public static <T> List<T> query(Connection connection, String sql, RowMapper<T> mapper, Object... parameters)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
@@ -40,7 +43,7 @@ final class Sql {
     }
 
     /** Returns the number of rows changed. */
-    static int update(Connection connection, String sql, Object... parameters) throws SQLException {
+    public static int update(Connection connection, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
             return statement.executeUpdate();
@@ -48,7 +51,7 @@ final class Sql {
     }
 
     /** Runs the statement once for each array of parameters. */
-    static void batch(Connection connection, String sql, List<Object[]> rows) throws SQLException {
+    public static void batch(Connection connection, String sql, List<Object[]> rows) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (Object[] row : rows) {
                 bind(statement, row);
@@ -61,8 +64,18 @@ final class Sql {
         }
     }
 
+    /** Returns empty for SQL's null. */
+    public static Optional<Instant> instant(ResultSet row, String column) throws SQLException {
+        return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);
+    }
+
+    /** Returns an expression for a past time by the database's clock, which is the only one that servers share. */
+    public static String ago(Duration time) {
+        return "(current_timestamp - interval '" + time.toSeconds() + "' second)";
+    }
+
     /** Returns {@code ?, ?, ?} for a count of three. */
-    static String placeholders(int count) {
+    public static String placeholders(int count) {
         return String.join(", ", Collections.nCopies(count, "?"));
     }
 

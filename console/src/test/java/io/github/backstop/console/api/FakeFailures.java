@@ -57,7 +57,8 @@ final class FakeFailures {
         asked.add(method + Arrays.deepToString(Stream.of(arguments)
                 .filter(argument -> !(argument instanceof OutputStream || argument instanceof Consumer)).toArray()));
         JobStatus job = new JobStatus("j1", JobRequest.Action.RESEND, false, "alice", state, 3, 3 - refused, 0, refused,
-                Map.of("ORDERS", 3), "", TIME, Optional.of(TIME));
+                Map.of("ORDERS", 3), "", TIME, Optional.of(TIME), 2, 0, 1, "one", List.of("orders"), false,
+                Optional.of(TIME));
         return switch (method) {
             case "groups", "variants" -> new FailureGroups(List.of(new FailureGroup("g1", CAUSE, 3000, TIME,
                     TIME, "sold out", List.of("orders"), List.of("BOQ"), 1)), FRESH);
@@ -67,7 +68,7 @@ final class FakeFailures {
             case "download", "export", "exportQueue" -> stream((OutputStream) arguments[arguments.length - 2]);
             case "browseQueue" -> browse(arguments[2]);
             case "plan" -> new JobPlan(3, Map.of(), 0, List.of(), TIME);
-            case "start", "status", "cancel" -> job;
+            case "start", "status", "cancel", "resume", "undo" -> job;
             case "list" -> List.of(job);
             case "editAndResend" -> "ORDERS";
             default -> null;

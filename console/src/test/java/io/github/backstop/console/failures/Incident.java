@@ -92,12 +92,16 @@ abstract class Incident {
     }
 
     private void startConsole(Path journalDirectory, Path indexDirectory) {
-        journal = Journal.inDirectory(journalDirectory, MBEANS);
+        journal = openJournal(journalDirectory);
         services = new FailureServices(MBEANS, journal, indexDirectory,
                 () -> Instant.now().plusSeconds(secondsAhead.get()));
         messages = services.messages();
         contents = services.contents();
         jobs = services.jobs();
+    }
+
+    Journal openJournal(Path journalDirectory) {
+        return Journal.inDirectory(journalDirectory, MBEANS);
     }
 
     @AfterEach
@@ -133,7 +137,7 @@ abstract class Incident {
     }
 
     private void process(String body) {
-        if (!fixed) {
+        if (!fixed || body.startsWith("hopeless")) {
             throw failure.apply(body);
         }
         processed.add(body);

@@ -46,6 +46,38 @@ class ResendTest extends Incident {
     }
 
     @Test
+    void itReportsWhatBecameOfEachMessageAndGoesOnPastScatteredFailures() throws Exception {
+        fixed = true;
+        startedPort("ORDERS", 5);
+        sender.put("BOQ", 40, i -> Sender.text((i % 8 == 7 ? "hopeless " : "stock ") + i));
+
+        JobStatus job = run(request(RESEND, EVERYTHING, ""));
+
+        assertThat(job.state()).isEqualTo(JobState.DONE);
+        eventually().untilAsserted(() -> assertThat(jobs.status(job.id()))
+                .extracting(JobStatus::processed, JobStatus::failedAgain, JobStatus::waiting)
+                .containsExactly(35, 5, 0));
+    }
+
+    @Test
+    void itStopsOnALaterRunOfFailuresAndCanBeResumed() throws Exception {
+        fixed = true;
+        startedPort("ORDERS", 5);
+        sender.put("BOQ", 112, i -> Sender.text((i < 12 ? "stock " : "hopeless ") + i));
+
+        JobStatus job = run(new JobRequest(RESEND, EVERYTHING, "", 0, 5, false, false));
+
+        assertThat(job.state()).isEqualTo(JobState.STOPPED);
+        assertThat(job.note()).contains("consecutive messages resent to ORDERS failed again");
+        assertThat(job.done()).isBetween(22, 111);
+        eventually().untilAsserted(() -> assertThat(jobs.status(job.id()))
+                .extracting(JobStatus::processed, JobStatus::failedAgain, JobStatus::waiting)
+                .containsExactly(12, job.done() - 12, 0));
+        assertThat(end(jobs.resume(job.id(), OPERATOR)).done()).isGreaterThan(job.done());
+        assertThat(processed).hasSize(12);
+    }
+
+    @Test
     void itStopsWhenOneMessageStopsThePort() throws Exception {
         startedPort("ORDERS", 1);
         sender.put("BOQ", 40, i -> Sender.text("stock " + i));
@@ -79,6 +111,7 @@ class ResendTest extends Incident {
         });
 
         assertThat(end(job).note()).contains("without that check");
+        assertThat(jobs.status(job.id()).waiting()).isEqualTo(25);
         assertThat(bodies("ORDERS")).isEqualTo(before);
     }
 

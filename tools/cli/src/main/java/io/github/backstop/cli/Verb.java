@@ -43,6 +43,8 @@ enum Verb {
     JOBS("", "api/jobs", false, "List running and recent jobs."),
     JOB("JOB", "api/jobs/{id}", false, "Show a job's progress."),
     JOB_CANCEL("JOB", "api/jobs/{id}/cancel", true, "Cancel a job."),
+    JOB_RESUME("JOB", "api/jobs/{id}/resume", true, "Go on with a job that ended early."),
+    JOB_UNDO("JOB", "api/jobs/{id}/undo", true, "Start moving a delete's messages back from the trash queue."),
     HISTORY("", "api/history", false, "List failures, events and operator actions from the journal."),
     ERASE_HISTORY("ID", "api/erase-history", true, "Erase one message's failures and events from the journal."),
     JOURNAL("", "api/journal", false, "Show the journal's state.");

@@ -19,19 +19,12 @@ final class AuditTrail implements AutoCloseable {
 
     private final Journal journal;
     private final Requester requester;
-    private final String job;
     private final Map<Heading, List<String>> pending = new LinkedHashMap<>();
     private int count;
 
-    AuditTrail(Journal journal, Requester requester, String job) {
+    AuditTrail(Journal journal, Requester requester) {
         this.journal = journal;
         this.requester = requester;
-        this.job = job;
-    }
-
-    void note(String text) {
-        flush();
-        journal.audit(new OperatorAction(requester.name(), "", job, text, List.of()));
     }
 
     void add(String port, String text, String messageId) {
@@ -47,7 +40,7 @@ final class AuditTrail implements AutoCloseable {
 
     void flush() {
         pending.forEach((heading, ids) ->
-                journal.audit(new OperatorAction(requester.name(), heading.port(), job, heading.text(), ids)));
+                journal.audit(new OperatorAction(requester.name(), heading.port(), "", heading.text(), ids)));
         pending.clear();
         count = 0;
     }

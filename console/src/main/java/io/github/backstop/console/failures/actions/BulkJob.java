@@ -1,159 +1,281 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.index.FailuresMessage;
 import io.github.backstop.console.failures.index.Indexer;
-import io.github.backstop.console.failures.query.SelectedMessages;
-import io.github.backstop.console.failures.queues.PortDirectory;
+import io.github.backstop.console.failures.index.MessageIndex;
+import io.github.backstop.console.failures.queues.PortRoute;
 import io.github.backstop.console.failures.queues.QueueSession;
 import io.github.backstop.console.failures.queues.SessionGroup;
-import io.github.backstop.console.failures.queues.Transfer;
 import io.github.backstop.console.failures.queues.TransferResult;
 import io.github.backstop.console.jmx.PortRefusedException;
-import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** Works through a fixed set of messages, each once. One thread runs it; any may cancel it. */
+/**
+ * One run of a job. It announces a batch of messages in the audit, acts on each once, and records the outcomes with the
+ * next announcement. One thread runs it; any may cancel or suspend it.
+ */
 final class BulkJob implements Runnable {
-    private final JobProgress progress;
-    private final JobRequest request;
-    private final SelectedMessages selected;
-    private final Indexer indexer;
-    private final PortDirectory ports;
-    private final SessionGroup sessions;
-    private final AuditTrail audit;
-    private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
-    private final Map<String, ResendTrial> trials = new HashMap<>();
+    private static final int BATCH = 50;
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration INDEX_PATIENCE = Duration.ofSeconds(20);
 
-    BulkJob(JobProgress progress, SelectedMessages selected, Indexer indexer, PortDirectory ports, Journal journal) {
-        this.progress = progress;
-        this.selected = selected;
-        this.indexer = indexer;
-        this.ports = ports;
-        request = progress.request();
-        sessions = new SessionGroup(ports, request.perSecond());
-        audit = new AuditTrail(journal, progress.requester(), progress.status().id());
+    /** The run can record nothing more, so it must touch nothing more. */
+    private static final class LeaseLostException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private final JobDefinition job;
+    private final JobProgress progress;
+    private final JobLog log;
+    private final JobContext context;
+    private final Indexer indexer;
+    private final SessionGroup sessions;
+    private final CompletableFuture<Void> halted = new CompletableFuture<>();
+    private final CompletableFuture<Void> suspended = new CompletableFuture<>();
+    private final Map<String, PortRoute> routes = new HashMap<>();
+    private final Map<List<String>, ResendFollower> followers = new HashMap<>();
+    private final boolean continued;
+    private volatile boolean cancelled;
+    private volatile JobPosition saved;
+
+    BulkJob(JobDefinition job, JobPosition from, String operator, String opening, JobLog log, JobContext context) {
+        this.job = job;
+        this.log = log;
+        this.context = context;
+        indexer = context.indexer();
+        saved = from;
+        continued = from.announcedUntil() > 0;
+        progress = new JobProgress(job, from, operator);
+        progress.audit(opening);
+        sessions = new SessionGroup(context.ports(), job.perSecond());
     }
 
     JobStatus status() {
-        return progress.status();
+        return job.status(saved, context.journal().database().serverName(), log.isStored());
+    }
+
+    boolean isRunning() {
+        return saved.state() == JobState.RUNNING;
+    }
+
+    JobLog log() {
+        return log;
     }
 
     void cancel() {
-        cancelled.complete(null);
+        cancelled = true;
+        halt();
+    }
+
+    /** Ends this run after its current message, and leaves a stored job to another server or a later start. */
+    void suspend() {
+        suspended.complete(null);
+        halt();
+    }
+
+    private void halt() {
+        halted.complete(null);
         sessions.close();
     }
 
     @Override
     public void run() {
-        String name = request.action().name().toLowerCase(Locale.ROOT) + (request.dryRun() ? " (dry run)" : "");
-        JobState state = JobState.FAILED;
         try (sessions) {
-            audit.note("started a " + name + " of " + selected.count() + " messages");
-            state = work();
-        } catch (RuntimeException e) {
-            state = cancelled.isDone() ? JobState.CANCELLED : JobState.FAILED;
-            progress.note(cancelled.isDone() ? "" : FailuresMessage.report("a bulk job", e));
-        } finally {
-            trials.clear();
-            audit.note(name + " ended as " + state + ": " + progress.summary());
+            JobState state = attempt();
             indexer.expire();
+            if (state == JobState.CANCELLED && !cancelled && log instanceof StoredJobLog stored) {
+                progress.note("");
+                progress.audit(job.name() + " was interrupted, because its console stopped");
+                save(List.of());
+                stored.release();
+                return;
+            }
             progress.end(state, indexer.now());
+            save(List.of());
+            if (state == JobState.DONE || state == JobState.STOPPED) {
+                followToTheEnd();
+            }
+        } catch (LeaseLostException | JournalUnavailableException e) {
+            // Whoever has the job next goes on from the last checkpoint.
+        } finally {
+            followers.clear();
+        }
+    }
+
+    private JobState attempt() {
+        try {
+            return work();
+        } catch (LeaseLostException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            progress.note(halted.isDone() ? "" : FailuresMessage.report("a bulk job", e));
+            return halted.isDone() ? JobState.CANCELLED : JobState.FAILED;
         }
     }
 
     private JobState work() {
+        if (continued && job.isResend()) {
+            indexer.refresh(INDEX_PATIENCE); // tells the messages that come back from those that were there
+            patiently(() -> log.unsettled(ResendFollower.MOST_FOLLOWED)).forEach(item -> follower(item).adopt(item));
+        }
+        // With a rate limit, a batch takes about a second, so that every server sees the progress.
+        int size = job.perSecond() == 0 ? BATCH : (int) Math.max(1, Math.min(BATCH, job.perSecond()));
         JobState state = JobState.RUNNING;
-        Iterator<Integer> numbers = selected.numbers().stream().iterator();
-        while (state == JobState.RUNNING && numbers.hasNext()) {
-            state = cancelled.isDone() ? JobState.CANCELLED : process(numbers.next());
-        }
-        return state == JobState.RUNNING ? JobState.DONE : state;
-    }
-
-    private JobState process(int number) {
-        Optional<JobStep> found = selected.index().get(number)
-                .map(row -> JobStep.of(request, row.message(), indexer.queueOf(row)));
-        if (found.isEmpty()) {
-            progress.gone();
-            return JobState.RUNNING;
-        }
-        JobStep step = found.get();
-        if (step.refusal().isPresent()) {
-            progress.refused(step.message().id(), step.refusal().get());
-            return JobState.RUNNING;
-        }
-        Optional<ResendTrial> trial = trialFor(step);
-        Optional<String> stop = trial.flatMap(one -> one.mustWait() ? await(one, step) : one.recheck());
-        if (stop.isPresent()) {
-            progress.note(stop.get());
-            return JobState.STOPPED;
-        }
-        QueueSession session = sessions.of(step.actor().route());
-        return cancelled.isDone() ? JobState.CANCELLED : count(number, step, transfer(step, session, trial));
-    }
-
-    private Optional<ResendTrial> trialFor(JobStep step) {
-        if (request.action() != JobRequest.Action.RESEND || request.dryRun()
-                || status().targets().getOrDefault(step.target(), 0) <= ResendTrial.SIZE) {
-            return Optional.empty();
-        }
-        return Optional.of(trials.computeIfAbsent(step.target() + ' ' + step.actor().queueManagerId(),
-                any -> new ResendTrial(step, ports, indexer::now)));
-    }
-
-    private Optional<String> await(ResendTrial trial, JobStep step) {
-        audit.flush();
-        progress.note("Waiting for the first " + ResendTrial.SIZE + " messages to be processed.");
-        Optional<String> stop = trial.awaitOutcome(cancelled);
-        progress.note(trial.isConfirmed() || cancelled.isDone() ? "" : "No port of this server processed the first "
-                + "messages on " + step.target() + " in time, so the job went on without that check.");
-        return stop;
-    }
-
-    private TransferResult transfer(JobStep step, QueueSession session, Optional<ResendTrial> trial) {
-        Transfer transfer = step.transfer(progress.requester());
-        try {
-            return trial.isPresent() ? trial.get().send(step, session, transfer) : session.transfer(transfer);
-        } catch (PortRefusedException e) {
-            if (!request.dryRun() && !cancelled.isDone()) {
-                // If only the reply to the commit was lost, the message has moved.
-                audit.add(step.message(), "interrupted; may or may not have been " + step.auditText());
+        while (state == JobState.RUNNING) {
+            List<JobItem> batch = patiently(() -> log.items(progress.next(), size));
+            if (batch.isEmpty()) {
+                return JobState.DONE;
             }
-            throw new PortRefusedException("Queue " + step.source() + ", message " + step.message().id() + ": "
-                    + e.getMessage());
+            if (halted.isDone()) {
+                return JobState.CANCELLED;
+            }
+            save(batch);
+            state = process(batch);
         }
+        return state;
     }
 
-    private JobState count(int number, JobStep step, TransferResult result) {
-        switch (result.status()) {
-            case DONE -> {
-                if (!request.dryRun()) {
-                    audit.add(step.message(), step.auditText());
-                    selected.index().remove(number);
+    private JobState process(List<JobItem> batch) {
+        for (JobItem item : batch) {
+            if (item.isMissing()) {
+                progress.gone(item);
+                continue;
+            } else if (!item.refusal().isEmpty()) {
+                progress.refused(item, item.refusal());
+                continue;
+            }
+            if (job.isResend() && !halted.isDone()) {
+                ResendFollower follower = follower(item);
+                follower.lookIfDue();
+                if (follower.verdict().isPresent() || follower.mustWait()) {
+                    return await(follower); // the rest of the batch is announced again afterwards
                 }
-                progress.done();
             }
-            case GONE -> {
-                selected.index().remove(number);
-                progress.gone();
-            }
-            case REFUSED -> progress.refused(step.message().id(), result.reason());
-            case CANCELLED -> {
+            QueueSession session = session(item);
+            if (halted.isDone() || !transfer(item, session)) {
                 return JobState.CANCELLED;
             }
         }
-        if (request.perSecond() > 0) {
-            audit.flush(); // the next message may be a long way off
-        }
         return JobState.RUNNING;
+    }
+
+    private JobState await(ResendFollower follower) {
+        follower.beginWait();
+        progress.note(follower.note());
+        save(List.of());
+        while (follower.verdict().isEmpty() && follower.mustWait()) {
+            if (Indexer.await(halted, ResendFollower.POLL)) {
+                return JobState.CANCELLED;
+            }
+            follower.lookWhileWaiting();
+            saveNews();
+        }
+        progress.note(follower.verdict().orElseGet(follower::note));
+        return follower.verdict().isPresent() ? JobState.STOPPED : JobState.RUNNING;
+    }
+
+    private void followToTheEnd() {
+        followers.values().forEach(ResendFollower::beginWait);
+        try {
+            while (followers.values().stream().anyMatch(ResendFollower::expectsNews)
+                    && !Indexer.await(halted, ResendFollower.POLL)) {
+                followers.values().forEach(ResendFollower::lookIfDue);
+                saveNews();
+            }
+        } catch (PortRefusedException queueUnreachable) {
+            saveNews(); // the rest stay counted as waiting
+        }
+    }
+
+    /** Returns false if the job was halted first. */
+    private boolean transfer(JobItem item, QueueSession session) {
+        TransferResult result;
+        try {
+            result = session.transfer(item.transfer(job.action(), job.dryRun(), progress.operator()));
+        } catch (PortRefusedException e) {
+            progress.inDoubt(item);
+            throw new PortRefusedException("Queue " + item.source() + ", message " + item.name() + ": "
+                    + e.getMessage());
+        }
+        switch (result.status()) {
+            case DONE -> {
+                progress.done(item);
+                if (job.isResend()) {
+                    follower(item).sent(item);
+                }
+                if (!job.dryRun()) {
+                    removeFromIndex(item);
+                }
+            }
+            case GONE -> {
+                if (progress.gone(item) && job.isResend()) {
+                    follower(item).adopt(item);
+                }
+                removeFromIndex(item);
+            }
+            case REFUSED -> progress.refused(item, result.reason());
+            case CANCELLED -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void removeFromIndex(JobItem item) {
+        MessageIndex index = indexer.index();
+        index.numberOf(item.queueKey(), item.name()).ifPresent(index::remove);
+    }
+
+    private QueueSession session(JobItem item) {
+        return sessions.of(route(item));
+    }
+
+    private PortRoute route(JobItem item) {
+        return routes.computeIfAbsent(item.actor(), context.ports()::route);
+    }
+
+    private ResendFollower follower(JobItem item) {
+        return followers.computeIfAbsent(List.of(item.target(), route(item).sessionKey()), any ->
+                new ResendFollower(item.target(), progress, new ResendEvidence(item, route(item).wrapped(),
+                        session(item), job.started(), context), indexer::now));
+    }
+
+    private void saveNews() {
+        if (progress.hasNews()) {
+            save(List.of());
+        }
+    }
+
+    private void save(List<JobItem> coming) {
+        Checkpoint checkpoint = progress.checkpoint(coming, indexer.now());
+        if (!patiently(() -> log.save(checkpoint))) {
+            throw new LeaseLostException();
+        }
+        saved = checkpoint.position();
+    }
+
+    /** Waits out an outage of the database, also after a cancel: else another server would go on with the job. */
+    private <T> T patiently(Supplier<T> call) {
+        for (boolean first = true;; first = false) {
+            try {
+                return call.get();
+            } catch (JournalUnavailableException down) {
+                if (first) {
+                    JobMessage.WAITING.log(job.id(), down.getMessage());
+                }
+                if (Indexer.await(suspended, RETRY) || Thread.currentThread().isInterrupted()) {
+                    throw new LeaseLostException();
+                }
+            }
+        }
     }
 }

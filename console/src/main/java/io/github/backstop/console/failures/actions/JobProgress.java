@@ -1,74 +1,159 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.console.failures.JobPlan;
-import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
-import io.github.backstop.console.failures.JobStatus;
-import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.journal.OperatorAction;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
-/** A job's counters. Guarded by this. */
+/** The counters and the audit of one run of a job, between its checkpoints. Only the job's thread uses it. */
 final class JobProgress {
-    private final String id = UUID.randomUUID().toString();
-    private final JobRequest request;
-    private final Requester requester;
-    private final JobPlan plan;
-    private final Instant started;
+    private record Heading(String port, String text) {
+    }
+
+    private final JobDefinition job;
+    private final String operator;
+    private final Map<Integer, JobItem.Outcome> outcomes = new HashMap<>();
+    private final Map<Heading, List<String>> audit = new LinkedHashMap<>();
     private JobState state = JobState.RUNNING;
+    private Optional<Instant> ended = Optional.empty();
     private int done;
     private int gone;
     private int refused;
+    private int processed;
+    private int failedAgain;
+    private int next;
+    /** The items from {@code next} up to this one may have been touched already. */
+    private int doubtUntil;
+    private long revision;
     private String refusal = "";
     private String note = "";
-    private Optional<Instant> ended = Optional.empty();
 
-    JobProgress(JobRequest request, Requester requester, JobPlan plan, int missing, Instant started) {
-        this.request = request;
-        this.requester = requester;
-        this.plan = plan;
-        this.started = started;
-        gone = missing;
+    /** @param operator in whose name this run acts */
+    JobProgress(JobDefinition job, JobPosition from, String operator) {
+        this.job = job;
+        this.operator = operator;
+        done = from.done();
+        gone = from.gone();
+        refused = from.refused();
+        processed = from.processed();
+        failedAgain = from.failedAgain();
+        next = from.next();
+        doubtUntil = job.dryRun() ? 0 : from.announcedUntil();
     }
 
-    JobRequest request() {
-        return request;
+    JobDefinition job() {
+        return job;
     }
 
-    Requester requester() {
-        return requester;
+    String operator() {
+        return operator;
     }
 
-    synchronized void done() {
+    int next() {
+        return next;
+    }
+
+    void done(JobItem item) {
         done++;
+        audit(item, "");
+        finish(item, JobItem.Outcome.DONE);
     }
 
-    synchronized void gone() {
-        gone++;
+    /** Returns true if it counts as done: it left its queue after an earlier run had announced it. */
+    boolean gone(JobItem item) {
+        boolean ours = item.number() < doubtUntil && !item.isMissing();
+        if (ours) {
+            done++;
+            audit(item, "gone after an interruption; presumably ");
+        } else {
+            gone++;
+        }
+        finish(item, ours ? JobItem.Outcome.DONE : JobItem.Outcome.GONE);
+        return ours;
     }
 
-    synchronized void refused(String messageId, String why) {
+    void refused(JobItem item, String why) {
         refused++;
-        refusal = "Message " + messageId + " was refused: " + why;
+        refusal = "Message " + item.name() + " was refused: " + why;
+        finish(item, JobItem.Outcome.REFUSED);
     }
 
-    synchronized void note(String text) {
+    /** If only the reply to the commit was lost, the message has moved. */
+    void inDoubt(JobItem item) {
+        audit(item, "interrupted; may or may not have been ");
+        doubtUntil = Math.max(doubtUntil, item.number() + 1);
+    }
+
+    private void finish(JobItem item, JobItem.Outcome outcome) {
+        outcomes.put(item.number(), outcome);
+        next = item.number() + 1;
+    }
+
+    void processed(JobItem item) {
+        processed++;
+        outcomes.put(item.number(), JobItem.Outcome.PROCESSED);
+    }
+
+    void failedAgain(JobItem item, boolean countedAsProcessed) {
+        failedAgain++;
+        processed -= countedAsProcessed ? 1 : 0;
+        outcomes.put(item.number(), JobItem.Outcome.FAILED_AGAIN);
+    }
+
+    boolean hasNews() {
+        return !outcomes.isEmpty();
+    }
+
+    void note(String text) {
         note = text;
     }
 
-    synchronized void end(JobState how, Instant now) {
+    void audit(String text) {
+        audit.put(new Heading("", text), new ArrayList<>());
+    }
+
+    private void audit(JobItem item, String prefix) {
+        collect(audit, item, prefix);
+    }
+
+    private void collect(Map<Heading, List<String>> entries, JobItem item, String prefix) {
+        if (!job.dryRun()) {
+            entries.computeIfAbsent(new Heading(item.port(), prefix + item.auditText(job.action())),
+                    any -> new ArrayList<>()).add(item.messageId());
+        }
+    }
+
+    void end(JobState how, Instant now) {
         state = how;
         ended = Optional.of(now);
+        audit("%s ended as %s: %d of %d done, %d gone, %d refused. %s"
+                .formatted(job.name(), how, done, job.total(), gone, refused, note).strip());
     }
 
-    synchronized String summary() {
-        return "%d of %d done, %d gone, %d refused. %s".formatted(done, plan.count(), gone, refused, note).strip();
+    /** Returns what has happened since the last call, and announces the items that come next. */
+    Checkpoint checkpoint(List<JobItem> coming, Instant now) {
+        Map<Heading, List<String>> announced = new LinkedHashMap<>();
+        coming.stream().filter(item -> item.refusal().isEmpty() && !item.isMissing())
+                .forEach(item -> collect(announced, item, "about to be "));
+        int announcedUntil = Math.max(doubtUntil, next + coming.size());
+        boolean keeps = !job.keep().isZero() && announcedUntil > 0;
+        Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, processed,
+                failedAgain, (note + ' ' + refusal).strip(), ended,
+                keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil),
+                Map.copyOf(outcomes), actions(audit), actions(announced));
+        outcomes.clear();
+        audit.clear();
+        return checkpoint;
     }
 
-    synchronized JobStatus status() {
-        return new JobStatus(id, request.action(), request.dryRun(), requester.name(), state, plan.count(), done, gone,
-                refused, plan.targets(), (note + ' ' + refusal).strip(), started, ended);
+    private List<OperatorAction> actions(Map<Heading, List<String>> entries) {
+        return entries.entrySet().stream().map(entry -> new OperatorAction(operator, entry.getKey().port(), job.id(),
+                entry.getKey().text(), entry.getValue())).toList();
     }
 }

@@ -17,9 +17,13 @@ import io.github.backstop.console.failures.queues.QueueSession;
 import io.github.backstop.console.failures.queues.TransferResult;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.Journal;
-import java.util.ArrayList;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.journal.OperatorAction;
+import java.time.Duration;
+import java.util.AbstractList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -28,32 +32,40 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 
-/** Checks requests, runs them as jobs and remembers the recent ones. The list of jobs is guarded by this. */
+/** Checks requests, and starts, finds and controls the jobs of all servers that share the journal's database. */
 public final class JobRunner implements BulkJobs, AutoCloseable {
     private static final String EDIT_PROPERTY = "backstop.messages.edit";
-    private static final int MAX_RUNNING = 4;
-    private static final int MAX_KEPT = 50;
     private static final int MAX_CANDIDATES = 50;
 
     private final Indexer indexer;
     private final Selector selector;
     private final PortDirectory ports;
     private final Journal journal;
-    private final Executor threads;
-    private final Map<String, BulkJob> jobs = new LinkedHashMap<>();
+    private final StoredJobs stored;
+    private final LocalJobs local;
+    private final Trash trash;
+    private final JobKeeper keeper;
 
-    public JobRunner(Indexer indexer, Selector selector, PortDirectory ports, Journal journal, Executor threads) {
+    public JobRunner(Indexer indexer, Selector selector, PortDirectory ports, Journal journal, Executor threads,
+            ThreadFactory timers) {
         this.indexer = indexer;
         this.selector = selector;
         this.ports = ports;
         this.journal = journal;
-        this.threads = threads;
+        JobContext context = new JobContext(indexer, ports, journal);
+        stored = new StoredJobs(journal.database());
+        local = new LocalJobs(context, stored, threads);
+        trash = new Trash(ports, journal.database());
+        keeper = new JobKeeper(context, stored, local, trash, timers);
     }
 
     @Override
     public JobPlan plan(JobRequest request, Requester requester) {
-        return planFor(request, select(request, requester));
+        SelectedMessages selected = select(request, requester);
+        selector.share(request.selection(), selected);
+        return planFor(request, selected);
     }
 
     private SelectedMessages select(JobRequest request, Requester requester) {
@@ -105,50 +117,131 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         SelectedMessages selected = select(request, requester);
         JobPlan plan = planFor(request, selected);
         requireComplete(request, plan);
-        return launch(new BulkJob(new JobProgress(request, requester, plan, selected.missing(), indexer.now()),
-                selected, indexer, ports, journal));
-    }
-
-    private synchronized JobStatus launch(BulkJob job) {
-        if (jobs.values().stream().filter(JobRunner::isRunning).count() >= MAX_RUNNING) {
-            throw new PortRefusedException(MAX_RUNNING + " jobs are running. Wait, or cancel one.");
+        local.requireRoom();
+        Optional<Trash.Settings> kept = request.action() == JobRequest.Action.DELETE ? Trash.settings()
+                : Optional.empty();
+        List<JobItem> items = items(request, selected, kept.map(Trash.Settings::queue).orElse(""));
+        JobDefinition job = JobDefinition.of(request, requester.name(),
+                kept.map(Trash.Settings::keep).orElse(Duration.ZERO), plan.count(), items, indexer.now());
+        // Without its record, nothing could restore a delete's messages or take them off the trash queue.
+        if (!job.keep().isZero() || stored.isAvailable()) {
+            return local.start(job, items);
         }
-        jobs.values().removeIf(old -> jobs.size() >= MAX_KEPT && !isRunning(old));
-        threads.execute(job);
-        jobs.put(job.status().id(), job);
-        return job.status();
+        JobMessage.NOT_STORED.log(job.id());
+        return local.start(job, items, new MemoryJobLog(journal, items));
     }
 
-    private static boolean isRunning(BulkJob job) {
-        return job.status().state() == JobState.RUNNING;
+    /** Returns a view of the index, because the items of a large job would not fit in memory. */
+    private List<JobItem> items(JobRequest request, SelectedMessages selected, String trashQueue) {
+        int[] rows = selected.numbers().stream().toArray();
+        return new AbstractList<>() {
+            @Override
+            public JobItem get(int number) {
+                return selected.index().get(rows[number])
+                        .map(row -> step(request, row).item(number, row.fingerprint(), trashQueue))
+                        .orElseGet(() -> JobItem.missing(number));
+            }
+
+            @Override
+            public int size() {
+                return rows.length;
+            }
+        };
     }
 
     @Override
     public JobStatus status(String jobId) {
-        return job(jobId).status();
+        Optional<BulkJob> here = local.find(jobId);
+        try {
+            return here.filter(job -> !job.log().isStored()).map(BulkJob::status)
+                    .orElseGet(() -> find(jobId).status());
+        } catch (JournalUnavailableException down) {
+            return here.map(BulkJob::status).orElseThrow(() -> down);
+        }
+    }
+
+    private StoredJobs.Job find(String id) {
+        return stored.find(id).orElseThrow(() -> new NoSuchElementException(
+                "This server has no job " + id + ". The history lists what earlier jobs did."));
     }
 
     @Override
-    public synchronized List<JobStatus> list() {
-        List<JobStatus> all = new ArrayList<>();
-        jobs.values().forEach(job -> all.add(0, job.status()));
-        return all;
+    public List<JobStatus> list() {
+        Map<String, JobStatus> jobs = new HashMap<>();
+        local.all().stream().map(BulkJob::status).forEach(job -> jobs.put(job.id(), job));
+        try {
+            stored.recent(LocalJobs.MAX_LISTED).forEach(job -> jobs.put(job.id(), job.status()));
+        } catch (JournalUnavailableException down) {
+            // This server's own jobs must stay within reach of a cancel.
+        }
+        return jobs.values().stream().sorted(Comparator.comparing(JobStatus::started).reversed()).toList();
     }
 
     @Override
     public JobStatus cancel(String jobId, Requester requester) {
         requester.requireOperator("cancel jobs");
-        BulkJob job = job(jobId);
-        if (isRunning(job)) {
-            new AuditTrail(journal, requester, jobId).note("cancelled the job");
-            job.cancel();
+        JobState state = status(jobId).state();
+        if (state == JobState.RUNNING || state == JobState.INTERRUPTED) {
+            Optional<BulkJob> here = local.find(jobId);
+            here.ifPresent(BulkJob::cancel);
+            try {
+                stored.cancel(jobId, indexer.now());
+            } catch (JournalUnavailableException down) {
+                if (here.isEmpty()) {
+                    throw down;
+                }
+            }
+            journal.audit(new OperatorAction(requester.name(), "", jobId, "cancelled the job", List.of()));
         }
-        return job.status();
+        return status(jobId);
     }
 
-    private synchronized BulkJob job(String id) {
-        return Optional.ofNullable(jobs.get(id)).orElseThrow(() -> new NoSuchElementException(
-                "This server has no job " + id + ". The history lists what earlier jobs did."));
+    @Override
+    public JobStatus resume(String jobId, Requester requester) {
+        requester.requireOperator("resume jobs");
+        if (!status(jobId).resumable()) {
+            throw new PortRefusedException("Job " + jobId + " cannot be resumed: it is running, has nothing left to "
+                    + "do, or was started while the journal was unavailable.");
+        }
+        requireAbleToRun(find(jobId));
+        return local.continueWith(stored.resume(jobId, requester.name()).orElseThrow(
+                () -> new PortRefusedException("Job " + jobId + " has just been resumed.")), "resumed the job");
+    }
+
+    private void requireAbleToRun(StoredJobs.Job job) {
+        local.requireRoom();
+        List<String> missing = local.missingPorts(job.definition());
+        if (!missing.isEmpty()) {
+            throw new PortRefusedException("This server has no port " + String.join(", ", missing)
+                    + ", which the job needs. Use the console of a server that has it.");
+        }
+    }
+
+    @Override
+    public JobStatus undo(String jobId, Requester requester) {
+        requester.requireOperator("undo deletes");
+        JobStatus delete = status(jobId);
+        if (delete.undoUntil().filter(indexer.now()::isBefore).isEmpty()) {
+            throw new PortRefusedException("Job " + jobId + " cannot be undone. Only a delete can, and only while its "
+                    + "messages are kept on the trash queue.");
+        } else if (delete.state() == JobState.RUNNING) {
+            throw new PortRefusedException("Job " + jobId + " is running. Cancel it first.");
+        }
+        requireAbleToRun(find(jobId));
+        List<JobItem> items = trash.toRestore(jobId);
+        if (items.isEmpty()) {
+            throw new PortRefusedException("No message of job " + jobId + " is on the trash queue.");
+        }
+        JobStatus restore = local.start(
+                JobDefinition.ofAll(JobRequest.Action.MOVE, requester.name(), items, indexer.now()), items);
+        journal.audit(new OperatorAction(requester.name(), "", jobId, "undid the delete with job " + restore.id(),
+                List.of()));
+        return restore;
+    }
+
+    @Override
+    public Optional<Duration> undoPeriod() {
+        return Trash.settings().map(Trash.Settings::keep);
     }
 
     @Override
@@ -164,23 +257,25 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         requireComplete(request, planFor(request, selected));
         IndexedMessage row = selected.rows().findFirst().orElseThrow(() -> Selector.notFound(id));
         JobStep step = step(request, row);
-        try (QueueSession session = ports.open(step.actor().route(), 0);
-                AuditTrail audit = new AuditTrail(journal, requester, "")) {
+        JobItem item = step.item(0, row.fingerprint(), "");
+        try (QueueSession session = ports.open(step.actor().route(), 0)) {
             TransferResult result = step.refusal().map(why -> new TransferResult(TransferResult.Status.REFUSED, why))
-                    .orElseGet(() -> session.edit(step.transfer(requester), body));
+                    .orElseGet(() -> session.edit(item.transfer(request.action(), false, requester.name()), body));
             if (result.status() == TransferResult.Status.GONE) {
                 throw Selector.notFound(id);
             } else if (result.status() != TransferResult.Status.DONE) {
                 throw new PortRefusedException("The message is unchanged: " + result.reason());
             }
-            audit.add(row.message(), "edited and " + step.auditText());
+            journal.audit(new OperatorAction(requester.name(), item.port(), "",
+                    "edited and " + item.auditText(request.action()), List.of(item.messageId())));
             selected.index().remove(row.number());
             return step.target();
         }
     }
 
     @Override
-    public synchronized void close() {
-        jobs.values().stream().filter(JobRunner::isRunning).forEach(BulkJob::cancel);
+    public void close() {
+        keeper.close();
+        local.close();
     }
 }

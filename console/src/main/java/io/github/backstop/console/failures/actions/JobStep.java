@@ -3,11 +3,10 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.JobRequest;
-import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.index.TrackedQueue;
 import io.github.backstop.console.failures.queues.FailureQueue;
 import io.github.backstop.console.failures.queues.PortQueues;
-import io.github.backstop.console.failures.queues.Transfer;
+import io.github.backstop.console.jmx.PortRefusedException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -60,19 +59,13 @@ record JobStep(JobRequest request, FailedMessage message, FailureQueue queue, St
                 : queue.users().stream().map(user -> user.input().name()).filter(name -> !name.isEmpty());
     }
 
-    String source() {
-        return queue.nameFor(actor);
-    }
-
-    Transfer transfer(Requester requester) {
-        return Transfer.of(request.action(), source(), message.id(), target, request.dryRun(), requester.name());
-    }
-
-    String auditText() {
-        return switch (request.action()) {
-            case RESEND -> "resent from " + queue.name() + " to " + target;
-            case MOVE -> "moved from " + queue.name() + " to " + target;
-            case DELETE -> "deleted from " + queue.name();
-        };
+    /** @param trash where a delete keeps the message; empty for nowhere. A wrapped adapter cannot move it there. */
+    JobItem item(int number, String fingerprint, String trash) {
+        if (queue.hasName(trash)) {
+            throw new PortRefusedException("The trash queue " + trash + " must not be a backout or dead-letter queue.");
+        }
+        return new JobItem(number, message.id(), message.messageId(), fingerprint, message.port(), actor.port(),
+                queue.key(), queue.name(), queue.nameFor(actor), trash.isEmpty() || queue.isWrapped() ? target : trash,
+                refusal().orElse(""));
     }
 }

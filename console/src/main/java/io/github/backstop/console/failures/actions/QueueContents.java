@@ -157,7 +157,7 @@ public final class QueueContents implements MessageContents {
     }
 
     private AuditTrail audit(Requester requester) {
-        return new AuditTrail(journal, requester, "");
+        return new AuditTrail(journal, requester);
     }
 
     private static void requireMq(PortRoute route, String feature) {

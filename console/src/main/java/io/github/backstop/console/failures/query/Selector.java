@@ -33,8 +33,10 @@ public final class Selector {
     private final Indexer indexer;
     private final PortDirectory ports;
     private final Searches searches;
+    private final SharedPlans plans;
 
-    public Selector(Indexer indexer, PortDirectory ports, Searches searches) {
+    public Selector(Indexer indexer, PortDirectory ports, Searches searches, SharedPlans plans) {
+        this.plans = plans;
         this.indexer = indexer;
         this.ports = ports;
         this.searches = searches;
@@ -50,8 +52,26 @@ public final class Selector {
 
     /** Refuses while the answer would be incomplete: acting on part of a group would look like success. */
     public SelectedMessages select(Selection selection, Requester requester) {
-        return selection instanceof Selection.Matching matching ? byQuery(matching, requester)
-                : byIds((Selection.Ids) selection);
+        if (selection instanceof Selection.Matching matching) {
+            return matching.asOf().flatMap(plans::find).map(planned -> byPlan(matching, planned, requester))
+                    .orElseGet(() -> byQuery(matching, requester));
+        }
+        return byIds((Selection.Ids) selection);
+    }
+
+    /** Lets any server select the same messages when it is given their {@code asOf}. */
+    public void share(Selection selection, SelectedMessages selected) {
+        if (selection instanceof Selection.Matching matching && matching.asOf().isEmpty()) {
+            plans.save(selected);
+        }
+    }
+
+    private SelectedMessages byPlan(Selection.Matching selection, Predicate<IndexedMessage> planned,
+            Requester requester) {
+        SelectedMessages now = byQuery(new Selection.Matching(selection.query(), Optional.empty()), requester);
+        BitSet numbers = new BitSet();
+        now.rows().filter(planned).forEach(row -> numbers.set(row.number()));
+        return new SelectedMessages(now.index(), numbers, 0, selection.asOf().orElseThrow());
     }
 
     private SelectedMessages byIds(Selection.Ids selection) {

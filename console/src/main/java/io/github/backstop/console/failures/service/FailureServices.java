@@ -10,6 +10,7 @@ import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.query.IndexedFailedMessages;
 import io.github.backstop.console.failures.query.Searches;
 import io.github.backstop.console.failures.query.Selector;
+import io.github.backstop.console.failures.query.SharedPlans;
 import io.github.backstop.console.failures.queues.PortDirectory;
 import io.github.backstop.console.journal.Journal;
 import java.nio.file.Path;
@@ -37,10 +38,10 @@ public final class FailureServices implements AutoCloseable {
         PortDirectory ports = new PortDirectory(server);
         indexer = new Indexer(ports, journal, directory, clock, named("backstop-failures-index"));
         searches = new Searches(indexer, ports, journal, threads);
-        Selector selector = new Selector(indexer, ports, searches);
+        Selector selector = new Selector(indexer, ports, searches, new SharedPlans(journal.database()));
         messages = new IndexedFailedMessages(indexer, selector, searches);
         contents = new QueueContents(indexer, selector, ports, journal);
-        jobs = new JobRunner(indexer, selector, ports, journal, threads);
+        jobs = new JobRunner(indexer, selector, ports, journal, threads, named("backstop-job-keeper"));
     }
 
     /** The threads outlive the request that starts them, so they must not inherit its identity. */
@@ -64,9 +65,12 @@ public final class FailureServices implements AutoCloseable {
         return jobs;
     }
 
-    /** Cancels jobs without interrupting them, so that each finishes its message and its audit. */
+    /** Suspends jobs without interrupting them, so that each finishes its message and its audit. */
     @Override
     public void close() {
+        if (threads.isShutdown()) {
+            return;
+        }
         jobs.close();
         searches.close();
         threads.shutdown();

@@ -8,6 +8,7 @@ import io.github.backstop.console.journal.Journal;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
@@ -47,6 +48,11 @@ public class FailureServicesLifecycle {
     @Produces
     BulkJobs jobs() {
         return services.jobs();
+    }
+
+    /** Beans are destroyed in any order, and a job needs the journal for its last checkpoint. */
+    void undeploying(@Observes @BeforeDestroyed(ApplicationScoped.class) ServletContext console) {
+        stop();
     }
 
     @PreDestroy

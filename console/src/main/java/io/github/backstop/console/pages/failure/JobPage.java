@@ -49,9 +49,9 @@ public record JobPage(Visit visit, JobStatus status, long newFailures) {
     public String tone() {
         return switch (status.state()) {
             case RUNNING -> "info";
-            case DONE -> status.refused() > 0 ? "warn" : "good";
+            case DONE -> status.refused() + status.failedAgain() > 0 ? "warn" : "good";
             case CANCELLED -> "idle";
-            case STOPPED, FAILED -> "bad";
+            case STOPPED, FAILED, INTERRUPTED -> "bad";
         };
     }
 
@@ -63,9 +63,21 @@ public record JobPage(Visit visit, JobStatus status, long newFailures) {
         return status.state() == JobState.RUNNING;
     }
 
+    public boolean mayCancel() {
+        return isRunning() || status.state() == JobState.INTERRUPTED;
+    }
+
+    public boolean mayUndo() {
+        return !isRunning() && status.undoUntil().filter(Instant.now()::isBefore).isPresent();
+    }
+
+    public boolean followsMessages() {
+        return isResend(status);
+    }
+
     /** Resent messages may fail again after the job has ended, so its page keeps refreshing for a while. */
     public boolean isLive() {
-        return isRunning() || (isResend(status)
+        return mayCancel() || (isResend(status)
                 && status.ended().filter(end -> end.plus(WATCH_AFTER_RESEND).isAfter(Instant.now())).isPresent());
     }
 

@@ -13,6 +13,7 @@ import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +32,7 @@ public class JobsServlet extends ViewServlet {
      * @param selection the API's parameters for exactly the messages that the plan counts
      */
     public record Confirmation(Visit visit, String verb, Criteria criteria, Optional<FailureGroup> group, JobPlan plan,
-            Link selection) { }
+            Link selection, Optional<Duration> undoPeriod) { }
 
     /** Newest first. */
     public record Recent(Visit visit, List<JobPage> jobs) { }
@@ -61,6 +62,7 @@ public class JobsServlet extends ViewServlet {
         JobRequest.Action planned = verb.equals("resend") ? JobRequest.Action.RESEND : JobRequest.Action.DELETE;
         JobPlan plan = jobs.plan(new JobRequest(planned, selection, "", 0, 0, true, false), visit.requester());
         return new Confirmation(visit, verb, criteria, criteria.group(messages), plan, matching
-                ? criteria.confirmation().with("asOf", plan.asOf().toString()) : Link.to("confirm").with("id", ids));
+                ? criteria.confirmation().with("asOf", plan.asOf().toString()) : Link.to("confirm").with("id", ids),
+                verb.equals("delete") ? jobs.undoPeriod() : Optional.empty());
     }
 }

@@ -54,7 +54,8 @@ class JobsServletTest {
     private String page(JobRequest.Action action, boolean dryRun, Instant ended, int failed) throws IOException {
         JobsServlet servlet = new JobsServlet();
         servlet.jobs = stub(BulkJobs.class, arguments -> new JobStatus("j1", action, dryRun, "alice", JobState.DONE,
-                9, 9, 0, 0, Map.of("ORDERS", 9), "", STARTED, Optional.of(ended)));
+                9, 9, 0, 0, Map.of("ORDERS", 9), "", STARTED, Optional.of(ended), 6, 2, 1, "one", List.of(), false,
+                Optional.empty()));
         servlet.messages = stub(FailedMessages.class, arguments -> {
             queries.add((MessageQuery) arguments[0]);
             return new MessagePage(List.of(), failed, 0, "", "", Optional.empty(),

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.journal.OperatorAction;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a job records in one step: what has happened since the last one, and what it is about to do.
+ *
+ * @param revision grows with each checkpoint of one run
+ * @param outcomes by item number
+ */
+record Checkpoint(long revision, JobPosition position, Map<Integer, JobItem.Outcome> outcomes,
+        List<OperatorAction> audit, List<OperatorAction> announced) {
+}

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.index.Indexer;
+import io.github.backstop.console.failures.queues.PortDirectory;
+import io.github.backstop.console.journal.Journal;
+
+/** What every job of a server works with. */
+record JobContext(Indexer indexer, PortDirectory ports, Journal journal) {
+}

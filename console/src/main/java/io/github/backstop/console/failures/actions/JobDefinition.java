@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.failures.Selection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * What does not change while a job runs.
+ *
+ * @param keep   for how long a delete can be undone; zero if it cannot
+ * @param total  includes requested messages that were on no queue
+ * @param ports  where its messages failed
+ * @param actors the ports that a server needs to run it
+ */
+record JobDefinition(String id, JobRequest.Action action, boolean dryRun, String operator, double perSecond,
+        Duration keep, int total, Map<String, Integer> targets, List<String> ports, List<String> actors,
+        Instant started) {
+
+    /** Returns a job without limits. */
+    static JobDefinition ofAll(JobRequest.Action action, String operator, List<JobItem> items, Instant now) {
+        return of(new JobRequest(action, new Selection.Matching(MessageQuery.ALL, Optional.empty()), "", 0, 0, false,
+                true), operator, Duration.ZERO, items.size(), items, now);
+    }
+
+    static JobDefinition of(JobRequest request, String operator, Duration keep, int total, List<JobItem> items,
+            Instant now) {
+        Map<String, Integer> targets = new TreeMap<>();
+        Set<String> ports = new TreeSet<>();
+        Set<String> actors = new TreeSet<>();
+        items.stream().filter(item -> !item.isMissing()).forEach(item -> {
+            ports.add(item.port());
+            actors.add(item.actor());
+            if (!item.target().isEmpty()) {
+                targets.merge(item.target(), 1, Integer::sum);
+            }
+        });
+        boolean delete = request.action() == JobRequest.Action.DELETE;
+        boolean keeps = delete && !request.dryRun() && !targets.isEmpty();
+        return new JobDefinition(UUID.randomUUID().toString(), request.action(), request.dryRun(), operator,
+                request.perSecond(), keeps ? keep : Duration.ZERO, total, delete ? Map.of() : targets,
+                List.copyOf(ports), List.copyOf(actors), now.truncatedTo(ChronoUnit.MICROS));
+    }
+
+    boolean isResend() {
+        return action == JobRequest.Action.RESEND && !dryRun;
+    }
+
+    String name() {
+        return action.name().toLowerCase(Locale.ROOT) + (dryRun ? " (dry run)" : "");
+    }
+
+    JobStatus status(JobPosition at, String server, boolean stored) {
+        boolean unfinished = at.state() != JobState.RUNNING && at.done() + at.gone() + at.refused() < total;
+        return new JobStatus(id, action, dryRun, operator, at.state(), total, at.done(), at.gone(), at.refused(),
+                targets, at.note(), started, at.ended(), at.processed(), at.failedAgain(),
+                isResend() ? at.done() - at.processed() - at.failedAgain() : 0, server, ports,
+                stored && (unfinished || at.state() == JobState.INTERRUPTED), at.keptUntil());
+    }
+}

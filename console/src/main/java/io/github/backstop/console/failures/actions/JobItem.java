@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.queues.Transfer;
+import io.github.backstop.console.journal.MessageKey;
+
+/**
+ * One message of a job, with all that a server needs to act on it.
+ *
+ * @param number  its place in the job, from 0
+ * @param name    names exactly this message on this queue, so acting twice finds it gone
+ * @param port    where it failed; empty if that is unknown
+ * @param actor   the port whose credentials are used
+ * @param source  the actor's name for the queue
+ * @param target  for a delete, the trash queue or empty
+ * @param refusal why it must stay; usually empty
+ */
+record JobItem(int number, String name, String messageId, String fingerprint, String port, String actor,
+        String queueKey, String queue, String source, String target, String refusal) {
+
+    /** What became of an item. The last two follow DONE in a resend. */
+    enum Outcome { DONE, GONE, REFUSED, PROCESSED, FAILED_AGAIN }
+
+    /** Stands for a message that left the index between the selection and the making of its item. */
+    static JobItem missing(int number) {
+        return new JobItem(number, "", "", "", "", "", "", "", "", "", "");
+    }
+
+    boolean isMissing() {
+        return name.isEmpty();
+    }
+
+    MessageKey key() {
+        return new MessageKey(messageId, fingerprint);
+    }
+
+    Transfer transfer(JobRequest.Action action, boolean dryRun, String operator) {
+        boolean toTrash = action == JobRequest.Action.DELETE && !target.isEmpty();
+        return Transfer.of(toTrash ? JobRequest.Action.MOVE : action, source, name, target, dryRun, operator);
+    }
+
+    String auditText(JobRequest.Action action) {
+        return switch (action) {
+            case RESEND -> "resent from " + queue + " to " + target;
+            case MOVE -> "moved from " + queue + " to " + target;
+            case DELETE -> "deleted from " + queue + (target.isEmpty() ? "" : ", and kept on " + target);
+        };
+    }
+}

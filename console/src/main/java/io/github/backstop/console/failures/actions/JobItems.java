@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.journal.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/** The table of the jobs' messages. */
+final class JobItems {
+    private static final int ROWS_PER_BATCH = 1000;
+    private static final String OF_JOB = "select * from backstop_job_item where job = ? and ";
+
+    private JobItems() {
+    }
+
+    static void insert(Connection connection, String job, List<JobItem> items) throws SQLException {
+        for (int from = 0; from < items.size(); from += ROWS_PER_BATCH) {
+            Sql.batch(connection, "insert into backstop_job_item (job, item, name, message_id, fingerprint, port, "
+                    + "actor, queue_key, queue, source, target, refusal) values (" + Sql.placeholders(12) + ")",
+                    items.subList(from, Math.min(from + ROWS_PER_BATCH, items.size())).stream()
+                            .map(item -> new Object[] {job, item.number(), item.name(), item.messageId(),
+                                item.fingerprint(), item.port(), item.actor(), item.queueKey(), item.queue(),
+                                item.source(), item.target(), item.refusal()}).toList());
+        }
+    }
+
+    static List<JobItem> range(Connection connection, String job, int from, int until) throws SQLException {
+        return Sql.query(connection, OF_JOB + "item >= ? and item < ? order by job, item", JobItems::read, job, from,
+                until);
+    }
+
+    static List<JobItem> unsettled(Connection connection, String job, int most) throws SQLException {
+        return Sql.query(connection, OF_JOB + "outcome = 'DONE' order by job, item limit " + most, JobItems::read, job);
+    }
+
+    /** Returns the items that a delete has, or may have, put on a trash queue. */
+    static List<JobItem> trashed(Connection connection, String job) throws SQLException {
+        return Sql.query(connection, OF_JOB + "target <> '' and outcome in ('', 'DONE') "
+                + "and item < (select announced_until from backstop_job where id = ?) order by job, item",
+                JobItems::read, job, job);
+    }
+
+    static void record(Connection connection, String job, Map<Integer, JobItem.Outcome> outcomes)
+            throws SQLException {
+        Sql.batch(connection, "update backstop_job_item set outcome = ? where job = ? and item = ?", outcomes.entrySet()
+                .stream().map(item -> new Object[] {item.getValue().name(), job, item.getKey()}).toList());
+    }
+
+    private static JobItem read(ResultSet row) throws SQLException {
+        return new JobItem(row.getInt("item"), row.getString("name"), row.getString("message_id"),
+                row.getString("fingerprint"), row.getString("port"), row.getString("actor"), row.getString("queue_key"),
+                row.getString("queue"), row.getString("source"), row.getString("target"), row.getString("refusal"));
+    }
+}

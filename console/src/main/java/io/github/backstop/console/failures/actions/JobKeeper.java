@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.index.FailuresMessage;
+import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.journal.SharedDatabase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The background work of stored jobs. Every server does the same: it renews its leases, takes over the jobs of a
+ * server that has gone, empties the trash and removes old jobs.
+ */
+final class JobKeeper implements AutoCloseable {
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration HOUSEKEEPING = Duration.ofMinutes(10);
+    private static final String OPERATOR = "Backstop";
+
+    private final JobContext context;
+    private final SharedDatabase database;
+    private final StoredJobs stored;
+    private final LocalJobs local;
+    private final Trash trash;
+    /** Two threads, so that a silent queue manager in the housekeeping cannot cost a lease. */
+    private final ScheduledExecutorService timer;
+    private final List<Future<?>> tasks;
+    /** The leases as this server first saw them; null until then. */
+    private Map<String, Instant> inherited;
+    private Instant nextHousekeeping;
+
+    JobKeeper(JobContext context, StoredJobs stored, LocalJobs local, Trash trash, ThreadFactory threads) {
+        this.context = context;
+        this.stored = stored;
+        this.local = local;
+        this.trash = trash;
+        database = context.journal().database();
+        nextHousekeeping = context.indexer().now().plus(HOUSEKEEPING);
+        timer = Executors.newScheduledThreadPool(2, threads);
+        tasks = List.of(everyTick(this::keepLeases), everyTick(this::keepHouse));
+    }
+
+    private Future<?> everyTick(Runnable task) {
+        return timer.scheduleWithFixedDelay(() -> {
+            try {
+                task.run();
+            } catch (JournalUnavailableException down) {
+                // The journal reports its outage, and the next tick tries again.
+            } catch (RuntimeException | OutOfMemoryError e) {
+                FailuresMessage.report("looking after the jobs", e);
+            }
+        }, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void keepLeases() {
+        for (BulkJob job : local.all()) {
+            if (job.isRunning() && job.log() instanceof StoredJobLog lease && !database.transaction(lease::renew)) {
+                job.cancel();
+            }
+        }
+        List<StoredJobs.Job> running = stored.running();
+        if (inherited == null) {
+            inherited = running.stream().collect(Collectors.toMap(StoredJobs.Job::id, StoredJobs.Job::renewed));
+        }
+        for (StoredJobs.Job job : running) {
+            // A job that was interrupted before this server started may be days old, so an operator decides.
+            boolean witnessed = !job.renewed().equals(inherited.get(job.id()));
+            if (job.expired() && (witnessed || job.cancelled()) && local.find(job.id()).isEmpty() && canRun(job)) {
+                stored.takeOver(job.id()).ifPresent(claim -> local.continueWith(claim,
+                        "server " + database.serverName() + " took over the job from " + job.server()));
+            }
+        }
+    }
+
+    private boolean canRun(StoredJobs.Job job) {
+        return local.hasRoom() && local.missingPorts(job.definition()).isEmpty();
+    }
+
+    private void keepHouse() {
+        Instant now = context.indexer().now();
+        if (now.isBefore(nextHousekeeping)) {
+            return;
+        }
+        nextHousekeeping = now.plus(HOUSEKEEPING);
+        List<StoredJobs.Job> kept = stored.kept();
+        for (int i = 0; i < kept.size(); i++) {
+            StoredJobs.Job job = kept.get(i);
+            if (job.position().keptUntil().orElseThrow().isBefore(now) && job.position().state() != JobState.RUNNING
+                    && canRun(job)) {
+                purge(job, kept.subList(i + 1, kept.size()), now);
+            }
+        }
+        stored.prune(now);
+    }
+
+    private void purge(StoredJobs.Job expired, List<StoredJobs.Job> later, Instant now) {
+        try {
+            List<JobItem> items = trash.toPurge(expired.id(), later.stream().map(StoredJobs.Job::id).toList());
+            JobDefinition job = JobDefinition.ofAll(JobRequest.Action.DELETE, OPERATOR, items, now);
+            database.durably(connection -> stored.stopKeeping(connection, expired) && !items.isEmpty()
+                    ? Optional.of(stored.create(connection, job, items)) : Optional.<StoredJobLog>empty())
+                    .ifPresent(log -> local.start(job, items, log));
+        } catch (PortRefusedException e) {
+            JobMessage.TRASH_NOT_EMPTIED.log(expired.id(), e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        tasks.forEach(task -> task.cancel(false));
+        timer.shutdown();
+    }
+}

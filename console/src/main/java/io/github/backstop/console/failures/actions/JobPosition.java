@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.JobState;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * How far a job has come.
+ *
+ * @param next           the first item without an outcome
+ * @param announcedUntil the items from {@code next} up to this one are in the audit, and may have been touched
+ */
+record JobPosition(JobState state, int done, int gone, int refused, int processed, int failedAgain, String note,
+        Optional<Instant> ended, Optional<Instant> keptUntil, int next, int announcedUntil) {
+
+    static JobPosition start(int missing) {
+        return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, "", Optional.empty(), Optional.empty(), 0, 0);
+    }
+}

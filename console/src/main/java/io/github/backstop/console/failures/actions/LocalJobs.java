@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.jmx.PortRefusedException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/** The jobs that this server runs, and the recent ones that are not stored. Guarded by this. */
+final class LocalJobs {
+    static final int MAX_LISTED = 50;
+
+    private static final int MAX_RUNNING = 4;
+
+    private final JobContext context;
+    private final StoredJobs stored;
+    private final Executor threads;
+    private final Map<String, BulkJob> jobs = new LinkedHashMap<>();
+    private boolean closed;
+
+    LocalJobs(JobContext context, StoredJobs stored, Executor threads) {
+        this.context = context;
+        this.stored = stored;
+        this.threads = threads;
+    }
+
+    synchronized boolean hasRoom() {
+        return !closed && jobs.values().stream().filter(BulkJob::isRunning).count() < MAX_RUNNING;
+    }
+
+    void requireRoom() {
+        if (!hasRoom()) {
+            throw new PortRefusedException(MAX_RUNNING + " jobs are running. Wait, or cancel one.");
+        }
+    }
+
+    /** Returns the ports that the job needs and this server lacks. */
+    List<String> missingPorts(JobDefinition job) {
+        List<String> deployed = context.ports().names();
+        return job.actors().stream().filter(port -> !deployed.contains(port)).toList();
+    }
+
+    /** Stores the job and starts it. */
+    JobStatus start(JobDefinition job, List<JobItem> items) {
+        return start(job, items, context.journal().database()
+                .<JobLog>durably(connection -> stored.create(connection, job, items)));
+    }
+
+    JobStatus start(JobDefinition job, List<JobItem> items, JobLog log) {
+        return run(new BulkJob(job, JobPosition.start(job.total() - items.size()), job.operator(),
+                "started a " + job.name() + " of " + job.total() + " messages", log, context));
+    }
+
+    /** @param opening the first line of this run's audit */
+    JobStatus continueWith(StoredJobs.Claim claim, String opening) {
+        StoredJobs.Job job = claim.job();
+        BulkJob run = new BulkJob(job.definition(), job.position(), job.operator(), opening, claim.log(), context);
+        if (job.cancelled()) {
+            run.cancel();
+        }
+        return run(run);
+    }
+
+    private synchronized JobStatus run(BulkJob job) {
+        JobStatus status = job.status();
+        jobs.values().removeIf(old -> jobs.size() >= MAX_LISTED && !old.isRunning() && !old.log().isStored());
+        jobs.put(status.id(), job);
+        if (closed) {
+            job.suspend();
+        }
+        threads.execute(() -> {
+            try {
+                job.run();
+            } finally {
+                ended(status.id(), job);
+            }
+        });
+        return status;
+    }
+
+    private synchronized void ended(String id, BulkJob job) {
+        if (job.log().isStored()) {
+            jobs.remove(id, job);
+        }
+    }
+
+    synchronized Optional<BulkJob> find(String id) {
+        return Optional.ofNullable(jobs.get(id));
+    }
+
+    synchronized List<BulkJob> all() {
+        return List.copyOf(jobs.values());
+    }
+
+    synchronized void close() {
+        closed = true;
+        jobs.values().forEach(BulkJob::suspend);
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.journal.Journal;
+import java.util.List;
+
+/** For a job that starts while the database is down. Only this server knows it, and its log holds the announcements. */
+final class MemoryJobLog implements JobLog {
+    private final Journal journal;
+    private List<JobItem> items;
+
+    MemoryJobLog(Journal journal, List<JobItem> items) {
+        this.journal = journal;
+        this.items = items;
+    }
+
+    @Override
+    public List<JobItem> items(int from, int most) {
+        return List.copyOf(items.subList(from, Math.min(from + most, items.size())));
+    }
+
+    @Override
+    public List<JobItem> unsettled(int most) {
+        return List.of();
+    }
+
+    @Override
+    public boolean save(Checkpoint checkpoint) {
+        checkpoint.audit().forEach(journal::audit);
+        checkpoint.announced().forEach(journal.database()::logAnnouncement);
+        if (checkpoint.position().state() != JobState.RUNNING) {
+            items = List.of(); // the job stays in the list of recent ones
+        }
+        return true;
+    }
+
+    @Override
+    public boolean isStored() {
+        return false;
+    }
+}

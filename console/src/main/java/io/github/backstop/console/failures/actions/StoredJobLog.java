@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.journal.SharedDatabase;
+import io.github.backstop.console.journal.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** A lease on a stored job. Progress and audit commit together, and only while the lease is this run's. */
+final class StoredJobLog implements JobLog {
+    private final SharedDatabase database;
+    private final String job;
+    private final String owner;
+
+    private record Lease(long revision, Optional<Long> auditMark) {
+    }
+
+    StoredJobLog(SharedDatabase database, String job, String owner) {
+        this.database = database;
+        this.job = job;
+        this.owner = owner;
+    }
+
+    @Override
+    public List<JobItem> items(int from, int most) {
+        return database.transaction(connection -> JobItems.range(connection, job, from, from + most));
+    }
+
+    @Override
+    public List<JobItem> unsettled(int most) {
+        return database.transaction(connection -> JobItems.unsettled(connection, job, most));
+    }
+
+    @Override
+    public boolean save(Checkpoint checkpoint) {
+        boolean owned = database.durably(connection -> {
+            Optional<Lease> lease = Sql.query(connection,
+                    "select revision, audit_mark from backstop_job where id = ? and owner = ? for update",
+                    row -> new Lease(row.getLong(1), Optional.ofNullable(row.getObject(2, Long.class))), job, owner)
+                    .stream().findFirst();
+            if (lease.isPresent() && lease.get().revision() < checkpoint.revision()) {
+                write(connection, checkpoint, lease.get());
+            }
+            return lease.isPresent();
+        });
+        checkpoint.audit().forEach(database::log);
+        if (owned && !database.isRecording()) {
+            checkpoint.announced().forEach(database::logAnnouncement);
+        }
+        return owned;
+    }
+
+    private void write(Connection connection, Checkpoint checkpoint, Lease lease) throws SQLException {
+        if (lease.auditMark().isPresent()) {
+            database.retract(connection, job, lease.auditMark().get());
+        }
+        database.audit(connection, checkpoint.audit());
+        Long mark = checkpoint.announced().isEmpty() ? null : database.announce(connection, checkpoint.announced());
+        JobItems.record(connection, job, checkpoint.outcomes());
+        JobPosition at = checkpoint.position();
+        Sql.update(connection, "update backstop_job set state = ?, done = ?, gone = ?, refused = ?, processed = ?, "
+                + "failed_again = ?, note = ?, ended_at = ?, kept_until = ?, next_item = ?, announced_until = ?, "
+                + "audit_mark = ?, revision = ?, renewed_at = current_timestamp where id = ?", at.state().name(),
+                at.done(), at.gone(), at.refused(), at.processed(), at.failedAgain(), at.note(),
+                at.ended().orElse(null), at.keptUntil().orElse(null), at.next(), at.announcedUntil(), mark,
+                checkpoint.revision(), job);
+    }
+
+    /** Keeps the lease, and returns whether the run is to go on. */
+    boolean renew(Connection connection) throws SQLException {
+        Sql.update(connection, "update backstop_job set renewed_at = current_timestamp where id = ? and owner = ?",
+                job, owner);
+        return !Sql.query(connection, "select 1 from backstop_job where id = ? and owner = ? and not cancelled",
+                row -> true, job, owner).isEmpty();
+    }
+
+    /** Lets another server take over at once. */
+    void release() {
+        database.durably(connection -> Sql.update(connection, "update backstop_job set owner = '', renewed_at = "
+                + Sql.ago(StoredJobs.LEASE) + " where id = ? and owner = ?", job, owner));
+    }
+
+    @Override
+    public boolean isStored() {
+        return true;
+    }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.journal.SharedDatabase;
+import io.github.backstop.console.journal.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table of jobs. A job is a row with a lease: whoever renews the lease runs the job. */
+final class StoredJobs {
+    static final Duration LEASE = Duration.ofSeconds(15);
+
+    /** Longer than the lease, so that a job which another server takes over is never shown as interrupted. */
+    private static final Duration ABANDONED = LEASE.plusSeconds(5);
+    private static final String EXPIRED = "(state = 'RUNNING' and renewed_at <= " + Sql.ago(LEASE) + ")";
+    private static final String SELECT = "select j.*, " + EXPIRED + " as expired, renewed_at <= " + Sql.ago(ABANDONED)
+            + " as abandoned from backstop_job j ";
+    /** Ends each element of a list in a column. No queue or port has it in its name. */
+    private static final String END = "\u001f";
+
+    /** @param operator who started or last resumed it */
+    record Job(JobDefinition definition, JobPosition position, String operator, String server, Instant renewed,
+            boolean expired, boolean cancelled) {
+        String id() {
+            return definition.id();
+        }
+
+        JobStatus status() {
+            return definition.status(position, server, true);
+        }
+    }
+
+    /** A job that this server is to run. */
+    record Claim(Job job, StoredJobLog log) {
+    }
+
+    private final SharedDatabase database;
+
+    StoredJobs(SharedDatabase database) {
+        this.database = database;
+    }
+
+    boolean isAvailable() {
+        try {
+            return database.transaction(connection -> find(connection, "").isEmpty());
+        } catch (JournalUnavailableException down) {
+            return false;
+        }
+    }
+
+    StoredJobLog create(Connection connection, JobDefinition job, List<JobItem> items) throws SQLException {
+        String owner = UUID.randomUUID().toString();
+        JobItems.insert(connection, job.id(), items);
+        Sql.update(connection, "insert into backstop_job (id, action, dry_run, operator_name, acting_operator, "
+                + "per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, server) values ("
+                + Sql.placeholders(15) + ")", job.id(), job.action().name(), job.dryRun(), job.operator(),
+                job.operator(), job.perSecond(), job.keep().toSeconds(), job.total(), job.total() - items.size(),
+                join(job.targets().entrySet().stream().map(target -> target.getValue() + " " + target.getKey())),
+                join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName());
+        return new StoredJobLog(database, job.id(), owner);
+    }
+
+    Optional<Job> find(String id) {
+        return database.transaction(connection -> find(connection, id));
+    }
+
+    private static Optional<Job> find(Connection connection, String id) throws SQLException {
+        return Sql.query(connection, SELECT + "where id = ?", StoredJobs::read, id).stream().findFirst();
+    }
+
+    /** Returns every unfinished job, and the newest of the others. */
+    List<Job> recent(int most) {
+        return Stream.concat(running().stream(), select("where state <> 'RUNNING' order by started_at desc limit "
+                + most).stream()).toList();
+    }
+
+    List<Job> running() {
+        return select("where state = 'RUNNING'");
+    }
+
+    /** Returns the deletes whose messages are on a trash queue. */
+    List<Job> kept() {
+        return select("where kept_until is not null order by kept_until");
+    }
+
+    private List<Job> select(String condition) {
+        return database.transaction(connection -> Sql.query(connection, SELECT + condition, StoredJobs::read));
+    }
+
+    /** Returns empty if the lease is valid, as it is when another server was faster. */
+    Optional<Claim> takeOver(String id) {
+        return claim(id, "", EXPIRED);
+    }
+
+    /** Returns empty if the job runs or is done. */
+    Optional<Claim> resume(String id, String operator) {
+        return claim(id, "state = 'RUNNING', ended_at = null, cancelled = false, acting_operator = ?, ",
+                "(state not in ('RUNNING', 'DONE') or " + EXPIRED + ")", operator);
+    }
+
+    /** Forgets the audit mark, so that what the last run announced stays in the audit. */
+    private Optional<Claim> claim(String id, String changes, String condition, String... values) {
+        String owner = UUID.randomUUID().toString();
+        return database.durably(connection -> Sql.update(connection, "update backstop_job set " + changes
+                + "owner = ?, server = ?, renewed_at = current_timestamp, revision = 0, audit_mark = null, note = '' "
+                + "where id = ? and " + condition,
+                Stream.concat(Stream.of(values), Stream.of(owner, database.serverName(), id)).toArray()) == 0
+                ? Optional.<Job>empty() : find(connection, id))
+                .map(job -> new Claim(job, new StoredJobLog(database, id, owner)));
+    }
+
+    /** Ends a job that nobody runs, or else asks its server to. */
+    void cancel(String id, Instant now) {
+        database.durably(connection -> Sql.update(connection, "update backstop_job set state = 'CANCELLED', "
+                + "owner = '', ended_at = ? where id = ? and " + EXPIRED, now, id) > 0
+                || Sql.update(connection, "update backstop_job set cancelled = true where id = ? and state = 'RUNNING'",
+                        id) > 0);
+    }
+
+    /** Returns false if another server has done so, or the job was resumed. */
+    boolean stopKeeping(Connection connection, Job job) throws SQLException {
+        return Sql.update(connection, "update backstop_job set kept_until = null where id = ? and kept_until = ?",
+                job.id(), job.position().keptUntil().orElseThrow()) > 0;
+    }
+
+    /** Removes old jobs, and the items that no resume, undo or follow-up will read. */
+    void prune(Instant now) {
+        String old = "kept_until is null and started_at < ? and renewed_at < " + Sql.ago(ABANDONED);
+        String finished = "kept_until is null and state = 'DONE' and renewed_at < " + Sql.ago(Duration.ofHours(1));
+        Instant oldest = now.minus(database.retention());
+        database.exclusively(connection -> {
+            Sql.update(connection, "delete from backstop_job_item where job in (select id from backstop_job where ("
+                    + old + ") or (" + finished + "))", oldest);
+            return Sql.update(connection, "delete from backstop_job where " + old, oldest);
+        });
+    }
+
+    private static Job read(ResultSet row) throws SQLException {
+        Map<String, Integer> targets = new TreeMap<>();
+        split(row.getString("targets")).stream().map(target -> target.split(" ", 2))
+                .forEach(target -> targets.put(target[1], Integer.valueOf(target[0])));
+        JobDefinition definition = new JobDefinition(row.getString("id"),
+                JobRequest.Action.valueOf(row.getString("action")), row.getBoolean("dry_run"),
+                row.getString("operator_name"), row.getDouble("per_second"),
+                Duration.ofSeconds(row.getLong("keep_seconds")), row.getInt("total"), targets,
+                split(row.getString("ports")), split(row.getString("actors")),
+                Sql.instant(row, "started_at").orElseThrow());
+        boolean expired = row.getBoolean("expired");
+        JobPosition position = new JobPosition(
+                expired && row.getBoolean("abandoned") ? JobState.INTERRUPTED
+                        : JobState.valueOf(row.getString("state")),
+                row.getInt("done"), row.getInt("gone"), row.getInt("refused"), row.getInt("processed"),
+                row.getInt("failed_again"), row.getString("note"), Sql.instant(row, "ended_at"),
+                Sql.instant(row, "kept_until"), row.getInt("next_item"), row.getInt("announced_until"));
+        return new Job(definition, position, row.getString("acting_operator"), row.getString("server"),
+                Sql.instant(row, "renewed_at").orElseThrow(), expired, row.getBoolean("cancelled"));
+    }
+
+    private static String join(Stream<String> elements) {
+        return elements.map(element -> element + END).collect(Collectors.joining());
+    }
+
+    private static List<String> split(String column) {
+        List<String> parts = List.of(column.split(END, -1));
+        return parts.subList(0, parts.size() - 1);
+    }
+}

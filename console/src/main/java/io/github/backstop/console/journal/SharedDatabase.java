@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.journal;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The journal's database, for the other things that servers share: jobs, ports and commands. Thread safe. Its
+ * transactions throw {@link JournalUnavailableException} for every failure of the database.
+ */
+public final class SharedDatabase {
+
+    /** Must neither commit nor close the connection. */
+    public interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    private final JournalDatabase database;
+    private final JournalSettings settings;
+    private final EntryInserts inserts;
+    private final Clock clock;
+
+    SharedDatabase(JournalDatabase database, JournalSettings settings, Clock clock) {
+        this.database = database;
+        this.settings = settings;
+        this.clock = clock;
+        inserts = new EntryInserts(settings.server());
+    }
+
+    /** Returns false for the embedded database, which no other server can open. */
+    public boolean isShared() {
+        return !settings.dataSource().isEmpty();
+    }
+
+    public String serverName() {
+        return settings.server();
+    }
+
+    public Duration retention() {
+        return settings.retention();
+    }
+
+    public <T> T transaction(Work<T> work) {
+        return database.transaction(work::run);
+    }
+
+    /** Returns once the result would survive a crash of this process. */
+    public <T> T durably(Work<T> work) {
+        return database.durableTransaction(work::run);
+    }
+
+    /** As {@link #durably}, and one server at a time. */
+    public <T> T exclusively(Work<T> work) {
+        return durably(connection -> {
+            database.lock(connection);
+            return work.run(connection);
+        });
+    }
+
+    /** Adds to the audit within the caller's transaction. Call {@link #log} after the commit. */
+    public void audit(Connection connection, List<OperatorAction> actions) throws SQLException {
+        write(connection, JournalMessage.AUDIT, actions);
+    }
+
+    /** Adds what is about to be done to the audit, and returns the mark with which to {@link #retract} it. */
+    public long announce(Connection connection, List<OperatorAction> actions) throws SQLException {
+        long mark = Sql.query(connection, "select max(id) from backstop_entry", row -> row.getLong(1)).get(0);
+        write(connection, JournalMessage.ANNOUNCED, actions);
+        return mark;
+    }
+
+    /** Removes an announcement, in the transaction that records what really happened. */
+    public void retract(Connection connection, String job, long mark) throws SQLException {
+        Sql.update(connection, "delete from backstop_entry where job = ? and kind = 'ACTION' and id > ? and code = ?",
+                job, mark, JournalMessage.ANNOUNCED.id());
+    }
+
+    /** Writes the server log's copy of the audit. */
+    public void log(OperatorAction action) {
+        log(JournalMessage.AUDIT, action);
+    }
+
+    /** Announces in the server log, for when the database cannot take it. */
+    public void logAnnouncement(OperatorAction action) {
+        log(JournalMessage.ANNOUNCED, action);
+    }
+
+    /** Returns false if {@code backstop.journal.enabled} keeps the audit out of the database. */
+    public boolean isRecording() {
+        return settings.enabled();
+    }
+
+    private static void log(JournalMessage code, OperatorAction action) {
+        code.log(action.operator(), action.port(),
+                action.text() + (action.messageIds().isEmpty() ? "" : ": " + String.join(" ", action.messageIds())));
+    }
+
+    private void write(Connection connection, JournalMessage code, List<OperatorAction> actions) throws SQLException {
+        if (settings.enabled() && !actions.isEmpty()) {
+            inserts.insert(connection, actions.stream()
+                    .map(action -> PendingEntry.action(clock.instant(), code, action, action.messageIds())).toList());
+        }
+    }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import static io.github.backstop.console.failures.JobRequest.Action.DELETE;
+import static io.github.backstop.console.failures.JobRequest.Action.MOVE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One server with the embedded database. */
+class LastingJobsTest extends Incident {
+    private static final String TRASH_QUEUE = "backstop.messages.trashQueue";
+    private static final String TRASH_HOURS = "backstop.messages.trashHours";
+
+    @BeforeEach
+    void port() throws Exception {
+        stoppedPort("ORDERS");
+    }
+
+    @AfterEach
+    void forgetTrash() {
+        System.clearProperty(TRASH_QUEUE);
+        System.clearProperty(TRASH_HOURS);
+    }
+
+    @Test
+    void afterARestartAJobIsInterruptedWithItsCountsAndCanBeResumed() throws Exception {
+        sender.put("BOQ", 2, i -> Sender.text("order " + i));
+        List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::messageId).toList();
+        JobStatus job = jobs.start(new JobRequest(MOVE, EVERYTHING, "OTHER", 0, 0.001, false, false), OPERATOR);
+        eventually().until(() -> jobs.status(job.id()).done() == 1);
+        assertThat(auditedIds("about to be moved from BOQ to OTHER")).containsExactly(ids.get(1));
+        assertThatThrownBy(() -> jobs.resume(job.id(), OPERATOR)).hasMessageContaining("cannot be resumed");
+
+        restartConsole(directory, directory);
+
+        assertThat(end(job)).extracting(JobStatus::state, JobStatus::done, JobStatus::resumable)
+                .containsExactly(JobState.INTERRUPTED, 1, true);
+        assertThatThrownBy(() -> jobs.resume(job.id(), VIEWER)).isInstanceOf(SecurityException.class);
+        assertThat(end(jobs.resume(job.id(), OPERATOR)).state()).isEqualTo(JobState.DONE);
+        assertThat(bodies("OTHER")).containsExactly("order 0", "order 1");
+        assertThat(auditedIds("moved from BOQ to OTHER")).containsExactlyInAnyOrderElementsOf(ids);
+    }
+
+    @Test
+    void anUndoRestoresExactlyTheMessagesOfItsDelete() throws Exception {
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        sender.put("OTHER", Sender.withSharedId(Sender.text("somebody else's")));
+        sender.put("BOQ", 3, i -> Sender.withSharedId(Sender.text("order " + i)));
+        sender.put("DLQ", Sender.dead(2053, "ORDERS", "", 0, Sender.text("letter")));
+        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+        assertThat(list(MessageQuery.ALL)).isEmpty();
+        restartConsole(directory, directory);
+
+        assertThat(end(jobs.undo(delete.id(), OPERATOR)).done()).isEqualTo(4);
+
+        assertThat(bodies("BOQ")).containsExactly("order 0", "order 1", "order 2");
+        assertThat(list(MessageQuery.ALL)).extracting(row -> row.cause().reasonCode()).contains(2053);
+        assertThat(bodies("OTHER")).containsExactly("somebody else's");
+        assertThatThrownBy(() -> jobs.undo(delete.id(), OPERATOR)).hasMessageContaining("No message of job");
+    }
+
+    @Test
+    void theTrashIsEmptiedWhenTheTimeIsUpExceptForWhatWasDeletedAgain() throws Exception {
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        System.setProperty(TRASH_HOURS, "2");
+        sender.put("BOQ", Sender.text("deleted twice"));
+        end(jobs.undo(run(request(DELETE, EVERYTHING, "")).id(), OPERATOR));
+        sender.put("DLQ", Sender.dead(2053, "ORDERS", "", 0, Sender.text("deleted once")));
+        JobStatus early = run(request(DELETE,
+                ids(list(MessageQuery.ALL).stream().filter(FailedMessage::deadLetter).toList()), ""));
+        System.setProperty(TRASH_HOURS, "100");
+        run(request(DELETE, EVERYTHING, ""));
+
+        advance(Duration.ofHours(3));
+
+        eventually().until(() -> jobs.status(early.id()).undoUntil().isEmpty() && depth("OTHER") == 1);
+        assertThat(bodies("OTHER")).containsExactly("deleted twice");
+        assertThatThrownBy(() -> jobs.undo(early.id(), OPERATOR)).hasMessageContaining("cannot be undone");
+    }
+
+    @Test
+    void badTrashSettingsDeleteNothing() throws Exception {
+        sender.put("BOQ", Sender.text("order"));
+        System.setProperty(TRASH_HOURS, "0");
+        assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining(TRASH_QUEUE);
+        System.setProperty(TRASH_QUEUE, "BOQ");
+        assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining(TRASH_HOURS);
+        System.clearProperty(TRASH_HOURS);
+        assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining("must not be a backout");
+        System.setProperty(TRASH_QUEUE, "TYPO");
+
+        assertThat(run(request(DELETE, EVERYTHING, "")).note()).contains("2085");
+        assertThat(depth("BOQ")).isOne();
+    }
+}
