@@ -79,6 +79,16 @@ class FailedMessageApiTest {
         assertThat(API.failures.asked).singleElement().asString().contains("[a b, {c+}]", "most=2", "dryRun=true");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 99, dryRun=true", "1, 9, dryRun=%x", "100001, -1, 'id=123456&'"})
+    void anUnreadableFormStartsNothing(int times, String length, String field) {
+        Http answer = API.send(ApiRuntime.request("POST /jobs/resend?all=true").content(field.repeat(times))
+                .header("Content-Type", "application/x-www-form-urlencoded").header("Content-Length", length));
+
+        assertThat(answer.status).isEqualTo(400);
+        assertThat(API.failures.asked).isEmpty();
+    }
+
     @Test
     void aViewerGetsNoBody() {
         for (String route : List.of("downloadBody", "exportFailedMessages")) {

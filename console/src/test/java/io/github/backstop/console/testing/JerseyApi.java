@@ -2,7 +2,11 @@
 package io.github.backstop.console.testing;
 
 import io.github.backstop.console.api.ConsoleApi;
+import io.github.backstop.console.api.http.ApiAddressFilter;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -33,12 +37,21 @@ public final class JerseyApi {
     }
 
     public Http send(Http http) {
-        current = http.request();
-        String path = Objects.toString(current.getPathInfo(), "/");
-        String query = current.getQueryString() == null ? ""
-                : (path.contains("?") ? "&" : "?") + current.getQueryString();
-        ContainerRequest request = new ContainerRequest(URI.create("/api/"), URI.create("/api" + path + query),
-                current.getMethod(), null, new MapPropertiesDelegate(), jersey.getConfiguration());
+        try {
+            new ApiAddressFilter().doFilter(new Received(http.request()), http.response(),
+                    (request, response) -> serve((HttpServletRequest) request, http));
+        } catch (IOException | ServletException failure) {
+            throw new AssertionError(failure);
+        }
+        return http;
+    }
+
+    private void serve(HttpServletRequest received, Http http) {
+        current = received;
+        String query = current.getQueryString() == null ? "" : "?" + current.getQueryString();
+        ContainerRequest request = new ContainerRequest(URI.create("/api/"),
+                URI.create(current.getRequestURI() + query), current.getMethod(), null, new MapPropertiesDelegate(),
+                jersey.getConfiguration());
         Stream.of("Accept", "Content-Type").filter(name -> current.getHeader(name) != null)
                 .forEach(name -> request.header(name, current.getHeader(name)));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -52,7 +65,41 @@ public final class JerseyApi {
             throw new AssertionError(failure);
         }
         http.body.write(body.toString(StandardCharsets.UTF_8));
-        return http;
+    }
+
+    /** As a container presents it. Tests may write a query into the path. */
+    private static final class Received extends HttpServletRequestWrapper {
+        private final String[] target;
+        private ServletInputStream body;
+
+        Received(HttpServletRequest request) {
+            super(request);
+            target = Objects.toString(request.getPathInfo(), "/").split("\\?", 2);
+        }
+
+        @Override
+        public String getRequestURI() {
+            return "/api" + target[0];
+        }
+
+        @Override
+        public String getQueryString() {
+            String parameters = super.getQueryString();
+            return target.length == 1 ? parameters : target[1] + (parameters == null ? "" : "&" + parameters);
+        }
+
+        @Override
+        public long getContentLengthLong() {
+            return Long.parseLong(Objects.requireNonNullElse(getHeader("Content-Length"), "-1"));
+        }
+
+        @Override
+        public ServletInputStream getInputStream() throws IOException {
+            if (body == null) {
+                body = super.getInputStream();
+            }
+            return body;
+        }
     }
 
     private final class CurrentRequest extends AbstractBinder {

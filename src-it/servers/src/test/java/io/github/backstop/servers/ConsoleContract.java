@@ -127,7 +127,8 @@ abstract class ConsoleContract extends DeadLettersContract {
         "api/nothing, 404, there is nothing here", "api/start-ports, 404, there is nothing here",
         "api/ports/lp/a%20b+c%3B%C3%A4/history, 404, no listener port lp/a b+c;ä",
         "api/ports/lp/messages/history, 404, no listener port lp/messages",
-        "api/ports/lp/stop, 404, no listener port lp/stop", "api/ports?colour=red, 400, does not apply",
+        "api/ports/lp/stop?_=1, 404, 'no listener port lp/stop\"'",
+        "api/ports?colour=red, 400, does not apply",
         "api/failed-messages?most=x, 400, invalid most", "api/failed-messages?from=x, 400, invalid from",
         "api/failed-messages?port, 400, invalid port", "api/failed-messages/export?port=NONE, 404, NONE"})
     void answers(String path, int status, String text) throws Exception {
@@ -139,7 +140,7 @@ abstract class ConsoleContract extends DeadLettersContract {
 
     @ParameterizedTest
     @CsvSource({"dryRun=true, filter=DESTQ(A) REASON(2053), 200", "dryRun=true, dryRun=false, 400", "'', dryRun=1, 400",
-        "'', dryrun=true, 400", "most=many, '', 409", "'', most=many, 409"})
+        "'', dryrun=true, 400", "'', dryRun=%x, 400", "most=many, '', 409", "'', most=many, 409"})
     void checksParametersInQueryAndForm(String query, String form, int status) throws Exception {
         HttpResponse<String> answer = operator.post("api/ports/LP.ORDERS/redrive?" + query, FORM, form);
 
