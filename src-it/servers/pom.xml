@@ -22,10 +22,11 @@
     <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <!-- the profile skips the tests of the other modules only -->
     <maven.test.skip>false</maven.test.skip>
-    <excludedGroups/>
+    <excludedGroups>on-request</excludedGroups>
     <archives.directory>${project.build.directory}/archives</archives.directory>
     <servers.directory>${project.build.directory}/servers</servers.directory>
     <wildfly-javax.version>26.1.3.Final</wildfly-javax.version>
+    <spring-javax.version>5.3.39</spring-javax.version>
     <h2.version>2.3.232</h2.version>
   </properties>
 
@@ -440,6 +441,48 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                   <artifactId>javaee-api</artifactId>
                   <version>7.0</version>
                   <destFileName>javaee-api-7.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.ibm.mq</groupId>
+                  <artifactId>com.ibm.mq.allclient</artifactId>
+                  <version>${ibm-mq-javax-client.version}</version>
+                  <destFileName>allclient.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-jms</artifactId>
+                  <version>${spring-javax.version}</version>
+                  <outputDirectory>${archives.directory}/spring-javax</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-context</artifactId>
+                  <version>${spring-javax.version}</version>
+                  <outputDirectory>${archives.directory}/spring-javax</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-beans</artifactId>
+                  <version>${spring-javax.version}</version>
+                  <outputDirectory>${archives.directory}/spring-javax</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-core</artifactId>
+                  <version>${spring-javax.version}</version>
+                  <outputDirectory>${archives.directory}/spring-javax</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-jcl</artifactId>
+                  <version>${spring-javax.version}</version>
+                  <outputDirectory>${archives.directory}/spring-javax</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-tx</artifactId>
+                  <version>${spring-javax.version}</version>
+                  <outputDirectory>${archives.directory}/spring-javax</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

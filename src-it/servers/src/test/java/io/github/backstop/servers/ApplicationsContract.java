@@ -12,6 +12,7 @@ import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -84,20 +85,29 @@ abstract class ApplicationsContract extends OrderExampleContract {
         }
         backend.queueManager().mqsc(DEFINITIONS);
         site.write(backend.localize(CHANNEL_TABLE), "ccdt.json");
-        new Archive().classes("WEB-INF/classes/", ProbeServlet.class, Sender.class)
+        edition().adapt(new Archive().classes("WEB-INF/classes/", ProbeServlet.class, Sender.class)
                 .text("WEB-INF/jboss-web.xml", Stream.of("queues", "topics", "other", "mainframe", "news")
                         .map(WILDFLY_BINDING::formatted).collect(Collectors.joining("", "<jboss-web>", "</jboss-web>")))
-                .write(site.directory().resolve("probe.war"));
-        new Archive().classes("WEB-INF/classes/", WebSphereServlet.class)
-                .libraries("WEB-INF/lib/", JmsTemplate.class, ApplicationContext.class, BeanFactory.class,
-                        SpringVersion.class, TransactionManager.class, LogFactory.class, Observation.class,
-                        KeyValue.class)
+                .write(site.directory().resolve("probe.war")));
+        edition().adapt(withSpring().classes("WEB-INF/classes/", WebSphereServlet.class)
                 .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: deployment.backstop.rar\n")
-                .text("WEB-INF/beans.xml", "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'"
+                .text("WEB-INF/beans.xml", "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version=\"4.0\""
                         + " bean-discovery-mode='none'/>")
                 .text("WEB-INF/jboss-web.xml", "<jboss-web>" + WILDFLY_BINDING.formatted("castable") + "</jboss-web>")
-                .write(site.directory().resolve("websphere.war"));
+                .write(site.directory().resolve("websphere.war")));
         install(site);
+    }
+
+    private Archive withSpring() throws Exception {
+        Archive war = new Archive();
+        if (edition() == Edition.JAKARTA) {
+            return war.libraries("WEB-INF/lib/", JmsTemplate.class, ApplicationContext.class, BeanFactory.class,
+                    SpringVersion.class, TransactionManager.class, LogFactory.class, Observation.class, KeyValue.class);
+        }
+        for (Path jar : Edition.javaxSpring()) {
+            war.file("WEB-INF/lib/", jar);
+        }
+        return war;
     }
 
     @BeforeEach

@@ -112,6 +112,7 @@ class DistributionIT {
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(run("bin/backstop show LP.ORDERS --json"))
                 .contains("\"state\":\"STARTED\"", "\"committed\":1", "\"rolledBack\":3"));
+        assertThat(run("bin/backstop stop LP.ORDERS LP.ORDERS")).as("several names go in a form").contains("1 of 1");
     }
 
     @Test

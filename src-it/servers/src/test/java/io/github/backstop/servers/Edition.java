@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import static java.util.Map.entry;
+
 import io.github.backstop.edition.internal.ArchiveConverter;
 import io.github.backstop.edition.internal.RenamedSources;
 import java.io.IOException;
@@ -11,20 +13,33 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Which of Backstop's editions a site has, and what that changes in its archives and set-up files. */
 enum Edition {
     JAKARTA, JAVAX;
 
-    private static final Path BUILT = Path.of("../../tools/javax-edition/target/edition/deploy");
+    /** Tags the tests that run only with {@code -DexcludedGroups=}. */
+    static final String ON_REQUEST = "on-request";
+
+    private static final Path BUILT = Path.of("../../tools/javax-edition/target/edition/deploy").toAbsolutePath();
+    private static final Path ARCHIVES = Path.of(System.getProperty("servers.target"), "archives");
     private static final Path ORDER_EXAMPLE = Path.of("../../examples/orders/src/main/java");
-    private static final Map<String, String> JAVAX_FEATURES = Map.of("mdb-4.0", "mdb-3.2", "connectors-2.1", "jca-1.7",
-            "messaging-3.1", "jms-2.0", "servlet-6.0", "servlet-4.0", "restfulWS-3.1", "jaxrs-2.1",
-            "cdi-4.0", "cdi-2.0", "jsonp-2.1", "jsonp-1.1", "pages-3.1", "jsp-2.3",
-            "enterpriseBeans-4.0", "ejbLite-3.2", "appSecurity-5.0", "appSecurity-3.0");
+    private static final Map<String, String> JAVAX_FEATURES = Map.ofEntries(
+            entry("mdb-4.0", "mdb-3.2"), entry("connectors-2.1", "jca-1.7"),
+            entry("messaging-3.1", "jms-2.0"), entry("servlet-6.0", "servlet-4.0"),
+            entry("restfulWS-3.1", "jaxrs-2.1"), entry("cdi-4.0", "cdi-2.0"),
+            entry("jsonp-2.1", "jsonp-1.1"), entry("pages-3.1", "jsp-2.3"),
+            entry("enterpriseBeans-4.0", "ejbLite-3.2"), entry("enterpriseBeansLite-4.0", "ejbLite-3.2"),
+            entry("appSecurity-5.0", "appSecurity-3.0"));
 
     String wildFly() {
         return this == JAVAX ? "wildfly-javax" : "wildfly";
+    }
+
+    /** @param archive one of the Jakarta edition */
+    String nameOf(String archive) {
+        return this == JAVAX ? archive.replace("backstop", "backstop-javax") : archive;
     }
 
     /** Takes a set-up file of the Jakarta edition. */
@@ -38,8 +53,11 @@ enum Edition {
         String name = String.valueOf(archive.getFileName());
         try {
             if (this == JAVAX && name.startsWith("backstop")) {
-                Files.copy(built(name.replace("backstop", "backstop-javax")), archive,
-                        StandardCopyOption.REPLACE_EXISTING);
+                Files.copy(built(nameOf(name)), archive, StandardCopyOption.REPLACE_EXISTING);
+            } else if (this == JAVAX && name.equals("activemq.rar")) {
+                new Command(archive.getParent(), "overlay", Path.of(System.getProperty("java.home"), "bin/java"),
+                        "-jar", BUILT.resolveSibling("lib/backstop-javax-overlay.jar"),
+                        ARCHIVES.resolve("providers/activemq-javax.rar"), built("backstop-javax.rar"), archive).run();
             } else if (this == JAVAX && name.equals("order-service.jar")) {
                 compile(archive, List.of(ORDER_EXAMPLE), 8);
             } else if (this == JAVAX && !name.equals("h2.jar")) {
@@ -51,14 +69,21 @@ enum Edition {
         }
     }
 
+    /** Spring's JMS support, in the last version for Java EE. */
+    static List<Path> javaxSpring() throws IOException {
+        try (Stream<Path> jars = Files.list(ARCHIVES.resolve("spring-javax"))) {
+            return jars.toList();
+        }
+    }
+
     /** A file of the javax edition's deploy directory. */
     static Path built(String name) {
         return BUILT.resolve(name);
     }
 
     private static void compile(Path archive, List<Path> sources, int release) throws IOException {
-        Path api = Path.of(System.getProperty("servers.target"), "archives/javaee-api-7.jar");
-        ArchiveConverter.convert(Map.of(archive, archive), new RenamedSources(sources, List.of(api), release), null,
+        List<Path> provided = List.of(ARCHIVES.resolve("javaee-api-7.jar"), ARCHIVES.resolve("allclient.jar"));
+        ArchiveConverter.convert(Map.of(archive, archive), new RenamedSources(sources, provided, release), null,
                 Files.createTempDirectory(archive.getParent(), "javax"));
     }
 }

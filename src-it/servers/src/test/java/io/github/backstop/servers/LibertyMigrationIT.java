@@ -10,7 +10,7 @@ class LibertyMigrationIT extends MigrationContract {
         site.move(OUTPUT + "apps", Liberty.SERVER + "apps");
         site.move("drivers", Liberty.SERVER + "drivers");
         site.move("server.env", Liberty.SERVER + "server.env");
-        site.move("backstop.rar", Liberty.SERVER + "backstop.rar");
+        site.move("backstop.rar", Liberty.SERVER + edition().nameOf("backstop.rar"));
         site.write("""
                 <server>
                   <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="%d" httpsPort="-1"/>

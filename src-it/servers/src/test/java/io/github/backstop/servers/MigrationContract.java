@@ -29,6 +29,10 @@ abstract class MigrationContract {
     /** Starts {@link #server} and installs {@link #OUTPUT}. */
     abstract void install(Site site) throws Exception;
 
+    Edition edition() {
+        return Edition.JAKARTA;
+    }
+
     @BeforeAll
     void migrate() throws Exception {
         backend = new OrderBackend(getClass().getSimpleName(), "returns");
@@ -39,10 +43,10 @@ abstract class MigrationContract {
                 SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('returns') AUTHADD(CONNECT,INQ)
                 SET AUTHREC PROFILE('ORDERS.**') OBJTYPE(QUEUE) PRINCIPAL('returns') AUTHADD(PUT,INQ)
                 """);
-        Site site = backend.site();
-        Path cell = WebSphereCell.create(site, backend.database().port());
+        Path cell = WebSphereCell.create(backend.site(), backend.database().port());
+        Site site = backend.site().with(edition());
         assertThat(new CommandLine(new MigrateCommand()).execute(cell.toString(),
-                site.directory().resolve("out").toString())).isZero();
+                site.directory().resolve("out").toString(), "--target", edition().name())).isZero();
         site.write(Files.readString(site.directory().resolve(OUTPUT + "secrets.env"))
                 .replaceAll("MQ_NODE1_\\w+_PASSWORD=", "$0" + OrderBackend.PASSWORD)
                 .replaceAll("MQ_(KEYS|TRUST)_PASSWORD=", "$0" + OrderBackend.STORE_PASSWORD)
@@ -122,7 +126,8 @@ abstract class MigrationContract {
     void aBeanUsesIbmsClassesInjectionAndARelativeLookupAsItsVerdictSays() {
         awaitReply("IDIOMS ORDERS.REPLY CREATED com.ibm.mq.MQMessage true");
         assertThat(backend.site().directory().resolve(OUTPUT + "report.txt")).content()
-                .contains("BSTP2400I shop.ear runs on Payara, WildFly, Liberty");
+                .contains("BSTP2400I shop.ear runs on " + (edition() == Edition.JAKARTA ? "Payara, " : "")
+                        + "WildFly, Liberty");
     }
 
     @Test

@@ -72,7 +72,7 @@ enum ProbeBean {
               </message-driven></enterprise-beans>
             </ejb-jar>
             """;
-    private static final String PROPERTY = """
+    static final String PROPERTY = """
             <activation-config-property>
               <activation-config-property-name>%s</activation-config-property-name>
               <activation-config-property-value>%s</activation-config-property-value>
@@ -164,13 +164,19 @@ enum ProbeBean {
             archive.text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: deployment.backstop.rar\n");
         }
         if (type == JavaxBean.class) {
-            convert(archive.text("META-INF/ejb-jar.xml", DESCRIPTOR.formatted(
+            archive.text("META-INF/ejb-jar.xml", DESCRIPTOR.formatted(
                     "xmlns='http://java.sun.com/xml/ns/j2ee' version='2.1'", name(), type.getName(), "javax",
-                    "Container", config, override)).write(file.resolveSibling("javax.jar")), file);
+                    "Container", config, override));
+            if (backend.site().edition() == Edition.JAVAX) {
+                archive.write(file);
+            } else {
+                convert(archive.write(file.resolveSibling("javax.jar")), file);
+            }
         } else {
             archive.classes("", EchoBean.class).text("META-INF/ejb-jar.xml", DESCRIPTOR.formatted(
-                    "xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'", name(), type.getName(), "jakarta",
+                    "xmlns='https://jakarta.ee/xml/ns/jakartaee' version=\"4.0\"", name(), type.getName(), "jakarta",
                     this == COMMITTING ? "Bean" : "Container", config, override)).write(file);
+            backend.site().edition().adapt(file);
         }
     }
 

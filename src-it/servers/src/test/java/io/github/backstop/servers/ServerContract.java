@@ -55,6 +55,10 @@ abstract class ServerContract {
         return System.getProperty("servers.client");
     }
 
+    Edition edition() {
+        return Edition.JAKARTA;
+    }
+
     /** Others than IBM MQ, each with a broker of its own. */
     List<Provider> startProviders() {
         return List.of();
@@ -69,7 +73,7 @@ abstract class ServerContract {
         providers = startProviders();
         open.addAll(providers);
         queues = opened(new ClientQueues(QUEUE_MANAGER, DEFINITIONS));
-        site = Site.prepare(getClass().getSimpleName(), client(), queues.port(), providers);
+        site = Site.prepare(getClass().getSimpleName(), client(), queues.port(), providers).with(edition());
         server = opened(server().start(site));
         ports = opened(ServerPorts.of(server.java()));
     }

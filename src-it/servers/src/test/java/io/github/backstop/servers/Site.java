@@ -30,7 +30,8 @@ record Site(Path directory, int mqPort, List<Provider> providers, Edition editio
 
     /** Changes the edition of a site that has just been prepared. */
     Site with(Edition other) {
-        Stream.of("backstop.rar", "orders.jar").map(directory::resolve).filter(Files::exists).forEach(other::adapt);
+        Stream.of("backstop.rar", "orders.jar", "activemq.rar", "activemq-beans.jar").map(directory::resolve)
+                .filter(Files::exists).forEach(other::adapt);
         return new Site(directory, mqPort, providers, other);
     }
 

@@ -9,7 +9,7 @@ class WildFlyMigrationIT extends MigrationContract {
     @Override
     void install(Site site) throws Exception {
         // the driver modules of an earlier run are in the shared installation
-        FileUtils.deleteDirectory(Site.server("wildfly").resolve("modules/migrated").toFile());
+        FileUtils.deleteDirectory(WildFly.home(site).resolve("modules/migrated").toFile());
         WildFly wildFly = new WildFly();
         server = wildFly.launch(site);
         wildFly.configure(site, site.write("deploy backstop.rar\n"

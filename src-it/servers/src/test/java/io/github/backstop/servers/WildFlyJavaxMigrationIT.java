@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag(Edition.ON_REQUEST)
+class WildFlyJavaxMigrationIT extends WildFlyMigrationIT {
+    @Override
+    Edition edition() {
+        return Edition.JAVAX;
+    }
+}
