@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class ArchiveConverter {
     private static final String WEB_CLASSES = "WEB-INF/classes/";
+    private static final Pattern API = Pattern.compile("(jakarta|javax)/[a-z]*");
     private static final Pattern JAKARTA_CLIENT = Pattern.compile("[^/]*com\\.ibm\\.mq\\.jakarta\\.client[^/]*\\.jar$");
 
     private final RenamedSources sources;
@@ -55,6 +56,7 @@ public final class ArchiveConverter {
 
     private void scan(String archiveName, byte[] archive) throws IOException {
         boolean library = true;
+        Map<String, byte[]> foreignClasses = new TreeMap<>();
         for (Map.Entry<String, byte[]> entry : Zip.read(archive).entrySet()) {
             String name = entry.getKey();
             if (Zip.isArchive(name) && !JAKARTA_CLIENT.matcher(name).find()) {
@@ -63,17 +65,27 @@ public final class ArchiveConverter {
             } else if (name.endsWith(".class") && sources.find(topLevel(name)).isPresent()) {
                 ownClasses.add(topLevel(name));
                 library = false;
-            } else if (name.endsWith(".class") && needsJakarta(entry.getValue())) {
-                throw new IOException(name + " in " + archiveName + " uses Jakarta EE, and has no source to rename");
+            } else if (name.endsWith(".class")) {
+                foreignClasses.put(name, entry.getValue());
             }
         }
+        requireJavaxSupport(archiveName, foreignClasses);
         if (library) {
             libraries.put(archiveName, archive);
         }
     }
 
-    private static boolean needsJakarta(byte[] classFile) {
-        return new String(classFile, StandardCharsets.ISO_8859_1).contains("jakarta/");
+    /** A library may name a Jakarta API only if it has classes for the Java EE one too, as some do for servlets. */
+    private static void requireJavaxSupport(String archiveName, Map<String, byte[]> classes) throws IOException {
+        Map<String, String> users = new TreeMap<>();
+        classes.forEach((name, bytes) -> API.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).results()
+                .forEach(api -> users.putIfAbsent(api.group(), name)));
+        for (Map.Entry<String, String> user : users.entrySet()) {
+            if (!users.containsKey(user.getKey().replace("jakarta/", "javax/"))) {
+                throw new IOException(user.getValue() + " in " + archiveName
+                        + " uses Jakarta EE, and has no source to rename");
+            }
+        }
     }
 
     private static String topLevel(String entry) {

@@ -60,7 +60,16 @@ class ArchiveConverterTest {
 
     @Test
     void failsOnALibraryThatNeedsJakarta() {
-        assertThatThrownBy(() -> convert("", Map.of("other.jar", Zip.write(Map.of("Other.class", JAKARTA_CLASS)))))
+        assertThatThrownBy(() -> convert("", Map.of("other.jar", Zip.write(Map.of("Other.class", JAKARTA_CLASS,
+                "Names.class", bytes("Ljavax/naming/Context;"))))))
                 .hasMessageContaining("Other.class in other.jar uses Jakarta EE");
+    }
+
+    @Test
+    void keepsALibraryThatServesBothNamespaces() throws Exception {
+        byte[] library = Zip.write(Map.of("New.class", JAKARTA_CLASS, "Old.class", bytes("Ljavax/jms/Queue;")));
+
+        assertThat(Zip.read(convert("", Map.of("Bean.class", JAKARTA_CLASS, "both.jar", library))).get("both.jar"))
+                .isEqualTo(library);
     }
 }
