@@ -159,8 +159,9 @@ class ApplicationsTest {
 
     @Test
     void theBaseApiBecomesVisibleAndABundledClientIsRemoved() throws Exception {
-        input.migrate(input.write("shop.war", zip("WEB-INF/classes/Base.class", TestInput.javax(Base.class),
-                "WEB-INF/lib/mq.jar", zip("com/ibm/mq/MQQueueManager.class", "a stand-in"),
+        input.migrate(input.write("shop.war", zip("WEB-INF/classes/" + TestInput.entry(Base.class),
+                TestInput.javax(Base.class), "WEB-INF/lib/mq.jar",
+                zip("com/ibm/mq/MQQueueManager.class", "a stand-in"),
                 "META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: org.slf4j, deployment.wmq.jmsra.rar\n")));
 
         assertThat(input.runsOn()).isEqualTo(ALL);
@@ -199,7 +200,8 @@ class ApplicationsTest {
 
     @Test
     void anEjb21DescriptorIsRepairedAndItsAnnotationsAreIgnored() throws Exception {
-        String report = input.migrate(input.write("old.jar", zip(Capitals.class, "META-INF/ejb-jar.xml", """
+        String report = input.migrate(input.write("old.jar", zip(Capitals.class, "a/Old.class", classNaming(""),
+                "META-INF/ejb-jar.xml", """
                 <ejb-jar xmlns='http://java.sun.com/xml/ns/j2ee' version='2.1'><enterprise-beans id='M1'>
                 <message-driven id='M1'><ejb-name>Old</ejb-name><ejb-class>a.Old</ejb-class>
                 <message-destination-type>javax.jms.Queue</message-destination-type>

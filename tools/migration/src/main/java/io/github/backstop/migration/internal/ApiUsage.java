@@ -54,6 +54,11 @@ public final class ApiUsage {
         return entry.matches("com/ibm/(mq/(MQ\\w+|(jmqi|jms|jakarta|headers|pcf|constants)/.*)|msg/client/.*)\\.class");
     }
 
+    /** Returns whether a class belongs to IBM's products, of which this class tells more. */
+    static boolean isVendor(String className) {
+        return VENDOR.matcher(className).lookingAt();
+    }
+
     public void add(Path shown, String entry, byte[] bytes) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         boolean code = entry.endsWith(".class");

@@ -39,6 +39,7 @@ public final class ArchiveContents {
     public record Repair(String path, Path file, Optional<String> text, String reason) { }
 
     private final ApiUsage apis = new ApiUsage();
+    private final Libraries libraries = new Libraries();
     private final List<Repair> repairs = new ArrayList<>();
     private final List<Repair> cdiRepairs = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
@@ -58,6 +59,7 @@ public final class ArchiveContents {
      * @param prefix path of the nested archive that has it, with a final slash; empty for the outermost one
      */
     public void entry(Path archive, String prefix, String entry) {
+        libraries.entry(prefix, entry);
         if (ApiUsage.isMqClient(entry)) {
             mqClients.putIfAbsent(prefix, archive);
         } else if (entry.endsWith(".class")
@@ -73,17 +75,21 @@ public final class ArchiveContents {
                 return;
             }
             apis.add(file, entry, bytes);
-            if (bytes.length <= LARGEST_REPAIRED) {
-                descriptor(file, prefix + entry, entry, bytes);
+            if (entry.endsWith(".class")) {
+                libraries.add(file, prefix, bytes);
+            } else if (bytes.length <= LARGEST_REPAIRED) {
+                descriptor(file, prefix, entry, bytes);
             }
         } catch (IOException e) {
             changes.add(new Change(file, "cannot be read: " + e.getMessage() + "; correct it"));
         }
     }
 
-    private void descriptor(Path file, String path, String entry, byte[] bytes) throws IOException {
+    private void descriptor(Path file, String prefix, String entry, byte[] bytes) throws IOException {
+        String path = prefix + entry;
         if (DESCRIPTOR.matcher(entry).matches()) {
             Element root = XmlDocuments.parse(new ByteArrayInputStream(bytes));
+            libraries.add(file, prefix, root);
             List<String> done = DescriptorRepair.apply(root);
             if (!done.isEmpty()) {
                 repairs.add(new Repair(path, file, Optional.of(XmlDocuments.text(root)), String.join("; ", done)));
@@ -170,6 +176,11 @@ public final class ArchiveContents {
             throw new UncheckedIOException(e);
         }
         return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Takes the servers that do not have the old server's libraries. */
+    public List<Change> missingLibraries(Set<TargetServer> servers) {
+        return libraries.missing(servers);
     }
 
     public List<Change> changes(Namespace namespace) {

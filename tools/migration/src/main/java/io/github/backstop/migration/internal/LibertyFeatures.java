@@ -74,6 +74,12 @@ public final class LibertyFeatures {
         return feature.matches("(?i)(microProfile|mp[a-z]+|springBoot)-.*");
     }
 
+    /** Returns whether a feature is a user's, another product's, or only in IBM's commercial Liberty. */
+    public static boolean isForeign(String feature) {
+        return feature.matches("(?i)\\w+:.*|(zos|collective|clusterMember|dynamicRouting|scaling|health(Analyzer"
+                + "|Manager)|apiDiscovery|batchSMFLogging|productInsights).*");
+    }
+
     /**
      * Returns the features for a server. One that was configured for javax and stays there keeps its own, because the
      * features of Java EE 7 and 8 do not mix.

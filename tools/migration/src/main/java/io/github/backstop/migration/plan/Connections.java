@@ -57,9 +57,9 @@ final class Connections {
 
     private static void requireQueueManager(Attributes from) {
         String name = from.peek("queueManager");
-        if (name.isEmpty() || name.startsWith("*")) {
-            from.report(Kind.VALUE_NOT_ALLOWED, "may reach several queue managers: queueManager=" + name
-                    + " is not allowed with ccdtURL where XA transactions must be recovered; set one name");
+        if (name.isEmpty()) {
+            from.report(Kind.VALUE_NOT_ALLOWED, "may reach several queue managers: ccdtURL needs queueManager where XA "
+                    + "transactions must be recovered; set one name, or a group as *NAME");
         }
     }
 

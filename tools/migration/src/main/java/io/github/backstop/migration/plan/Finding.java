@@ -39,7 +39,8 @@ public record Finding(Kind kind, Source source, String text) {
         DATA_SOURCE("BSTP0707I"),
         REPAIR("BSTP2402I"),
         INPUT("BSTP2403W"),
-        STARTUP_RETRIES("BSTP2404I");
+        STARTUP_RETRIES("BSTP2404I"),
+        NAME_TAKEN("BSTP2407W");
 
         private final String id;
 

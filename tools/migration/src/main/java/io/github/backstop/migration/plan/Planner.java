@@ -74,6 +74,8 @@ public final class Planner {
                 .filter(application -> !application.name().isEmpty())
                 .map(new Applications(resources, new Verdicts(resources, ports, namespace))::plan).toList();
         resources.reportUnusedDataSources();
+        TakenNames.clashes(resources, namespace).forEach(clash ->
+                findings.add(Kind.NAME_TAKEN, new Source(clash.file(), 1), "the script " + clash.text()));
         expressions(ports, applications);
         members();
         return new ServerPlan(server, ports, resources.factories.all(), findings.list(), resources.destinations.all(),

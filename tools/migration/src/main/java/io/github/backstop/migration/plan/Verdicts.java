@@ -39,6 +39,7 @@ final class Verdicts {
         application.contents().repairs(namespace).forEach(repair -> resources.findings.add(Kind.REPAIR,
                 new Source(repair.file(), 1), "application " + application.name() + ": " + repair.reason()));
         Set<Change> changes = new LinkedHashSet<>(application.contents().changes(namespace));
+        changes.addAll(application.contents().missingLibraries(resources.origin.others()));
         modules.forEach(module -> changes.addAll(module.module().components().changes()));
         changes.forEach(change -> resources.findings.add(Kind.APPLICATION, new Source(change.file(), 1),
                 "application " + application.name() + " " + change.text()));
@@ -51,6 +52,10 @@ final class Verdicts {
                 new Change(resources.origin.others(), file, "protects parts of itself with roles; create the users and "
                         + "map the roles on the new server. A Liberty with remote beans also needs a key store, and "
                         + "starts no application without both")));
+        changes.addAll(TakenNames.clashes(resources, namespace));
+        resources.origin.features().stream().filter(LibertyFeatures::isForeign).forEach(feature -> changes.add(
+                new Change(Set.of(TargetServer.LIBERTY), Path.of("liberty-server.xml"), "keeps the feature " + feature
+                        + ", which Open Liberty does not have; install it, or stay on the product that brings it")));
         if (namespace != resources.origin.namespace()) {
             resources.origin.features().stream().filter(LibertyFeatures::needsNewVersion)
                     .forEach(feature -> changes.add(

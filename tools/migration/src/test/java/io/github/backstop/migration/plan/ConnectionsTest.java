@@ -25,12 +25,15 @@ class ConnectionsTest {
     }
 
     @Test
-    void aGroupOfQueueManagersIsFound() {
+    void aGroupIsCarriedOverAndAMissingQueueManagerIsFound() {
         assertThat(migrate(Map.of("ccdtUrl", "file:/etc/mq/ccdt.json", "queueManager", "*ORDERS")))
                 .containsEntry("queueManager", "*ORDERS");
+        assertThat(findings.list()).isEmpty();
+
+        migrate(Map.of("ccdtUrl", "file:/etc/mq/ccdt.json"));
         assertThat(findings.list()).singleElement().satisfies(found -> {
             assertThat(found.kind()).isEqualTo(Finding.Kind.VALUE_NOT_ALLOWED);
-            assertThat(found.text()).contains("queueManager=*ORDERS is not allowed with ccdtURL");
+            assertThat(found.text()).contains("ccdtURL needs queueManager");
         });
     }
 }

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.internal;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.bcel.classfile.ClassFormatException;
+import org.apache.bcel.classfile.Constant;
+import org.apache.bcel.classfile.ConstantClass;
+import org.apache.bcel.classfile.ConstantPool;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+
+/**
+ * Finds the packages that an application's modules use and its archive lacks, such as those of a shared library. The
+ * classes of its libraries do not count, because they name much that they can do without.
+ */
+final class Libraries {
+    private static final Pattern BEAN = Pattern.compile("/ejb/(MessageDriven|Stateless|Stateful|Singleton);");
+    private static final Pattern COMPONENT = Pattern.compile("(ejb|interceptor|servlet|filter|listener)-class");
+    private static final Pattern PLATFORM = Pattern.compile("(java|javax|jakarta|jdk|sun|com/sun|org/(w3c|xml|ietf|omg"
+            + "|eclipse/microprofile))/.*");
+    private static final Pattern IN_WILDFLY = Pattern.compile("org/(jboss|wildfly|hibernate|slf4j"
+            + "|apache/(commons/logging|logging/log4j))(/.*)?");
+    /** The bytes before a class file's constant pool. */
+    private static final int HEADER = 8;
+
+    private final Set<String> defined = new HashSet<>();
+    private final Set<String> modules = new HashSet<>();
+    /** By nested archive: the first file that uses each package. */
+    private final Map<String, Map<String, Path>> used = new TreeMap<>();
+
+    void entry(String prefix, String entry) {
+        if (entry.endsWith(".class")) {
+            defined.add(packageOf(entry.replaceFirst("^(WEB-INF/classes|META-INF/versions/\\d+)/", "")));
+        }
+        if (entry.equals("META-INF/ejb-jar.xml") || entry.startsWith("WEB-INF/")) {
+            modules.add(prefix);
+        }
+    }
+
+    void add(Path file, String prefix, byte[] classFile) {
+        if (prefix.matches("(.*/)?lib/[^/]*/")) {
+            return;
+        }
+        if (!modules.contains(prefix) && BEAN.matcher(new String(classFile, StandardCharsets.ISO_8859_1)).find()) {
+            modules.add(prefix);
+        }
+        for (String name : classesIn(classFile)) {
+            use(file, prefix, name);
+        }
+    }
+
+    /** Notes the classes that a deployment descriptor has the server load. */
+    void add(Path file, String prefix, Element descriptor) {
+        NodeList all = descriptor.getElementsByTagNameNS("*", "*");
+        for (int i = 0, count = all.getLength(); i < count; i++) {
+            if (COMPONENT.matcher(all.item(i).getLocalName()).matches()) {
+                use(file, prefix, all.item(i).getTextContent().strip().replace('.', '/'));
+            }
+        }
+    }
+
+    private void use(Path file, String prefix, String name) {
+        if (name.contains("/") && !PLATFORM.matcher(name).matches() && !ApiUsage.isVendor(name)) {
+            used.computeIfAbsent(prefix, key -> new TreeMap<>()).putIfAbsent(packageOf(name), file);
+        }
+    }
+
+    private static List<String> classesIn(byte[] classFile) {
+        List<String> names = new ArrayList<>();
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(classFile))) {
+            in.skipNBytes(HEADER);
+            ConstantPool pool = new ConstantPool(in);
+            for (Constant constant : pool.getConstantPool()) {
+                if (constant instanceof ConstantClass type) {
+                    names.add(type.getBytes(pool).replaceAll("^\\[+L|;$", ""));
+                }
+            }
+        } catch (IOException | ClassFormatException damaged) {
+            // the conversion reports that
+        }
+        return names;
+    }
+
+    private static String packageOf(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
+    }
+
+    /** Returns one change for each file that is the first to use a package which these servers lack. */
+    List<Change> missing(Set<TargetServer> servers) {
+        record Use(Path file, Set<TargetServer> lacking) { }
+
+        Map<Use, List<String>> missing = new LinkedHashMap<>();
+        used.forEach((prefix, packages) -> packages.forEach((name, file) -> {
+            Set<TargetServer> lacking = EnumSet.copyOf(servers);
+            lacking.removeIf(server -> server == TargetServer.WILDFLY && IN_WILDFLY.matcher(name).matches());
+            if (modules.contains(prefix) && !defined.contains(name) && !lacking.isEmpty()) {
+                missing.computeIfAbsent(new Use(file, lacking), key -> new ArrayList<>())
+                        .add(name.replace('/', '.').replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
+            }
+        }));
+        return missing.entrySet().stream().map(one -> new Change(one.getKey().lacking(), one.getKey().file(),
+                "uses the packages " + one.getValue() + ", which the archive does not have; add their library to it, "
+                        + "or to the new server")).toList();
+    }
+}
