@@ -33,15 +33,20 @@ public final class ArchiveContents {
     /**
      * An entry that the copy replaces.
      *
-     * @param text   its new contents; empty if it is removed
+     * @param bytes  its new contents; empty if it is removed
      * @param reason for the report
      */
-    public record Repair(String path, Path file, Optional<String> text, String reason) { }
+    public record Repair(String path, Path file, Optional<byte[]> bytes, String reason) {
+        Repair(String path, Path file, String text, String reason) {
+            this(path, file, Optional.of(text.getBytes(StandardCharsets.UTF_8)), reason);
+        }
+    }
 
     private final ApiUsage apis = new ApiUsage();
     private final Libraries libraries = new Libraries();
     private final List<Repair> repairs = new ArrayList<>();
     private final List<Repair> cdiRepairs = new ArrayList<>();
+    private final List<Repair> classRepairs = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
     private final Map<String, Path> dataSources = new TreeMap<>();
     private final Map<String, Path> mqClients = new TreeMap<>();
@@ -77,6 +82,7 @@ public final class ArchiveContents {
             apis.add(file, entry, bytes);
             if (entry.endsWith(".class")) {
                 libraries.add(file, prefix, bytes);
+                AnnotationRepair.apply(prefix + entry, file, bytes).ifPresent(classRepairs::add);
             } else if (bytes.length <= LARGEST_REPAIRED) {
                 descriptor(file, prefix, entry, bytes);
             }
@@ -92,7 +98,7 @@ public final class ArchiveContents {
             libraries.add(file, prefix, root);
             List<String> done = DescriptorRepair.apply(root);
             if (!done.isEmpty()) {
-                repairs.add(new Repair(path, file, Optional.of(XmlDocuments.text(root)), String.join("; ", done)));
+                repairs.add(new Repair(path, file, XmlDocuments.text(root), String.join("; ", done)));
             }
         } else if (entry.matches("(META|WEB)-INF/beans\\.xml")) {
             discoveryMode(file, path, bytes);
@@ -104,7 +110,7 @@ public final class ArchiveContents {
         } else if (entry.endsWith("-INF/jboss-deployment-structure.xml")) {
             String text = XmlDocuments.text(XmlDocuments.parse(new ByteArrayInputStream(bytes)));
             if (IBM_MODULE.matcher(text).find()) {
-                repairs.add(new Repair(path, file, Optional.of(IBM_MODULE.matcher(text).replaceAll(ADAPTER_MODULE)),
+                repairs.add(new Repair(path, file, IBM_MODULE.matcher(text).replaceAll(ADAPTER_MODULE),
                         "depends on Backstop instead of IBM's adapter"));
             }
         }
@@ -118,7 +124,7 @@ public final class ArchiveContents {
                 : bytes));
         if (!root.hasAttribute("bean-discovery-mode")) {
             root.setAttribute("bean-discovery-mode", "all");
-            cdiRepairs.add(new Repair(path, file, Optional.of(XmlDocuments.text(root)),
+            cdiRepairs.add(new Repair(path, file, XmlDocuments.text(root),
                     "set bean-discovery-mode=all, which was the default before CDI 4"));
         }
     }
@@ -139,6 +145,9 @@ public final class ArchiveContents {
 
     public List<Repair> repairs(Namespace namespace) {
         List<Repair> all = new ArrayList<>(repairs);
+        if (namespace.servers().contains(TargetServer.PAYARA)) {
+            all.addAll(classRepairs);
+        }
         if (namespace == Namespace.JAKARTA && apis.uses(Namespace.JAVAX).isPresent()) {
             all.addAll(cdiRepairs);
         }
@@ -150,7 +159,7 @@ public final class ArchiveContents {
         });
         String old = Objects.requireNonNullElse(manifest.getMainAttributes().getValue("Dependencies"), "");
         if (needsMqClient() || IBM_MODULE.matcher(old).find()) {
-            all.add(new Repair(MANIFEST, apis.usesMqClient().orElse(Path.of(MANIFEST)), Optional.of(manifest(old)),
+            all.add(new Repair(MANIFEST, apis.usesMqClient().orElse(Path.of(MANIFEST)), manifest(old),
                     "uses IBM MQ's classes; they come from the adapter now"
                             + (namespace == Namespace.JAKARTA ? ", in their Jakarta packages" : "")));
         }

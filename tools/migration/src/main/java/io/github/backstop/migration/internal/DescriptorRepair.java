@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /** Corrects what WebSphere accepts in a deployment descriptor, and a server that validates it refuses. */
@@ -22,6 +24,8 @@ public final class DescriptorRepair {
             "ejb-local-ref", "service-ref", "resource-ref", "resource-env-ref", "message-destination-ref");
     /** The elements whose ids .xmi bindings refer to. */
     private static final Pattern BOUND = Pattern.compile("session|entity|message-driven|ejb-jar|web-app|.*-ref");
+    private static final Pattern REFERENCE_NAME = Pattern.compile("(res|resource-env|message-destination)-ref-name"
+            + "|env-entry-name");
 
     private final Element root;
     private final List<String> repairs = new ArrayList<>();
@@ -34,6 +38,7 @@ public final class DescriptorRepair {
     public static List<String> apply(Element root) {
         DescriptorRepair repair = new DescriptorRepair(root);
         repair.duplicateIds();
+        repair.referenceNames();
         XmlDocuments.children(root, "enterprise-beans").stream()
                 .flatMap(all -> XmlDocuments.children(all, "session|message-driven").stream()).forEach(repair::bean);
         return repair.repairs;
@@ -55,9 +60,46 @@ public final class DescriptorRepair {
         }
     }
 
+    /** As {@link AnnotationRepair} does, so that descriptor, annotation and bindings have one spelling. */
+    private void referenceNames() {
+        NodeList all = root.getElementsByTagNameNS("*", "*");
+        List<Node> names = IntStream.range(0, all.getLength()).mapToObj(all::item)
+                .filter(one -> REFERENCE_NAME.matcher(one.getLocalName()).matches()).toList();
+        for (Node element : names) {
+            String name = element.getTextContent().strip();
+            if (!JndiNames.inEnvironment(name).equals(name)) {
+                element.setTextContent(JndiNames.inEnvironment(name));
+                repairs.add("removed java:comp/env/ from the name " + JndiNames.inEnvironment(name));
+            }
+        }
+    }
+
+    private void transactionAttributes(String bean) {
+        for (Element assembly : XmlDocuments.children(root, "assembly-descriptor")) {
+            for (Element attribute : XmlDocuments.children(assembly, "container-transaction")) {
+                List<Element> methods = XmlDocuments.children(attribute, "method");
+                List<Element> own = methods.stream().filter(method -> text(method, "ejb-name").equals(bean)).toList();
+                own.forEach(attribute::removeChild);
+                if (own.size() == methods.size()) {
+                    assembly.removeChild(attribute);
+                }
+                if (!own.isEmpty()) {
+                    repairs.add("removed a transaction attribute of " + bean + ", which manages its own transactions");
+                }
+            }
+        }
+    }
+
+    private static String text(Element parent, String child) {
+        return XmlDocuments.children(parent, child).stream().map(one -> one.getTextContent().strip()).findFirst()
+                .orElse("");
+    }
+
     private void bean(Element bean) {
-        String name = XmlDocuments.children(bean, "ejb-name").stream().map(one -> one.getTextContent().strip())
-                .findFirst().orElse("");
+        String name = text(bean, "ejb-name");
+        if (text(bean, "transaction-type").equals("Bean")) {
+            transactionAttributes(name);
+        }
         boolean added = root.getAttribute("version").compareTo("3") < 0
                 && XmlDocuments.children(bean, "transaction-type").isEmpty();
         if (added) {

@@ -41,11 +41,11 @@ final class ArchiveCopy {
     /** Writes the copy. The descriptors are given by module path, then by file name. */
     static void write(Archive archive, Map<String, Map<String, String>> modules, List<ArchiveContents.Repair> repairs,
                       Namespace namespace, Path target) throws IOException {
-        Map<String, Optional<String>> descriptors = new TreeMap<>();
-        repairs.forEach(repair -> descriptors.put(repair.path(), repair.text()));
+        Map<String, Optional<byte[]>> descriptors = new TreeMap<>();
+        repairs.forEach(repair -> descriptors.put(repair.path(), repair.bytes()));
         modules.forEach((module, files) -> files.forEach((name, text) -> descriptors.put(
                 (archive.isModule() ? "" : module + "/") + (module.matches("(?i).*\\.war") ? "WEB-INF/" : "META-INF/")
-                        + name, Optional.of(text))));
+                        + name, Optional.of(text.getBytes(StandardCharsets.UTF_8)))));
         Path work = Files.createTempDirectory(target.getParent(), ".converting");
         try {
             Path copy = work.resolve("copy.ear");
@@ -80,9 +80,9 @@ final class ArchiveCopy {
 
     /**
      * A path such as {@code a.jar/META-INF/b.xml} leads into a.jar, whether that is an archive or a directory. An entry
-     * without a text is removed. So is the signature of each archive that changes.
+     * without bytes is removed. So is the signature of each archive that changes.
      */
-    private static void patch(InputStream in, OutputStream out, Map<String, Optional<String>> files)
+    private static void patch(InputStream in, OutputStream out, Map<String, Optional<byte[]>> files)
             throws IOException {
         Set<String> written = new HashSet<>();
         boolean changes = !files.isEmpty();
@@ -91,16 +91,16 @@ final class ArchiveCopy {
             target.setLevel(Deflater.BEST_SPEED);
             for (ZipEntry entry = source.getNextEntry(); entry != null; entry = source.getNextEntry()) {
                 String name = entry.getName();
-                Map<String, Optional<String>> inside = takeBelow(files, name + "/");
+                Map<String, Optional<byte[]>> inside = takeBelow(files, name + "/");
                 // Ant writes duplicate entries by default
                 if (!written.add(name) || (changes && name.matches("(?i)META-INF/[^/]+\\.(SF|RSA|DSA|EC)"))) {
                     continue;
                 }
                 if (files.containsKey(name)) {
-                    Optional<String> text = files.remove(name);
-                    add(target, name, text);
+                    Optional<byte[]> bytes = files.remove(name);
+                    add(target, name, bytes);
                     name += ".original";
-                    if (text.isEmpty() || !written.add(name)) {
+                    if (bytes.isEmpty() || name.endsWith(".class.original") || !written.add(name)) {
                         continue;
                     }
                 }
@@ -113,21 +113,21 @@ final class ArchiveCopy {
                     patch(source, target, inside);
                 }
             }
-            for (Map.Entry<String, Optional<String>> file : files.entrySet()) {
+            for (Map.Entry<String, Optional<byte[]>> file : files.entrySet()) {
                 add(target, file.getKey(), file.getValue());
             }
         }
     }
 
-    private static void add(ZipOutputStream target, String name, Optional<String> text) throws IOException {
-        if (text.isPresent()) {
+    private static void add(ZipOutputStream target, String name, Optional<byte[]> bytes) throws IOException {
+        if (bytes.isPresent()) {
             target.putNextEntry(new ZipEntry(name));
-            target.write(text.get().getBytes(StandardCharsets.UTF_8));
+            target.write(bytes.get());
         }
     }
 
-    private static Map<String, Optional<String>> takeBelow(Map<String, Optional<String>> files, String prefix) {
-        Map<String, Optional<String>> below = new TreeMap<>();
+    private static Map<String, Optional<byte[]>> takeBelow(Map<String, Optional<byte[]>> files, String prefix) {
+        Map<String, Optional<byte[]>> below = new TreeMap<>();
         files.keySet().stream().filter(path -> path.startsWith(prefix)).toList()
                 .forEach(path -> below.put(path.substring(prefix.length()), files.remove(path)));
         return below;

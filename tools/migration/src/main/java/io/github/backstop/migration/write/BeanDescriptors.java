@@ -155,7 +155,8 @@ final class BeanDescriptors {
     private static XmlWriter references(XmlWriter xml, List<BoundReference> references, Dialect dialect) {
         for (Reference.Type type : Reference.Type.values()) {
             references.stream().filter(bound -> isWrittenAs(type, bound, dialect)).forEach(bound -> xml
-                    .open(type.element()).text(type.nameElement(), Dialect.text(bound.reference().name()))
+                    .open(type.element())
+                    .text(type.nameElement(), Dialect.text(JndiNames.inEnvironment(bound.reference().name())))
                     .text(dialect == Dialect.PAYARA ? "jndi-name" : "lookup-name",
                             Dialect.text(dialect.jndi(bound.jndiName()))).close());
         }

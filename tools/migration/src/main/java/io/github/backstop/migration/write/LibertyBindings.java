@@ -97,6 +97,10 @@ final class LibertyBindings {
     }
 
     private void edit(Element element) {
+        if (element.getLocalName().matches("(resource|resource-env|message-destination)-ref|env-entry")
+                && element.hasAttribute("name")) { // as the repaired descriptor and annotations spell it
+            element.setAttribute("name", JndiNames.inEnvironment(element.getAttribute("name").strip()));
+        }
         switch (element.getLocalName()) {
             case "message-driven" -> bean(element);
             case "ejbBindings" -> xmiBean(element);

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.internal;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.bcel.classfile.AnnotationElementValue;
+import org.apache.bcel.classfile.AnnotationEntry;
+import org.apache.bcel.classfile.ArrayElementValue;
+import org.apache.bcel.classfile.Attribute;
+import org.apache.bcel.classfile.ClassFormatException;
+import org.apache.bcel.classfile.ClassParser;
+import org.apache.bcel.classfile.Constant;
+import org.apache.bcel.classfile.ConstantPool;
+import org.apache.bcel.classfile.ConstantUtf8;
+import org.apache.bcel.classfile.ElementValue;
+import org.apache.bcel.classfile.ElementValuePair;
+import org.apache.bcel.classfile.FieldOrMethod;
+import org.apache.bcel.classfile.JavaClass;
+import org.apache.bcel.classfile.RuntimeVisibleAnnotations;
+import org.apache.bcel.classfile.SimpleElementValue;
+
+/** Corrects annotations that WebSphere accepts and Payara refuses. The code and its meaning stay the same. */
+final class AnnotationRepair {
+    /** An annotation in a class file: its type and its number of values. */
+    private static final int ANNOTATION_BYTES = 4;
+    /** Its enum value: the name, a tag, the type and the constant. */
+    private static final int ENUM_VALUE_BYTES = 7;
+
+    private final JavaClass type;
+    private final Set<String> repairs = new LinkedHashSet<>();
+
+    private AnnotationRepair(JavaClass type) {
+        this.type = type;
+    }
+
+    /** Returns nothing for a class that needs no repair. */
+    static Optional<ArchiveContents.Repair> apply(String path, Path file, byte[] classFile) throws IOException {
+        String text = new String(classFile, StandardCharsets.ISO_8859_1);
+        if (!text.contains("/ejb/TransactionManagement;")
+                && !(text.contains("/annotation/Resource;") && text.contains("java:comp/env/"))) {
+            return Optional.empty();
+        }
+        try {
+            AnnotationRepair repair = new AnnotationRepair(new ClassParser(new ByteArrayInputStream(classFile), path)
+                    .parse());
+            repair.run();
+            return repair.repairs.isEmpty() ? Optional.empty() : Optional.of(new ArchiveContents.Repair(path, file,
+                    Optional.of(repair.type.getBytes()), String.join("; ", repair.repairs)));
+        } catch (ClassFormatException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private void run() {
+        boolean beanManaged = Stream.of(type.getAnnotationEntries()).filter(one -> is(one, "ejb/TransactionManagement"))
+                .flatMap(one -> values(one, "value")).anyMatch(value -> value.stringifyValue().equals("BEAN"));
+        List<Attribute> attributes = Stream.concat(Stream.of(type.getAttributes()),
+                Stream.<FieldOrMethod[]>of(type.getFields(), type.getMethods()).flatMap(Arrays::stream)
+                        .flatMap(member -> Stream.of(member.getAttributes()))).toList();
+        for (Attribute attribute : attributes) {
+            if (attribute instanceof RuntimeVisibleAnnotations annotations) {
+                Stream.of(annotations.getAnnotationEntries()).forEach(this::shortenName);
+                if (beanManaged) {
+                    removeTransactionAttribute(annotations);
+                }
+            }
+        }
+    }
+
+    /** Payara takes the two spellings of a name for two references, which then conflict or have no binding. */
+    private void shortenName(AnnotationEntry annotation) {
+        if (is(annotation, "annotation/Resources")) {
+            values(annotation, "value").filter(ArrayElementValue.class::isInstance)
+                    .flatMap(all -> Stream.of(((ArrayElementValue) all).getElementValuesArray()))
+                    .filter(AnnotationElementValue.class::isInstance)
+                    .forEach(one -> shortenName(((AnnotationElementValue) one).getAnnotationEntry()));
+        } else if (is(annotation, "annotation/Resource")) {
+            values(annotation, "name").forEach(value -> {
+                String name = JndiNames.inEnvironment(value.stringifyValue());
+                if (value instanceof SimpleElementValue text && !name.equals(text.stringifyValue())) {
+                    text.setIndex(addConstant(name)); // a lookup in the code may share the old constant
+                    repairs.add("removed java:comp/env/ from the name of a @Resource");
+                }
+            });
+        }
+    }
+
+    private int addConstant(String text) {
+        ConstantPool pool = type.getConstantPool();
+        Constant[] constants = Arrays.copyOf(pool.getConstantPool(), pool.getLength() + 1);
+        constants[constants.length - 1] = new ConstantUtf8(text);
+        pool.setConstantPool(constants);
+        return constants.length - 1;
+    }
+
+    private void removeTransactionAttribute(RuntimeVisibleAnnotations annotations) {
+        for (AnnotationEntry annotation : annotations.getAnnotationEntries()) {
+            if (is(annotation, "ejb/TransactionAttribute")) {
+                annotations.setAnnotationTable(Stream.of(annotations.getAnnotationEntries())
+                        .filter(other -> !other.equals(annotation)).toArray(AnnotationEntry[]::new));
+                annotations.setLength(annotations.getLength() - ANNOTATION_BYTES
+                        - annotation.getNumElementValuePairs() * ENUM_VALUE_BYTES);
+                repairs.add("removed @TransactionAttribute, which has no effect with bean-managed transactions");
+            }
+        }
+    }
+
+    private static boolean is(AnnotationEntry annotation, String name) {
+        return annotation.getAnnotationType().matches("L(javax|jakarta)/" + name + ";");
+    }
+
+    private static Stream<ElementValue> values(AnnotationEntry annotation, String name) {
+        return Stream.of(annotation.getElementValuePairs()).filter(pair -> pair.getNameString().equals(name))
+                .map(ElementValuePair::getValue);
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import static io.github.backstop.migration.TestInput.zip;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.annotation.Resource;
+import jakarta.annotation.Resources;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Queue;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What WebSphere accepts in annotations and descriptors, and Payara refuses at deployment. */
+class PayaraRepairsTest {
+    private static final String FACTORY = "java:comp/env/jms/cf";
+
+    @Stateless(name = "Sender")
+    @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+    @TransactionManagement(TransactionManagementType.BEAN)
+    @Resources(@Resource(name = "java:comp/env/jms/out", type = Queue.class))
+    public static class Sender implements Supplier<String> {
+        @Resource(name = FACTORY)
+        public ConnectionFactory factory;
+
+        @Override
+        @TransactionAttribute
+        public String get() {
+            return FACTORY;
+        }
+    }
+
+    @Stateless
+    @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+    @TransactionManagement(TransactionManagementType.CONTAINER)
+    public static class Managed { }
+
+    /** Lets the JVM judge a converted class. */
+    private static final class Loader extends ClassLoader {
+        Loader() {
+            super(PayaraRepairsTest.class.getClassLoader());
+        }
+
+        Class<?> define(String classFile) {
+            return defineClass(null, classFile.getBytes(StandardCharsets.ISO_8859_1), 0, classFile.length());
+        }
+    }
+
+    @TempDir
+    private Path directory;
+    private TestInput input;
+
+    @BeforeEach
+    void prepare() {
+        input = new TestInput(directory);
+    }
+
+    private Class<?> converted(Class<?> type) throws IOException {
+        return new Loader().define(input.converted("beans.jar", TestInput.entry(type)));
+    }
+
+    @Test
+    void onlyABeanThatManagesItsTransactionsLosesItsAttributes() throws Exception {
+        assertThat(input.migrate(input.write("beans.jar", zip(Sender.class, Managed.class))))
+                .containsOnlyOnce("removed @TransactionAttribute");
+
+        Class<?> sender = converted(Sender.class);
+        assertThat(sender.getAnnotations()).hasSize(3).noneMatch(TransactionAttribute.class::isInstance);
+        assertThat(sender.getMethod("get").getAnnotations()).isEmpty();
+        assertThat(converted(Managed.class).getAnnotation(TransactionAttribute.class).value())
+                .isEqualTo(TransactionAttributeType.REQUIRES_NEW);
+    }
+
+    @Test
+    void aReferenceHasOneSpellingEverywhereAndTheCodeKeepsItsOwn() throws Exception {
+        input.migrate(input.write("beans.jar", zip(Sender.class, "META-INF/ejb-jar.xml", """
+                <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><enterprise-beans><session>
+                <ejb-name>Sender</ejb-name><resource-ref><res-ref-name>java:comp/env/jms/cf</res-ref-name>
+                </resource-ref></session></enterprise-beans></ejb-jar>""", "META-INF/ibm-ejb-jar-bnd.xml", """
+                <ejb-jar-bnd xmlns='http://websphere.ibm.com/xml/ns/javaee'><session name='Sender'>
+                <resource-ref name='java:comp/env/jms/cf' binding-name='jms/QCF'/></session></ejb-jar-bnd>""")));
+
+        Class<?> sender = converted(Sender.class);
+        assertThat(sender.getField("factory").getAnnotation(Resource.class).name()).isEqualTo("jms/cf");
+        assertThat(sender.getAnnotation(Resources.class).value()[0].name()).isEqualTo("jms/out");
+        assertThat(((Supplier<?>) sender.getConstructor().newInstance()).get()).isEqualTo(FACTORY);
+        for (String file : new String[] {"ejb-jar", "glassfish-ejb-jar", "jboss-ejb3", "ibm-ejb-jar-bnd"}) {
+            assertThat(input.converted("beans.jar", "META-INF/" + file + ".xml")).contains("jms/cf")
+                    .doesNotContain("java:comp/env");
+        }
+    }
+
+    @Test
+    void forJavaxTheClassStaysAsItIs() throws Exception {
+        input.migrate(input.write("beans.jar", zip(Sender.class)), "--target", "javax");
+
+        assertThat(input.converted("beans.jar", TestInput.entry(Sender.class)))
+                .isEqualTo(new String(TestInput.javax(Sender.class), StandardCharsets.ISO_8859_1));
+    }
+
+    @Test
+    void aDescriptorKeepsTheAttributesOfItsOtherBeans() throws Exception {
+        String method = "<method><ejb-name>%s</ejb-name><method-name>*</method-name></method>";
+        input.migrate(input.write("beans.jar", zip("META-INF/ejb-jar.xml", """
+                <ejb-jar xmlns='http://java.sun.com/xml/ns/j2ee' version='2.1'><enterprise-beans>
+                <session><ejb-name>Own</ejb-name><transaction-type>Bean</transaction-type></session>
+                <session><ejb-name>Other</ejb-name><transaction-type>Container</transaction-type></session>
+                </enterprise-beans><assembly-descriptor>
+                <container-transaction>%1$s<trans-attribute>Never</trans-attribute></container-transaction>
+                <container-transaction>%1$s%2$s<trans-attribute>Required</trans-attribute></container-transaction>
+                </assembly-descriptor></ejb-jar>""".formatted(method.replace("%s", "Own"),
+                        method.replace("%s", "Other")))));
+
+        assertThat(input.converted("beans.jar", "META-INF/ejb-jar.xml")).contains("<assembly-descriptor>"
+                + "<container-transaction>" + method.replace("%s", "Other") + "<trans-attribute>Required<");
+    }
+}
