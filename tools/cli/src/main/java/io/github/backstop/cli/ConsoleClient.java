@@ -12,23 +12,32 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 
-/** Speaks with the console as one user; a change is made in a session, with its token. */
+/** Speaks with the console as one user; with a password, a change is made in a session, with its token. */
 final class ConsoleClient {
 
     private static final Duration CONNECT = Duration.ofSeconds(10);
     /** Longer than a port may take to stop: its drainTimeout is at most an hour. */
     private static final Duration ANSWER = Duration.ofMinutes(70);
     private static final String TOKEN = "token: ";
+    private static final String BEARER = "Bearer ";
 
     private final URI url;
     private final String authorization;
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT).cookieHandler(new CookieManager())
             .followRedirects(HttpClient.Redirect.NEVER).build();
 
-    ConsoleClient(URI url, String user, String password) {
+    private ConsoleClient(URI url, String authorization) {
         this.url = url;
-        authorization = "Basic " + Base64.getEncoder().encodeToString((user + ":" + password)
-                .getBytes(StandardCharsets.UTF_8));
+        this.authorization = authorization;
+    }
+
+    static ConsoleClient withPassword(URI url, String user, String password) {
+        return new ConsoleClient(url, "Basic " + Base64.getEncoder().encodeToString((user + ":" + password)
+                .getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static ConsoleClient withToken(URI url, String accessToken) {
+        return new ConsoleClient(url, BEARER + accessToken);
     }
 
     ConsoleAnswer get(String path, boolean json) throws IOException, InterruptedException {
@@ -41,13 +50,17 @@ final class ConsoleClient {
      * @param body empty for most
      */
     ConsoleAnswer post(String path, boolean json, String type, byte[] body) throws IOException, InterruptedException {
+        HttpRequest.Builder change = request(path, json).header("Content-Type", type)
+                .POST(BodyPublishers.ofByteArray(body));
+        if (authorization.startsWith(BEARER)) {
+            return send(change);
+        }
         ConsoleAnswer session = get("api/session", false);
         String token = session.text().lines().filter(line -> line.startsWith(TOKEN)).findFirst().orElse("");
         if (session.status() != 200 || token.isEmpty()) {
             return session;
         }
-        return send(request(path, json).header("X-Backstop-Token", token.substring(TOKEN.length()))
-                .header("Content-Type", type).POST(BodyPublishers.ofByteArray(body)));
+        return send(change.header("X-Backstop-Token", token.substring(TOKEN.length())));
     }
 
     private ConsoleAnswer send(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -26,10 +26,15 @@ final class ConsoleOptions {
             description = "Its first line is the password. Default: BACKSTOP_PASSWORD_FILE, or a prompt.")
     private String passwordFile;
 
+    @Option(names = "--token-file", paramLabel = "FILE",
+            description = "Its first line is an access token, in place of a user. Default: BACKSTOP_TOKEN_FILE.")
+    private String tokenFile;
+
+    private final Map<String, String> environment;
+
     ConsoleOptions(Map<String, String> environment) {
+        this.environment = environment;
         url = environment.getOrDefault("BACKSTOP_URL", DEFAULT_URL);
-        user = environment.getOrDefault("BACKSTOP_USER", "");
-        passwordFile = environment.getOrDefault("BACKSTOP_PASSWORD_FILE", "");
     }
 
     /** Ends with a slash, so that paths resolve below it. */
@@ -47,14 +52,32 @@ final class ConsoleOptions {
 
     ConsoleClient client(Console prompt, PrintWriter err) {
         URI address = url();
-        if (user.isBlank()) {
-            throw new UsageException("who are you? --user, or BACKSTOP_USER");
+        boolean userGiven = user != null || passwordFile != null;
+        String name = tokenFile != null ? "" : value(user, "BACKSTOP_USER");
+        String token = value(tokenFile, "BACKSTOP_TOKEN_FILE");
+        if (tokenFile != null ? userGiven : !userGiven && !token.isEmpty() && !name.isBlank()) {
+            throw new UsageException("log in either with a token file or as a user, not both");
         }
+        if (!userGiven && !token.isEmpty()) {
+            warnOfClearText(address, "the token", err);
+            return ConsoleClient.withToken(address, Password.token(token));
+        }
+        if (name.isBlank()) {
+            throw new UsageException("who are you? --user, or BACKSTOP_USER; or --token-file");
+        }
+        warnOfClearText(address, "the password of " + name, err);
+        return ConsoleClient.withPassword(address, name,
+                Password.read(value(passwordFile, "BACKSTOP_PASSWORD_FILE"), name, prompt));
+    }
+
+    private String value(String option, String variable) {
+        return option != null ? option : environment.getOrDefault(variable, "");
+    }
+
+    private static void warnOfClearText(URI address, String secret, PrintWriter err) {
         if (!address.getScheme().equals("https") && !isLoopback(address.getHost())) {
-            err.println("warning: the password of " + user + " travels to " + address.getHost()
-                    + " in clear text; use https");
+            err.println("warning: " + secret + " travels to " + address.getHost() + " in clear text; use https");
         }
-        return new ConsoleClient(address, user, Password.read(passwordFile, user, prompt));
     }
 
     private static boolean isLoopback(String host) {

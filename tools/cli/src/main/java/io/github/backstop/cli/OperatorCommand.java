@@ -125,8 +125,8 @@ final class OperatorCommand implements Callable<Integer> {
                 yield ExitCode.DONE;
             }
             case 401 -> {
-                err.println("Login failed at " + url + ". Check the user name and the password, and that the user is "
-                        + "in the group backstop-viewer or backstop-operator.");
+                err.println("Login failed at " + url + ". Check the user name and the password, or the token, and that "
+                        + "the user is in the group backstop-viewer or backstop-operator.");
                 yield ExitCode.NOT_LOGGED_IN;
             }
             case 400, 403, 404, 409 -> {

@@ -19,7 +19,7 @@ final class Password {
      */
     static String read(String file, String user, Console prompt) {
         if (!file.isEmpty()) {
-            return firstLine(Path.of(file));
+            return firstLine("--password-file", Path.of(file));
         }
         if (prompt == null) {
             throw new UsageException("nobody can be asked for the password here; use --password-file");
@@ -31,14 +31,23 @@ final class Password {
         return new String(typed);
     }
 
-    private static String firstLine(Path file) {
+    /** Returns the access token in a file. */
+    static String token(String file) {
+        String token = firstLine("--token-file", Path.of(file)).strip();
+        if (!token.matches("[\\w.~+/-]++=*")) {
+            throw new UsageException("--token-file " + file + " must hold the access token alone, without quotes");
+        }
+        return token;
+    }
+
+    private static String firstLine(String option, Path file) {
         try {
             return PasswordFile.read(file)
-                    .orElseThrow(() -> new UsageException("--password-file " + file + " is empty"));
+                    .orElseThrow(() -> new UsageException(option + " " + file + " is empty"));
         } catch (TextFileException refused) {
-            throw new UsageException("--password-file " + refused.getMessage());
+            throw new UsageException(option + " " + refused.getMessage());
         } catch (IOException unreadable) {
-            throw new UsageException("--password-file " + file + " cannot be read: " + unreadable);
+            throw new UsageException(option + " " + file + " cannot be read: " + unreadable);
         }
     }
 }
