@@ -30,6 +30,12 @@
       <version>${jte.version}</version>
     </dependency>
     <dependency>
+      <!-- Payara substitutes its own nimbus-jose-jwt and json-smart; the fleet test runs on those -->
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+      <version>11.39</version>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>

@@ -6,17 +6,27 @@
     <h1 class="brand"><img src="assets/icon.svg" alt="" width="36" height="36">Backstop</h1>
     <form method="post" action="login" class="card stack">
       @if(!form.problem().isEmpty())<p class="problem" role="alert">${form.problem()}</p>@endif
-      <input type="hidden" name="token" value="${form.token()}">
-      <label class="field">User
-        <input id="user" name="user" autocomplete="username" autocapitalize="none" spellcheck="false" required
-               autofocus>
-      </label>
-      <label class="field">Password
-        <input id="password" name="password" type="password" autocomplete="current-password" required>
-      </label>
-      <button class="primary">Log in</button>
+      @if(form.singleSignOn())
+        <a id="single-sign-on" class="button primary" href="login-start" autofocus>Log in with single sign-on</a>
+        @if(form.password())<p class="quiet alternative">or with a password</p>@endif
+      @elseif(!form.password())
+        <p>The application server has not logged you in, or your account has no role here.</p>
+      @endif
+      @if(form.password())
+        <input type="hidden" name="token" value="${form.token()}">
+        <label class="field">User
+          <input id="user" name="user" autocomplete="username" autocapitalize="none" spellcheck="false" required
+                 autofocus="${!form.singleSignOn()}">
+        </label>
+        <label class="field">Password
+          <input id="password" name="password" type="password" autocomplete="current-password" required>
+        </label>
+        <button class="${form.singleSignOn() ? null : "primary"}">Log in</button>
+      @endif
     </form>
-    <p class="quiet">Use an account of the application server in the group <code>backstop-operator</code> or
-      <code>backstop-viewer</code>.</p>
+    @if(form.password() && !form.singleSignOn())
+      <p class="quiet">Use an account of the application server in the group <code>backstop-operator</code> or
+        <code>backstop-viewer</code>.</p>
+    @endif
   </main>
 `)

@@ -13,6 +13,10 @@
     <filter-name>login</filter-name>
     <filter-class>io.github.backstop.console.security.LoginFilter</filter-class>
   </filter>
+  <filter>
+    <filter-name>port-roles</filter-name>
+    <filter-class>io.github.backstop.console.pages.PagePortFilter</filter-class>
+  </filter>
   <!-- in this order -->
   <filter-mapping>
     <filter-name>security-headers</filter-name>
@@ -22,16 +26,21 @@
     <filter-name>login</filter-name>
     <url-pattern>/*</url-pattern>
   </filter-mapping>
+  <filter-mapping>
+    <filter-name>port-roles</filter-name>
+    <url-pattern>/*</url-pattern>
+  </filter-mapping>
 
   <error-page>
     <error-code>404</error-code>
     <location>/not-found</location>
   </error-page>
 
+  <!-- The console keeps nothing here, but a server may begin a session for its own record of a login. -->
   <session-config>
     <session-timeout>30</session-timeout>
     <cookie-config>
-      <name>BACKSTOP</name>
+      <name>BACKSTOP_SERVER</name>
       <http-only>true</http-only>
     </cookie-config>
     <tracking-mode>COOKIE</tracking-mode>

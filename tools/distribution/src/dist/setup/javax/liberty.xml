@@ -15,10 +15,7 @@
     <feature>jsonp-1.1</feature>
     <feature>appSecurity-3.0</feature>
   </featureManager>
-  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="9080" httpsPort="-1">
-    <!-- Servlet 4 does not let the console mark its session cookie itself. -->
-    <samesite strict="BACKSTOP"/>
-  </httpEndpoint>
+  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="9080" httpsPort="-1"/>
   <basicRegistry>
     <user name="operator" password="${OPERATOR_PASSWORD}"/>
     <group name="backstop-operator"><member name="operator"/></group>

@@ -27,7 +27,9 @@ import org.eclipse.microprofile.openapi.annotations.servers.Server;
         info = @Info(title = "Backstop", version = "1",
                 description = "Listener ports and failed messages of this server. docs/console.md explains the login."),
         servers = @Server(url = "/backstop/api"),
-        security = {@SecurityRequirement(name = "basic"), @SecurityRequirement(name = "session")})
+        security = {@SecurityRequirement(name = "basic"), @SecurityRequirement(name = "session"),
+            @SecurityRequirement(name = "bearer")})
+@SecurityScheme(securitySchemeName = "bearer", type = SecuritySchemeType.HTTP, scheme = "bearer", bearerFormat = "JWT")
 @SecurityScheme(securitySchemeName = "basic", type = SecuritySchemeType.HTTP, scheme = "basic")
 @SecurityScheme(securitySchemeName = "session", type = SecuritySchemeType.APIKEY, in = SecuritySchemeIn.COOKIE,
         apiKeyName = "BACKSTOP")
@@ -44,7 +46,7 @@ public class ConsoleApi extends Application {
         return Set.of(SessionResource.class, PortResource.class, PortControlResource.class, PortMessageResource.class,
                 DeadLetterResource.class, QueueWorkResource.class, FailedMessageResource.class, JobResource.class,
                 JournalResource.class, RequestNormalizer.class, ParameterCheck.class, ValueConverters.class,
-                AnswerWriter.class, ErrorMapper.class, OutageResource.class);
+                AnswerWriter.class, ErrorMapper.class, OutageResource.class, ApiPortFilter.class);
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
+import io.github.backstop.console.access.PortGuard;
 import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.ValueRule;
@@ -11,6 +12,7 @@ import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.security.Caller;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -77,7 +79,7 @@ public class JobResource {
     @Path("jobs")
     @Operation(summary = "List the running and recent jobs of all servers, newest first.")
     public JobList listJobs() {
-        return new JobList(jobs.list());
+        return new JobList(PortGuard.visibleJobs(jobs, Caller.of(request)));
     }
 
     @GET

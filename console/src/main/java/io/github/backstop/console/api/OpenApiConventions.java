@@ -51,7 +51,8 @@ public class OpenApiConventions implements OASFilter {
         }
         if (method.isAnnotationPresent(POST.class)) {
             operation.addParameter(OASFactory.createParameter().name(ConsoleSession.HEADER).in(Parameter.In.HEADER)
-                    .required(true).schema(string()).description("The token from GET /session; send its cookie too."));
+                    .schema(string()).description("The token from GET /session; send its cookie too. Required unless "
+                            + "the request has a bearer token."));
         }
         ERRORS.forEach((status, meaning) -> operation.getResponses().addAPIResponse(status,
                 OASFactory.createAPIResponse().description(meaning).content(OASFactory.createContent().addMediaType(

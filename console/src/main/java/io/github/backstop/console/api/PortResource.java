@@ -9,10 +9,12 @@ import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.Port;
 import io.github.backstop.console.api.model.Setting;
 import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.security.Caller;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -40,6 +42,8 @@ public class PortResource {
 
     @Inject
     private Ports ports;
+    @Inject
+    private HttpServletRequest request;
 
     public record PortList(List<Port> ports) { }
 
@@ -54,7 +58,8 @@ public class PortResource {
     public JsonObject listPorts(@Parameter(description = "The fields to return, separated by commas.")
             @QueryParam("fields") @Accepts(ValueRule.ANY) @DefaultValue("") String fields) {
         return RecordJson.object(Map.of("ports",
-                ports.withQueues().stream().map(port -> only(fields, RecordJson.object(Port.of(port)))).toList()));
+                ports.withQueues().stream().filter(port -> Caller.of(request).sees(port.view().name()))
+                        .map(port -> only(fields, RecordJson.object(Port.of(port)))).toList()));
     }
 
     @GET

@@ -39,9 +39,8 @@ public class SessionResource {
     @Path("session")
     @Operation(summary = "Get the caller's role and the token for changes.")
     public Session getSession() {
-        ConsoleSession session = ConsoleSession.existing(request).filter(existing -> existing.caller() != null)
-                .orElseGet(() -> ConsoleSession.begin(request, Caller.of(request)));
-        return new Session(session.caller().user(), session.caller().role(), session.token());
+        Caller caller = Caller.of(request);
+        return new Session(caller.user(), caller.role(), ConsoleSession.of(request).tokenOfLogin());
     }
 
     @GET

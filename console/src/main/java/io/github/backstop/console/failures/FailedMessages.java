@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Counts, groups, lists and searches failed messages. Thread safe. */
 public interface FailedMessages {
     int MAX_PAGE_SIZE = 1000;
@@ -20,6 +23,9 @@ public interface FailedMessages {
      * @param cursor empty for the first page, else a page's {@code next} or {@code previous}
      */
     MessagePage page(MessageQuery query, String cursor, int size, Requester requester);
+
+    /** Returns the messages with these ids, from the index. Throws NoSuchElementException if there is none. */
+    Stream<FailedMessage> find(List<String> ids);
 
     /** Stops a search. Its matches so far remain. */
     void cancelSearch(String searchId, Requester requester);

@@ -6,10 +6,11 @@ import io.github.backstop.console.pages.html.Templates;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
-import io.github.backstop.console.security.Login;
 import io.github.backstop.console.security.LoginFilter;
 import io.github.backstop.console.security.ReturnAddress;
 import io.github.backstop.console.security.SameOrigin;
+import io.github.backstop.console.security.SingleSignOn;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -17,8 +18,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Login by a form, and logout. */
-@WebServlet({LoginServlet.LOGIN, LoginServlet.LOGOUT})
+/** Login by a form or by the identity provider, and logout. */
+@WebServlet({LoginServlet.LOGIN, LoginServlet.LOGOUT, SingleSignOn.START, SingleSignOn.CALLBACK})
 public class LoginServlet extends HttpServlet {
 
     public static final String LOGIN = LoginFilter.LOGIN;
@@ -27,38 +28,54 @@ public class LoginServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     /** @param problem why the last attempt failed; empty at first */
-    public record Form(String token, String problem) { }
+    public record Form(String token, String problem, boolean password, boolean singleSignOn) { }
+
+    /** A page that goes on to another. */
+    public record Forward(String address) { }
 
     @Override
     public void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        show(request, response, "");
+        ConsoleSession session = ConsoleSession.of(request);
+        Optional<SingleSignOn> signOn = session.singleSignOn();
+        Optional<SingleSignOn.Problem> problem = Optional.empty();
+        if (signOn.isPresent() && request.getServletPath().equals(SingleSignOn.START)) {
+            problem = signOn.get().start();
+        } else if (signOn.isPresent() && request.getServletPath().equals(SingleSignOn.CALLBACK)) {
+            problem = signOn.get().finish();
+            if (problem.isEmpty()) {
+                forward(request, response);
+            }
+        } else if (!session.hasCookie() && "cross-site".equals(request.getHeader("Sec-Fetch-Site"))) {
+            forward(request, response); // a link in an alert; the browser may well be logged in
+        } else {
+            show(request, response, "");
+        }
+        if (problem.isPresent()) {
+            response.setStatus(problem.get().status());
+            show(request, response, problem.get().text());
+        }
     }
 
     @Override
-    public void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    public void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+        ConsoleSession session = ConsoleSession.of(request);
         if (request.getServletPath().equals(LOGOUT)) {
             ConsoleMessage.LOGOUT.log(Caller.of(request).at(request));
-            ConsoleSession.end(request);
-            response.sendRedirect(request.getContextPath() + LOGIN);
+            session.logOut();
+            ReturnAddress.redirect(response, request.getContextPath() + LOGIN);
             return;
         }
         // else another site could log a browser in as somebody whom it watches
-        if (ConsoleSession.existing(request).filter(session -> session.accepts(request.getParameter("token")))
-                .isEmpty() || SameOrigin.objection(request).isPresent()) {
-            show(request, response, "The login form has expired. Try again.");
-            return;
-        }
-        Optional<Caller> caller = Login.with(request, text(request, "user"), text(request, "password"));
-        if (caller.isEmpty()) {
+        Optional<String> objection = SameOrigin.objection(request).map(why -> "The login was refused: " + why + ".");
+        if (objection.isPresent() || !session.accepts(request.getParameter("token"))) {
+            show(request, response, objection.orElse("The login form has expired. Try again."));
+        } else if (session.logIn(text(request, "user"), text(request, "password"))) {
+            ReturnAddress.redirect(response, ReturnAddress.take(request, response));
+        } else {
             response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
             show(request, response, "Login failed. Check the user name, the password and the user's groups. "
                     + "The server log has the reason (BSTP0258W).");
-            return;
         }
-        ConsoleMessage.LOGIN.log(caller.get().at(request), caller.get().role());
-        String destination = ReturnAddress.of(request);
-        ConsoleSession.begin(request, caller.get());
-        response.sendRedirect(destination);
     }
 
     private static String text(HttpServletRequest request, String name) {
@@ -66,8 +83,17 @@ public class LoginServlet extends HttpServlet {
         return value == null ? "" : value;
     }
 
+    /** Not a redirect: browsers withhold a SameSite=Strict cookie from all redirects that another site began. */
+    private static void forward(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        String address = ReturnAddress.take(request, response);
+        response.setHeader("Refresh", "0; url=" + address);
+        Templates.send(response, new View("forward", new Forward(address)));
+    }
+
     private static void show(HttpServletRequest request, HttpServletResponse response, String problem)
             throws IOException {
-        Templates.send(response, new View("login", new Form(ConsoleSession.of(request).token(), problem)));
+        ConsoleSession session = ConsoleSession.of(request);
+        Templates.send(response, new View("login",
+                new Form(session.token(), problem, session.allowsPasswords(), session.singleSignOn().isPresent())));
     }
 }

@@ -1,69 +1,191 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
+import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.security.LoginSettings.Method;
+import io.github.backstop.console.security.oidc.LoginRefusedException;
+import io.github.backstop.console.security.oidc.ProviderUnavailableException;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpSession;
-import java.io.Serializable;
+import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.HexFormat;
+import java.util.Base64;
 import java.util.Optional;
 
-/**
- * What the server remembers of a browser or program: who it is, and the token that its changes must carry. A page of
- * another site can make a browser send its cookie, but cannot read the token.
- *
- * @param caller null before the login
- */
-public record ConsoleSession(Caller caller, String token, Instant begun) implements Serializable {
+/** One request's view of its browser or program: who it is, and the token that its changes must carry. */
+public final class ConsoleSession {
 
     /** Carries the token. */
     public static final String HEADER = "X-Backstop-Token";
-    /** A page that refreshes itself never falls idle, so a login ends anyway. */
-    private static final Duration LONGEST = Duration.ofHours(12);
     private static final String ATTRIBUTE = ConsoleSession.class.getName();
-    private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int TOKEN_BYTES = 32;
 
-    /** Of the request; begins one when there is none. */
-    public static ConsoleSession of(HttpServletRequest request) {
-        return existing(request).orElseGet(() -> begin(request, null));
+    private final Accounts accounts;
+    private final Sessions sessions;
+    private final HttpServletRequest request;
+    private final HttpServletResponse response;
+    /** Null until the client has a cookie. */
+    private SessionKey key;
+    /** Null unless basic authentication has identified the caller. */
+    private Account basic;
+
+    private ConsoleSession(Accounts accounts, Sessions sessions, HttpServletRequest request,
+            HttpServletResponse response) {
+        this.accounts = accounts;
+        this.sessions = sessions;
+        this.request = request;
+        this.response = response;
+        key = ConsoleCookie.SESSION.read(request, SessionKey.PATTERN).map(SessionKey::parse).orElse(null);
     }
 
-    /** Empty when there is none, or it is too old. */
-    public static Optional<ConsoleSession> existing(HttpServletRequest request) {
-        HttpSession http = request.getSession(false);
-        return http != null && http.getAttribute(ATTRIBUTE) instanceof ConsoleSession session
-                && session.begun.plus(LONGEST).isAfter(Instant.now()) ? Optional.of(session) : Optional.empty();
-    }
-
-    /** With a new identifier and a new token: those from before the login may be known to somebody else. */
-    public static ConsoleSession begin(HttpServletRequest request, Caller caller) {
-        end(request);
-        byte[] token = new byte[TOKEN_BYTES];
-        RANDOM.nextBytes(token);
-        ConsoleSession session = new ConsoleSession(caller, HexFormat.of().formatHex(token), Instant.now());
-        request.getSession(true).setAttribute(ATTRIBUTE, session);
+    static ConsoleSession attach(Accounts accounts, Sessions sessions, HttpServletRequest request,
+            HttpServletResponse response) {
+        ConsoleSession session = new ConsoleSession(accounts, sessions, request, response);
+        request.setAttribute(ATTRIBUTE, session);
         return session;
     }
 
-    public static void end(HttpServletRequest request) {
-        HttpSession http = request.getSession(false);
-        if (http != null) {
-            http.invalidate();
+    /** Of a request that has passed the {@link LoginFilter}. */
+    public static ConsoleSession of(HttpServletRequest request) {
+        return (ConsoleSession) request.getAttribute(ATTRIBUTE);
+    }
+
+    /** Empty unless a bearer token, the cookie, the container or basic authentication names a user with a role. */
+    public Optional<Caller> caller() {
+        try {
+            return identify();
+        } catch (ProviderUnavailableException down) {
+            return Optional.empty();
         }
     }
 
-    public boolean accepts(String given) {
-        return given != null && MessageDigest.isEqual(token.getBytes(StandardCharsets.US_ASCII),
-                given.getBytes(StandardCharsets.UTF_8));
+    /** The same, but tells an invalid bearer token from one that cannot be checked now. */
+    Optional<Caller> identify() throws ProviderUnavailableException {
+        try {
+            if (hasBearerToken()) {
+                return Optional.of(accounts.of(accounts.provider().orElseThrow()
+                        .bearer(authorization("Bearer ").orElseThrow())).caller());
+            }
+        } catch (LoginRefusedException refused) {
+            return failed("a bearer token", refused.getMessage());
+        } catch (ProviderUnavailableException down) {
+            LoginMessage.PROVIDER_UNAVAILABLE.log(down.issuer(), down.getMessage());
+            throw down;
+        }
+        return Optional.ofNullable(key).flatMap(known -> sessions.find(known, old -> accounts.again(request, old)))
+                .map(Account::caller).or(this::byContainer).or(this::byBasicAuthentication);
     }
 
-    @Override
-    public String toString() {
-        return "ConsoleSession[" + caller + "]";
+    /** No browser adds such a token by itself, so the request needs no other. */
+    boolean hasBearerToken() {
+        return accounts.provider().isPresent() && authorization("Bearer ").isPresent();
+    }
+
+    public boolean hasCookie() {
+        return key != null;
+    }
+
+    /** Returns the token, and sends a cookie for it if the client has none. */
+    public String token() {
+        if (key == null) {
+            use(SessionKey.random());
+        }
+        return key.token();
+    }
+
+    /** The same. A program that sent its password needs only the cookie from now on. */
+    public String tokenOfLogin() {
+        if (basic != null) {
+            use(sessions.begin(basic));
+            basic = null;
+        }
+        return token();
+    }
+
+    public boolean accepts(String token) {
+        return key != null && key.accepts(token);
+    }
+
+    public boolean allowsPasswords() {
+        return accounts.allows(Method.PASSWORD);
+    }
+
+    public Optional<SingleSignOn> singleSignOn() {
+        return accounts.provider().map(provider -> new SingleSignOn(provider, this, request, response));
+    }
+
+    /** Returns false, and logs why, if the server does not accept the password or the user has no role. */
+    public boolean logIn(String user, String password) {
+        Optional<Account> account = byPassword(user, password);
+        account.ifPresent(this::logIn);
+        return account.isPresent();
+    }
+
+    void logIn(Account account) {
+        ConsoleMessage.LOGIN.log(account.caller().at(request), account.caller().roles().description());
+        endStoredLogin();
+        use(sessions.begin(account));
+    }
+
+    public void logOut() throws ServletException {
+        endStoredLogin();
+        use(SessionKey.random());
+        if (accounts.allows(Method.CONTAINER) && request.getUserPrincipal() != null) {
+            request.logout();
+        }
+    }
+
+    Accounts accounts() {
+        return accounts;
+    }
+
+    <T> Optional<T> failed(String who, String why) {
+        ConsoleMessage.LOGIN_FAILED.log(who, Client.of(request).address(), why);
+        return Optional.empty();
+    }
+
+    private void endStoredLogin() {
+        if (key != null) {
+            sessions.end(key);
+        }
+    }
+
+    private void use(SessionKey next) {
+        key = next;
+        ConsoleCookie.SESSION.write(request, response, next.cookie());
+    }
+
+    private Optional<Caller> byContainer() {
+        try {
+            return accounts.allows(Method.CONTAINER) && request.getUserPrincipal() != null
+                    ? Optional.of(accounts.ofContainer(request)) : Optional.empty();
+        } catch (LoginRefusedException refused) {
+            return failed(request.getRemoteUser(), refused.getMessage());
+        }
+    }
+
+    private Optional<Caller> byBasicAuthentication() {
+        String pair;
+        try {
+            pair = new String(Base64.getDecoder().decode(authorization("Basic ").orElse("")), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+        int colon = pair.indexOf(':');
+        basic = colon < 1 ? null : byPassword(pair.substring(0, colon), pair.substring(colon + 1)).orElse(null);
+        return Optional.ofNullable(basic).map(Account::caller);
+    }
+
+    private Optional<Account> byPassword(String user, String password) {
+        try {
+            return Optional.of(accounts.byPassword(request, user, password));
+        } catch (LoginRefusedException refused) {
+            return failed(user, refused.getMessage());
+        }
+    }
+
+    private Optional<String> authorization(String scheme) {
+        return Optional.ofNullable(request.getHeader("Authorization"))
+                .filter(header -> header.regionMatches(true, 0, scheme, 0, scheme.length()))
+                .map(header -> header.substring(scheme.length()).strip());
     }
 }

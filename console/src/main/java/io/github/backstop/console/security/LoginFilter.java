@@ -1,40 +1,72 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
+import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.security.oidc.ProviderUnavailableException;
 import io.github.backstop.console.web.ApiAnswer;
+import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The console's door: nobody passes without a login but to the login itself, to the health, and with their own token to
- * the metrics; and no change passes without the role of an operator and the token of the session.
+ * the metrics; and no change passes without the role of an operator, and the session's token or a bearer token.
  */
 public class LoginFilter extends HttpFilter {
 
     public static final String LOGIN = "/login";
     public static final String LOGOUT = "/logout";
+    private static final Set<String> LOGINS = Set.of(LOGIN, SingleSignOn.START, SingleSignOn.CALLBACK);
     private static final Set<String> HEALTH = Set.of("/health", "/health/live", "/health/ready", "/health/started");
     private static final Set<String> PAGES = Set.of("", "/port", "/explain", "/dead-letters");
     private static final long serialVersionUID = 1L;
+
+    @Inject
+    transient Journal journal;
+    transient Logins logins;
+
+    @Override
+    public void init() throws ServletException {
+        try {
+            logins = new Logins(System.getProperties(), journal, InstantSource.system());
+        } catch (IllegalArgumentException invalid) {
+            throw new ServletException(invalid.getMessage(), invalid);
+        }
+    }
+
+    @Override
+    public void destroy() {
+        if (logins != null) {
+            logins.close();
+        }
+    }
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String path = request.getServletPath();
-        if (path.startsWith("/assets/") || path.equals(LOGIN) || HEALTH.contains(path)
+        ConsoleSession session = logins.attach(request, response);
+        if (path.startsWith("/assets/") || LOGINS.contains(path) || HEALTH.contains(path)
                 || request.getMethod().equals("GET") && ScrapeToken.opens(request)) {
             chain.doFilter(request, response);
             return;
         }
-        Optional<Caller> caller = ConsoleSession.existing(request).map(ConsoleSession::caller)
-                .or(() -> Login.byHeader(request));
+        Optional<Caller> caller;
+        try {
+            caller = session.identify();
+        } catch (ProviderUnavailableException down) {
+            ApiAnswer.message(HttpServletResponse.SC_SERVICE_UNAVAILABLE, "the identity provider cannot check the "
+                    + "token at the moment; see BSTP2701W in the server log").send(request, response);
+            return;
+        }
         if (caller.isEmpty()) {
             turnAway(request, response, path);
             return;
@@ -56,14 +88,14 @@ public class LoginFilter extends HttpFilter {
         String what = request.getMethod() + " " + path + (request.getPathInfo() == null ? "" : request.getPathInfo());
         boolean logout = path.equals(LOGOUT);
         boolean cancelsSearch = what.matches("POST /api/searches/[\\w-]+/cancel");
-        if (!caller.operator() && !logout && !cancelsSearch) {
+        if (caller.roles().operator().isEmpty() && !logout && !cancelsSearch) {
             ConsoleMessage.NOT_ALLOWED.log(caller.at(request), what, Caller.OPERATOR_ROLE, Caller.OPERATOR_ROLE);
             return Optional.of(new Refusal("the role " + Caller.OPERATOR_ROLE + " is needed for it, and "
                     + caller.user() + " has it not"));
         }
         String token = logout ? request.getParameter("token") : request.getHeader(ConsoleSession.HEADER);
-        Optional<String> objection = ConsoleSession.existing(request).filter(session -> session.accepts(token))
-                .isPresent() ? SameOrigin.objection(request)
+        ConsoleSession session = ConsoleSession.of(request);
+        Optional<String> objection = session.hasBearerToken() || session.accepts(token) ? SameOrigin.objection(request)
                 : Optional.of("the token of this session is missing (GET api/session tells it; send its cookie, and "
                         + "the token as header " + ConsoleSession.HEADER + ")");
         objection.ifPresent(why -> ConsoleMessage.FOREIGN_REQUEST.log(caller.at(request), what, why));
@@ -75,14 +107,16 @@ public class LoginFilter extends HttpFilter {
         // browsers offer XHTML when they navigate, but not when a script fetches part of a page
         boolean navigates = String.valueOf(request.getHeader("Accept")).contains("application/xhtml+xml")
                 && !path.equals("/api") && !path.equals("/metrics");
-        if (request.getMethod().equals("GET") && (navigates || PAGES.contains(path))) {
-            ReturnAddress.remember(request);
-            response.sendRedirect(request.getContextPath() + LOGIN);
+        boolean bearer = ConsoleSession.of(request).hasBearerToken();
+        if (request.getMethod().equals("GET") && !bearer && (navigates || PAGES.contains(path))) {
+            ReturnAddress.remember(request, response);
+            ReturnAddress.redirect(response, request.getContextPath() + LOGIN);
             return;
         }
         // not "Basic": a browser would ask for a password in a window of its own, and send it ever after
-        response.setHeader("WWW-Authenticate", "Backstop realm=\"log in at " + request.getContextPath()
-                + LOGIN + ", or send basic authentication\"");
+        response.setHeader("WWW-Authenticate", bearer ? "Bearer error=\"invalid_token\""
+                : "Backstop realm=\"log in at " + request.getContextPath() + LOGIN
+                        + ", or send basic authentication\"");
         ApiAnswer.message(HttpServletResponse.SC_UNAUTHORIZED, "log in first").send(request, response);
     }
 

@@ -20,8 +20,10 @@ public final class SameOrigin {
         String origin = request.getHeader("Origin");
         // browsers that hide where a page is say "null" also of their own; the other header has decided then
         boolean hidden = "null".equals(origin) && fetchSite != null;
-        if (origin != null && !hidden && !authority(origin).equalsIgnoreCase(request.getHeader("Host"))) {
-            return Optional.of("it comes from another origin (" + origin + ")");
+        String host = Client.of(request).host();
+        if (origin != null && !hidden && !authority(origin).equalsIgnoreCase(host)) {
+            return Optional.of("it comes from another origin (" + origin + "), and this console is at " + host
+                    + "; behind a proxy, set " + LoginSettings.PREFIX + "trustedProxies");
         }
         return Optional.empty();
     }

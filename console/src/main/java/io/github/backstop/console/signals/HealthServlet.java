@@ -7,7 +7,7 @@ import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.privacy.ViewerLimit;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
-import io.github.backstop.console.security.Login;
+import io.github.backstop.console.security.PortRoles;
 import io.github.backstop.console.web.ApiAnswer;
 import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
@@ -60,7 +60,7 @@ public class HealthServlet extends HttpServlet {
         List<PortView> all = ready ? ports.list() : List.of();
         List<PortView> down = readiness.down(all);
         Optional<Caller> caller = !ready ? Optional.empty()
-                : ConsoleSession.existing(request).map(ConsoleSession::caller).or(() -> Login.byHeader(request));
+                : ConsoleSession.of(request).caller().filter(user -> user.sees(PortRoles.ALL));
         boolean known = caller.isPresent();
         String status = down.isEmpty() ? "UP" : "DOWN";
         JsonArrayBuilder checks = Json.createArrayBuilder();

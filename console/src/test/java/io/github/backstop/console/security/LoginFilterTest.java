@@ -4,9 +4,11 @@ package io.github.backstop.console.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.pages.LoginServlet;
+import io.github.backstop.console.testing.DefaultLogins;
 import io.github.backstop.console.testing.Http;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LoginFilterTest {
 
     private final LoginFilter filter = new LoginFilter();
+    private final LoginServlet servlet = new LoginServlet();
     private boolean passed;
+
+    LoginFilterTest() {
+        filter.logins = DefaultLogins.INSTANCE;
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"/api", "/ports", "/port/state", "/port/messages", "/port/message", "/metrics",
@@ -45,11 +52,11 @@ class LoginFilterTest {
     @Test
     void theLoginReturnsToThePageThatWasAskedFor() throws Exception {
         Http form = Http.get("/login", null).inSessionOf(pass(Http.get("/port", null).parameter("name", "lp/a&b")));
-        new LoginServlet().doGet(form.request(), form.response());
+        servlet.doGet(form.request(), form.response());
         Http login = Http.post("/login", null).inSessionOf(form).parameter("user", "operator")
                 .parameter("password", "right").parameter("token", token(form));
 
-        new LoginServlet().doPost(login.request(), login.response());
+        servlet.doPost(login.request(), login.response());
 
         assertThat(login.answered).containsEntry("Location", "/backstop/port?name=lp%2Fa%26b");
     }
@@ -143,7 +150,6 @@ class LoginFilterTest {
 
     @Test
     void theFormLogsInWithANewSessionAndOnlyWithTheTokenOfItsOwnPage() throws Exception {
-        LoginServlet servlet = new LoginServlet();
         Http form = Http.get("/login", null);
         servlet.doGet(form.request(), form.response());
         String token = token(form);
@@ -152,7 +158,7 @@ class LoginFilterTest {
         Http forged = Http.post("/login", null).inSessionOf(form).parameter("user", "operator")
                 .parameter("password", "right").parameter("token", "0");
         servlet.doPost(forged.request(), forged.response());
-        assertThat(ConsoleSession.existing(forged.request()).orElseThrow().caller()).isNull();
+        assertThat(callerAfter(forged)).isEmpty();
 
         Http wrong = Http.post("/login", null).inSessionOf(form).parameter("user", "operator")
                 .parameter("password", "wrong").parameter("token", token);
@@ -163,8 +169,7 @@ class LoginFilterTest {
                 .parameter("password", "right").parameter("token", token);
         servlet.doPost(right.request(), right.response());
         assertThat(right.answered).containsEntry("Location", "/backstop/");
-        assertThat(ConsoleSession.existing(right.request()).orElseThrow().caller())
-                .isEqualTo(new Caller("operator", true));
+        assertThat(callerAfter(right)).contains(new Caller("operator", true));
         assertThat(token(right)).isNotEqualTo(token);
     }
 
@@ -175,8 +180,9 @@ class LoginFilterTest {
 
         Http logout = pass(Http.post("/logout", null).inSessionOf(login).parameter("token", token(login)));
         assertThat(passed).isTrue();
-        new LoginServlet().doPost(logout.request(), logout.response());
-        assertThat(ConsoleSession.existing(logout.request())).isEmpty();
+        servlet.doPost(logout.request(), logout.response());
+        assertThat(callerAfter(logout)).isEmpty();
+        assertThat(callerAfter(login)).as("a copy of the old cookie").isEmpty();
     }
 
     private Http pass(Http http) throws Exception {
@@ -187,12 +193,16 @@ class LoginFilterTest {
 
     private static Http loggedIn(Caller caller) {
         Http http = Http.get("/login", null);
-        ConsoleSession.begin(http.request(), caller);
+        ConsoleSession.of(http.request()).logIn(caller.operator() ? "operator" : "viewer", "right");
         return http;
     }
 
     private static String token(Http http) {
-        return ConsoleSession.existing(http.request()).orElseThrow().token();
+        return ConsoleSession.of(http.request()).token();
+    }
+
+    private static Optional<Caller> callerAfter(Http http) {
+        return ConsoleSession.of(Http.get("/api", null).inSessionOf(http).request()).caller();
     }
 
     private static String basic(String pair) {

@@ -3,6 +3,7 @@ package io.github.backstop.console.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.console.testing.DefaultLogins;
 import io.github.backstop.console.testing.Http;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,9 @@ class ScrapeTokenTest {
 
     private static int status(String path, String header) throws Exception {
         Http http = Http.get(path, null).header("Authorization", header);
-        new LoginFilter().doFilter(http.request(), http.response(), (request, response) -> { });
+        LoginFilter filter = new LoginFilter();
+        filter.logins = DefaultLogins.INSTANCE;
+        filter.doFilter(http.request(), http.response(), (request, response) -> { });
         return http.status;
     }
 

@@ -2,19 +2,26 @@
 package io.github.backstop.console.testing;
 
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.security.ConsoleSession;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
+import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.http.HttpSession;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.security.Principal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +33,7 @@ public final class Http {
 
     public final StringWriter body = new StringWriter();
     public final Map<String, String> answered = new HashMap<>();
+    public final List<String> cookiesSet = new ArrayList<>();
     public int status = 200;
     private final String method;
     private final String servletPath;
@@ -34,7 +42,11 @@ public final class Http {
     private final Map<String, String[]> parameters = new HashMap<>();
     private String content = "";
     private final Map<String, Object> attributes = new HashMap<>();
-    private Map<String, Object> session;
+    private final Map<String, String> cookies = new HashMap<>();
+    /** The cookies that the client has after the answer. */
+    private final Map<String, String> jar = new HashMap<>();
+    /** By default, users are called as their roles. */
+    private Function<String, Set<String>> realm = user -> Set.of("backstop-" + user);
     private String loggedIn;
 
     public Http(String method, String servletPath, String pathInfo) {
@@ -72,9 +84,31 @@ public final class Http {
         return this;
     }
 
-    /** With the cookie of the other one's session. */
+    /** With the cookies that the other one's client has. */
     public Http inSessionOf(Http other) {
-        session = other.session;
+        other.jar.forEach(this::cookie);
+        return this;
+    }
+
+    public Http cookie(String name, String value) {
+        cookies.put(name, value);
+        jar.put(name, value);
+        return this;
+    }
+
+    public String cookie(String name) {
+        return jar.get(name);
+    }
+
+    /** @param groups of each user of the server, or null for an unknown one; every password is "right" */
+    public Http realm(Function<String, Set<String>> groups) {
+        realm = groups;
+        return this;
+    }
+
+    /** As if the container had authenticated the user. */
+    public Http principal(String user) {
+        loggedIn = user;
         return this;
     }
 
@@ -83,6 +117,11 @@ public final class Http {
                 new Class<?>[] {HttpServletRequest.class}, (self, called, arguments) -> switch (called.getName()) {
                     case "getMethod" -> method;
                     case "getHeader" -> headers.get((String) arguments[0]);
+                    case "getHeaders" -> Collections.enumeration(
+                            Stream.ofNullable(headers.get((String) arguments[0])).flatMap(String::lines).toList());
+                    case "getCookies" -> cookies.isEmpty() ? null : cookies.entrySet().stream()
+                            .map(cookie -> new Cookie(cookie.getKey(), cookie.getValue())).toArray(Cookie[]::new);
+                    case "isSecure" -> false;
                     case "getParameter" -> parameters.getOrDefault((String) arguments[0], new String[1])[0];
                     case "getParameterMap" -> parameters;
                     case "getInputStream" -> new RequestBody(content);
@@ -91,13 +130,13 @@ public final class Http {
                     case "getPathInfo" -> pathInfo;
                     case "getContextPath" -> "/backstop";
                     case "getRemoteUser" -> loggedIn;
-                    case "getUserPrincipal" -> null;
+                    case "getUserPrincipal" -> loggedIn == null ? null : (Principal) () -> loggedIn;
                     case "getRemoteAddr" -> "192.0.2.7";
                     case "setAttribute" -> attributes.put((String) arguments[0], arguments[1]);
-                    case "getAttribute" -> attributes.get((String) arguments[0]);
-                    case "getSession" -> session((Boolean) arguments[0]);
+                    case "getAttribute" -> attribute((String) arguments[0]);
+                    case "logout" -> loggedIn = null;
                     case "login" -> login((String) arguments[0], (String) arguments[1]);
-                    case "isUserInRole" -> ("backstop-" + loggedIn).equals(arguments[0]);
+                    case "isUserInRole" -> loggedIn != null && realm.apply(loggedIn).contains((String) arguments[0]);
                     default -> throw new UnsupportedOperationException(called.getName());
                 });
     }
@@ -109,30 +148,26 @@ public final class Http {
                 .collect(Collectors.joining("&"));
     }
 
-    /** The server knows users who are called as their roles, each with the password "right". */
+    /** A request that has not passed the login filter still has a session. */
+    private Object attribute(String name) {
+        if (name.equals(ConsoleSession.class.getName()) && !attributes.containsKey(name)) {
+            DefaultLogins.INSTANCE.attach(request(), response());
+        }
+        return attributes.get(name);
+    }
+
     private Object login(String user, String password) throws ServletException {
-        if (!password.equals("right")) {
+        if (!password.equals("right") || realm.apply(user) == null) {
             throw new ServletException("no");
         }
         loggedIn = user;
         return null;
     }
 
-    private HttpSession session(boolean create) {
-        if (session == null && !create) {
-            return null;
-        }
-        if (session == null) {
-            session = new HashMap<>();
-        }
-        Map<String, Object> values = session;
-        return (HttpSession) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {HttpSession.class},
-                (self, called, arguments) -> switch (called.getName()) {
-                    case "setAttribute" -> values.put((String) arguments[0], arguments[1]);
-                    case "getAttribute" -> values.get((String) arguments[0]);
-                    case "invalidate" -> session = null;
-                    default -> throw new UnsupportedOperationException(called.getName());
-                });
+    private Object setCookie(String header) {
+        cookiesSet.add(header);
+        String[] pair = header.split(";", 2)[0].split("=", 2);
+        return header.contains("Max-Age=0") ? jar.remove(pair[0]) : jar.put(pair[0], pair[1]);
     }
 
     public HttpServletResponse response() {
@@ -145,7 +180,7 @@ public final class Http {
                     case "setContentType" -> answered.put("Content-Type", (String) arguments[0]);
                     case "setCharacterEncoding" -> null;
                     case "setHeader" -> answered.put((String) arguments[0], (String) arguments[1]);
-                    case "sendRedirect" -> answered.put("Location", (String) arguments[0]);
+                    case "addHeader" -> setCookie((String) arguments[1]);
                     default -> throw new UnsupportedOperationException(called.getName());
                 });
     }

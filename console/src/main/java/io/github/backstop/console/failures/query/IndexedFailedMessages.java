@@ -12,9 +12,11 @@ import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.Variant;
 import io.github.backstop.console.failures.index.Bucket;
 import io.github.backstop.console.failures.index.IndexFilter;
+import io.github.backstop.console.failures.index.IndexedMessage;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.index.MessageIndex;
 import io.github.backstop.console.failures.index.TrackedQueue;
@@ -30,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Counts and groups come from the buckets, so their cost does not grow with the number of messages. */
 public final class IndexedFailedMessages implements FailedMessages {
@@ -133,6 +136,11 @@ public final class IndexedFailedMessages implements FailedMessages {
         MessageIndex.Slice slice = index.page(filter, cursor, size);
         return new MessagePage(slice.messages(), slice.total(), slice.offset(), slice.previous(), slice.next(),
                 progress, freshness);
+    }
+
+    @Override
+    public Stream<FailedMessage> find(List<String> ids) {
+        return selector.select(new Selection.Ids(ids), new Requester("", false)).rows().map(IndexedMessage::message);
     }
 
     @Override

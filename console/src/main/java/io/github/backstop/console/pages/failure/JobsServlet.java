@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.failure;
 
+import io.github.backstop.console.access.PortGuard;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureGroup;
@@ -42,8 +43,8 @@ public class JobsServlet extends ViewServlet {
         return switch (visit.link().path()) {
             case "confirm" -> new View("job/confirm", confirmation(visit));
             case "job" -> new View("job/page", JobPage.withNewFailures(visit, jobs.status(visit.get("id")), messages));
-            default -> new View("job/list",
-                    new Recent(visit, jobs.list().stream().map(job -> new JobPage(visit, job, 0)).toList()));
+            default -> new View("job/list", new Recent(visit, PortGuard.visibleJobs(jobs, visit.caller()).stream()
+                    .map(job -> new JobPage(visit, job, 0)).toList()));
         };
     }
 

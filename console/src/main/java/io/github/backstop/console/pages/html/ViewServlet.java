@@ -28,28 +28,39 @@ public abstract class ViewServlet extends HttpServlet {
     @Override
     public final void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Visit visit = Visit.of(request);
-        View view = viewOrProblem(visit);
+        View view;
+        try {
+            view = view(visit);
+        } catch (NoSuchElementException missing) {
+            view = problem(visit, new NoSuchElementException(notFound(visit, missing)));
+        } catch (RuntimeException refused) {
+            view = problem(visit, refused);
+        }
+        send(response, visit, view);
+    }
+
+    public static void send(HttpServletResponse response, Visit visit, View view) throws IOException {
         if (view.model() instanceof Problem problem) {
             response.setStatus(problem.status());
         }
-        Templates.send(response, new View(view.template(),
-                (Record) LimitedView.of(view.model(), visit.operator())));
+        Templates.send(response, new View(view.template(), (Record) LimitedView.of(view.model(), visit.operator())));
     }
 
-    private View viewOrProblem(Visit visit) {
+    /** Returns the page for a refusal. Any other exception is thrown again. */
+    public static View problem(Visit visit, RuntimeException failure) {
         Problem problem;
-        try {
-            return view(visit);
-        } catch (NoSuchElementException missing) {
-            problem = new Problem(visit, 404, "Not found", notFound(visit, missing));
-        } catch (IllegalArgumentException invalid) {
-            problem = new Problem(visit, 400, "Invalid request", invalid.getMessage());
-        } catch (SecurityException forbidden) {
-            problem = new Problem(visit, 403, "Not allowed", forbidden.getMessage());
-        } catch (JournalUnavailableException unavailable) {
-            problem = new Problem(visit, 503, "The journal is unavailable", unavailable.getMessage());
-        } catch (PortRefusedException | IllegalStateException refused) {
-            problem = new Problem(visit, 409, "Request refused", refused.getMessage());
+        if (failure instanceof NoSuchElementException) {
+            problem = new Problem(visit, 404, "Not found", failure.getMessage());
+        } else if (failure instanceof IllegalArgumentException) {
+            problem = new Problem(visit, 400, "Invalid request", failure.getMessage());
+        } else if (failure instanceof SecurityException) {
+            problem = new Problem(visit, 403, "Not allowed", failure.getMessage());
+        } else if (failure instanceof JournalUnavailableException) {
+            problem = new Problem(visit, 503, "The journal is unavailable", failure.getMessage());
+        } else if (failure instanceof PortRefusedException || failure instanceof IllegalStateException) {
+            problem = new Problem(visit, 409, "Request refused", failure.getMessage());
+        } else {
+            throw failure;
         }
         return new View("problem", problem);
     }

@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public record Visit(Link link, Caller caller, Requester requester, String token) {
 
-    static Visit of(HttpServletRequest request) {
+    public static Visit of(HttpServletRequest request) {
         Caller caller = Caller.of(request);
         String path = request.getServletPath();
         Link link = Link.to(path.length() > 1 ? path.substring(1) : "./");

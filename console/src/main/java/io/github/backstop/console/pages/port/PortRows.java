@@ -5,14 +5,18 @@ import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureOverview;
 import io.github.backstop.console.journal.JournalStatus;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.ports.PendingTransactions;
 import io.github.backstop.console.ports.PortActivity;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.security.PortRoles;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
@@ -36,8 +40,12 @@ public class PortRows {
     Overview overview(Visit visit, JournalStatus journal) {
         PortOrder order = PortOrder.of(visit);
         FailureOverview failures = messages.overview();
-        return new Overview(visit, ports.withQueues().stream().map(port -> row(port, failures))
-                .sorted(order.comparator()).toList(), order, failures, journal, ports.transactions());
+        Caller caller = visit.caller();
+        boolean seesAll = caller.sees(PortRoles.ALL);
+        return new Overview(visit, ports.withQueues().stream().filter(port -> caller.sees(port.view().name()))
+                .map(port -> row(port, failures)).sorted(order.comparator()).toList(), order,
+                seesAll ? failures : failures.only(caller::sees), journal,
+                seesAll ? ports.transactions() : new PendingTransactions(List.of(), 0));
     }
 
     PortRow named(String name) {

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.security;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The far end of a request: the peer of the connection or, if that is a trusted proxy, its client.
+ *
+ * @param host the console's name and port as the client knows them
+ */
+record Client(String address, boolean secure, String host) {
+
+    private static final String ATTRIBUTE = Client.class.getName();
+
+    static Client of(HttpServletRequest request) {
+        return request.getAttribute(ATTRIBUTE) instanceof Client known ? known
+                : new Client(request.getRemoteAddr(), request.isSecure(), request.getHeader("Host"));
+    }
+
+    /** Lets {@link #of} return the client that a trusted proxy names. */
+    static void resolve(HttpServletRequest request, TrustedProxies proxies) {
+        Client peer = of(request);
+        if (!proxies.contains(peer.address)) {
+            return;
+        }
+        // Each proxy appends its peer. Whatever stands before the first untrusted address may be forged.
+        List<String> hops = values(request, "X-Forwarded-For");
+        String address = peer.address;
+        for (int i = hops.size() - 1; i >= 0 && proxies.contains(address); i--) {
+            String hop = hops.get(i).replaceFirst("^([\\d.]+|\\[.*]):\\d+$", "$1");
+            if (TrustedProxies.literal(hop).isEmpty()) {
+                break;
+            }
+            address = hop;
+        }
+        request.setAttribute(ATTRIBUTE, new Client(address,
+                first(request, "X-Forwarded-Proto").map("https"::equalsIgnoreCase).orElse(peer.secure),
+                first(request, "X-Forwarded-Host").orElse(peer.host)));
+    }
+
+    String origin() {
+        return (secure ? "https://" : "http://") + host;
+    }
+
+    private static Optional<String> first(HttpServletRequest request, String header) {
+        return values(request, header).stream().findFirst();
+    }
+
+    private static List<String> values(HttpServletRequest request, String header) {
+        Enumeration<String> lines = request.getHeaders(header);
+        return Collections.list(lines).stream().flatMap(line -> Stream.of(line.split(","))).map(String::strip)
+                .filter(value -> !value.isEmpty()).toList();
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.security;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Gives roles on some ports, with lines such as {@code operator group payments: LP.PAYMENTS, LP.REFUNDS.*}. */
+final class RolesFile {
+
+    private static final int MAX_BYTES = 1024 * 1024;
+    /** Names may contain spaces and colons, so only a colon before a space ends one. */
+    private static final Pattern LINE = Pattern.compile("(viewer|operator)\\s++(group|user)\\s++(\\S.*?):\\s++(.+)");
+
+    private record Grant(boolean toGroup, String name, PortRoles roles) { }
+
+    private RolesFile() {
+    }
+
+    /** Reads the file each time, so that a change needs no restart. A broken file gives nobody a role. */
+    static PortRoles rolesOf(Optional<Path> file, String user, Predicate<String> isInGroup) {
+        PortRoles roles = isInGroup.test(Caller.OPERATOR_ROLE) ? PortRoles.onAllPorts(true)
+                : isInGroup.test(Caller.VIEWER_ROLE) ? PortRoles.onAllPorts(false) : PortRoles.NONE;
+        try {
+            for (Grant grant : file.isEmpty() ? List.<Grant>of() : read(file.get())) {
+                if (grant.toGroup() ? isInGroup.test(grant.name()) : grant.name().equals(user)) {
+                    roles = roles.and(grant.roles());
+                }
+            }
+        } catch (IOException broken) {
+            LoginMessage.ROLES_FILE_BROKEN.log(file.orElseThrow(), broken.getMessage());
+        }
+        return roles;
+    }
+
+    /** Returns the groups that the file names. */
+    static List<String> groups(Path file) throws IOException {
+        return read(file).stream().filter(Grant::toGroup).map(Grant::name).distinct().toList();
+    }
+
+    private static List<Grant> read(Path file) throws IOException {
+        List<String> lines = SettingsFile.read(file, MAX_BYTES).lines().map(String::strip).toList();
+        List<Grant> grants = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
+                grants.add(grant(lines.get(i), i + 1));
+            }
+        }
+        return grants;
+    }
+
+    private static Grant grant(String line, int number) throws IOException {
+        Matcher parts = LINE.matcher(line);
+        if (!parts.matches()) {
+            throw new IOException("line " + number + ": expected viewer or operator, group or user, a name, a colon "
+                    + "and ports, as in 'operator group payments: LP.PAYMENTS, LP.REFUNDS.*'");
+        }
+        List<String> ports = Stream.of(parts.group(4).split(",", -1)).map(String::strip).toList();
+        if (ports.stream().anyMatch(port -> port.isEmpty() || !port.matches("[^*#]*\\*?"))) {
+            throw new IOException("line " + number + ": separate ports with commas; a star may only end a name, "
+                    + "and a comment needs a line of its own");
+        }
+        return new Grant(parts.group(2).equals("group"), parts.group(3).strip(),
+                PortRoles.of(parts.group(1).equals("operator"), ports));
+    }
+}

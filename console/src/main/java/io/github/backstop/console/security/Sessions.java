@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.security;
+
+import io.github.backstop.console.journal.LoginTable.Row;
+import io.github.backstop.console.security.oidc.LoginRefusedException;
+import io.github.backstop.console.security.oidc.ProviderUnavailableException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Begins and ends logins, and has each checked again at intervals, so that a removed user loses access. */
+final class Sessions {
+
+    /** How long a login outlasts its check while the identity provider does not answer. */
+    static final Duration GRACE = Duration.ofMinutes(4);
+    /** One server checks at a time, because a provider may revoke a refresh token that is used twice. */
+    static final Duration TURN = Duration.ofSeconds(30);
+    private static final Duration TOUCH = Duration.ofMinutes(1);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int POLLS = 25;
+
+    /** Asks whoever vouched for an account. */
+    interface Check {
+        Account again(Account account) throws LoginRefusedException, ProviderUnavailableException;
+    }
+
+    private final LoginStore store;
+    private final Duration recheck;
+    private final InstantSource clock;
+
+    Sessions(LoginStore store, Duration recheck, InstantSource clock) {
+        this.store = store;
+        this.recheck = recheck;
+        this.clock = clock;
+    }
+
+    /** Returns a new key: one from before the login may be known to somebody else. */
+    SessionKey begin(Account account) {
+        SessionKey key = SessionKey.random();
+        store.add(StoredLogin.begin(account, clock.instant()).encrypt(key, clock.instant()));
+        return key;
+    }
+
+    void end(SessionKey key) {
+        store.find(key.id()).filter(row -> StoredLogin.decrypt(row, key).isPresent()).ifPresent(store::remove);
+    }
+
+    Optional<Account> find(SessionKey key, Check check) {
+        for (int i = 0; i < POLLS; i++) {
+            Optional<Row> row = store.find(key.id());
+            Optional<StoredLogin> found = row.flatMap(stored -> StoredLogin.decrypt(stored, key));
+            if (found.isEmpty()) {
+                return Optional.empty();
+            }
+            StoredLogin login = found.get();
+            Instant now = clock.instant();
+            if (now.isBefore(login.confirmed().plus(recheck))) {
+                if (row.get().expires().plus(TOUCH).isBefore(login.expiry(now))) {
+                    store.update(login.touched().encrypt(key, now));
+                }
+                return Optional.of(login.account());
+            }
+            boolean taken = login.attempted().isAfter(login.confirmed()) && now.isBefore(login.attempted().plus(TURN));
+            if (!taken && store.update(login.attemptedAt(now).encrypt(key, now))) {
+                return checked(key, login.attemptedAt(now), check);
+            }
+            if (isInGrace(login)) {
+                return Optional.of(login.account());
+            }
+            if (!pause()) { // for the request that checks
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Account> checked(SessionKey key, StoredLogin login, Check check) {
+        try {
+            Account current = check.again(login.account());
+            store.update(login.confirmedAs(current, clock.instant()).encrypt(key, clock.instant()));
+            return Optional.of(current);
+        } catch (LoginRefusedException refused) {
+            LoginMessage.ACCESS_ENDED.log(login.account().caller().user(), refused.getMessage());
+            end(key);
+            return Optional.empty();
+        } catch (ProviderUnavailableException down) {
+            LoginMessage.PROVIDER_UNAVAILABLE.log(down.issuer(), down.getMessage());
+            return isInGrace(login) ? Optional.of(login.account()) : Optional.empty();
+        }
+    }
+
+    private boolean isInGrace(StoredLogin login) {
+        return clock.instant().isBefore(login.confirmed().plus(recheck).plus(GRACE));
+    }
+
+    private static boolean pause() {
+        try {
+            Thread.sleep(POLL.toMillis());
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

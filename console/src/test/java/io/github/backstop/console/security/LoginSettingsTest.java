@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.security;
+
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LoginSettingsTest {
+
+    @TempDir
+    Path directory;
+
+    private static void assertRefused(String reason, String... settings) {
+        assertThatIllegalArgumentException().isThrownBy(() -> LoginSettings.of(Servers.properties(settings)))
+                .withMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"method=oidc|unknown property backstop.login.method",
+        "methods=saml|expected some of", "methods=|must be given a value", "methods=oidc|oidc.issuer is required",
+        "oidc.issuer=https://id.example|oidc.clientId is required", "oidc.issuer=http://id.example|https",
+        "oidc.issuer=id.example|https", "methods=password;oidc.clientId=a|has no effect", "recheckSeconds=0|from 1 to",
+        "recheckSeconds=43201|from 1 to", "trustedProxies=proxy.example|neither an IP address",
+        "trustedProxies=10.0.0.0/33|neither an IP address", "trustedProxies=10.0.0.1,|neither an IP address",
+        "rolesFile=no-such-file|cannot be read",
+        "oidc.issuer=https://id.example;oidc.clientId=a;oidc.clientSecretFile=no-such-file|cannot be read"})
+    void refusesASettingThatIsInvalidOrWouldHaveNoEffect(String settings, String reason) {
+        assertRefused(reason, settings.split(";", -1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"admin group a: LP.A", "operator a: LP.A", "operator group a LP.A", "operator group a:",
+        "operator group a: LP.A,", "operator group a: LP.*.A", "operator group a: LP.A # payments"})
+    void namesTheBrokenLineOfARolesFile(String line) throws Exception {
+        assertRefused("line 2", "rolesFile=" + Files.writeString(directory.resolve("roles"), "#\n" + line));
+    }
+
+    @Test
+    void refusesARolesFileInAnotherEncoding() throws Exception {
+        assertRefused("not UTF-8", "rolesFile="
+                + Files.writeString(directory.resolve("roles"), "viewer user a: *", StandardCharsets.UTF_16LE));
+        assertRefused("not UTF-8", "rolesFile="
+                + Files.writeString(directory.resolve("roles"), "viewer user Jürg: *", StandardCharsets.ISO_8859_1));
+    }
+}
