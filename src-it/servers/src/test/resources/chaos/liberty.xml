@@ -22,7 +22,8 @@
     <properties.backstop hostName="127.0.0.1" port="1414" queueManager="QM1" applicationName="chaos"/>
   </resourceAdapter>
   <adminObject jndiName="lp/chaos">
-    <properties.backstop maximumRetries="5" maximumSessions="4" recoveryRetries="1000" recoveryInterval="1"
+    <properties.backstop maximumRetries="5" maximumSessions="4" maximumMessages="1"
+                         recoveryRetries="1000" recoveryInterval="1"
         outageDetection="true" outagePause="1" outagePauseLimit="1"/>
   </adminObject>
   <jmsConnectionFactory id="replies" jndiName="jms/backstop"><properties.backstop/></jmsConnectionFactory>

@@ -28,11 +28,6 @@ public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
     }
 
     @Override
-    public void prepare(PooledSession session) throws JMSException {
-        session.jms().setMessageListener(new LoadedMessage());
-    }
-
-    @Override
     public boolean loadsSessions() {
         return true;
     }

@@ -7,29 +7,35 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** The listener of one session. The loaded reference becomes a message only inside {@code Session.run}. */
+/**
+ * The listener of one delivery. The loaded reference becomes a message only inside {@code Session.run}. At other times
+ * the session has no listener, because the client would refuse to receive or send beside one (JMSCC0033).
+ */
 final class LoadedMessage implements MessageListener {
 
-    private Fetch.Bean bean;
-    private boolean xa;
+    private final Fetch.Bean bean;
+    private final boolean xa;
     private boolean backedOut;
 
-    static void fetch(PooledSession session, Fetch.Bean bean) throws JMSException {
-        ((LoadedMessage) session.jms().getMessageListener()).run(session, bean);
+    private LoadedMessage(Fetch.Bean bean, boolean xa) {
+        this.bean = bean;
+        this.xa = xa;
     }
 
-    private void run(PooledSession session, Fetch.Bean receiver) {
-        bean = receiver;
-        xa = session.isXa();
-        backedOut = false;
+    static void fetch(PooledSession session, Fetch.Bean bean) throws JMSException {
+        LoadedMessage listener = new LoadedMessage(bean, session.isXa());
+        session.jms().setMessageListener(listener);
         try {
             session.jms().run();
         } catch (RuntimeException e) {
-            if (!backedOut) {
-                throw e;
+            if (!listener.backedOut) {
+                throw e; // the session is replaced
             }
-        } finally {
-            bean = null;
+        }
+        try {
+            session.jms().setMessageListener(null);
+        } catch (JMSException closed) {
+            // the end of the transaction shows what became of the message
         }
     }
 

@@ -42,7 +42,14 @@ public final class AdapterProperties {
                     + "have several sessions. STRICT follows Jakarta EE, which allows neither.")
             .withAllowed(AllowedValues.oneOf(ApplicationSessions.class));
 
-    public static final PropertyTable FACTORY_ONLY = PropertyTable.of(PRODUCER_CACHE_SIZE, APPLICATION_SESSIONS);
+    public static final PropertyDefinition<Boolean> SHARE_DELIVERY_SESSION = PropertyDefinition
+            .of("shareDeliverySession", Boolean.class, true, "Whether a send in a delivery's transaction uses the "
+                    + "port's session, so that request and reply are one unit of work.")
+            .withInteraction("Applies only if factory and port have the same queue manager, user and connection "
+                    + "properties.");
+
+    public static final PropertyTable FACTORY_ONLY = PropertyTable.of(PRODUCER_CACHE_SIZE, APPLICATION_SESSIONS,
+            SHARE_DELIVERY_SESSION);
 
     public static final PropertyDefinition<String> DESTINATION = PropertyDefinition
             .of("destination", String.class, "", "Queue or topic to consume from: a queue name, a topic string "

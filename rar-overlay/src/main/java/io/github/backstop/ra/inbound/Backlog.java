@@ -3,7 +3,6 @@ package io.github.backstop.ra.inbound;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
-import jakarta.jms.MessageListener;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,23 +14,26 @@ public final class Backlog implements Fetch {
 
     /** Gives the server its thread back, and lets the finder see messages that are due or failed elsewhere. */
     private static final Duration TURN = Duration.ofSeconds(1);
-    /** Of the deliveries that overlap another, one in so many risks an empty transaction to look for a backlog. */
+    /** Of the deliveries that suggest a backlog, one in so many risks an empty transaction to look for it. */
     private static final int PROBE_EVERY = 8;
 
     /** The start of a delivery that a finder supplied. */
-    record Turn(long number, long endNanos) { }
+    record Turn(long number, long startNanos) { }
 
     private final DeliveryLoop loop;
     private final AtomicLong turns = new AtomicLong();
-    private final AtomicLong overlaps = new AtomicLong();
+    private final AtomicLong signs = new AtomicLong();
+    private final QueueOrder order;
+    private volatile long lastEndNanos = System.nanoTime();
     private volatile boolean exists;
     private volatile boolean used;
 
     Backlog(DeliveryLoop loop) {
         this.loop = loop;
+        order = new QueueOrder(loop);
     }
 
-    /** One session promises the order of the queue, and so must not pass a message that was backed out. */
+    /** Returns whether sessions may pass messages that were backed out. One session must keep the order. */
     public boolean isEnabled() {
         return loop.direct().isEnabled() && loop.settings().maximumSessions() > 1;
     }
@@ -47,17 +49,21 @@ public final class Backlog implements Fetch {
     }
 
     Turn beginTurn() {
-        return new Turn(turns.incrementAndGet(), System.nanoTime() + TURN.toNanos());
+        return new Turn(turns.incrementAndGet(), System.nanoTime());
     }
 
     /** Delivers waiting messages after the one that began the turn. Returns whether the session can be used again. */
     boolean drain(PooledSession session, Turn turn) throws JMSException {
-        if (!continues(turn) || !isLikely(turn) || !loop.direct().open(session)) {
-            return true;
+        try {
+            return !continues(turn) || !isLikely(turn) || !order.allowsDirectReceive() || !loop.direct().open(session)
+                    || receive(session, turn);
+        } finally {
+            lastEndNanos = System.nanoTime();
         }
+    }
+
+    private boolean receive(PooledSession session, Turn turn) {
         PooledSession transacted = session.transacted();
-        MessageListener listener = transacted.jms().getMessageListener();
-        transacted.jms().setMessageListener(null); // the client refuses a receive beside one (JMSCC0033)
         DeliveryAttempt attempt;
         do {
             attempt = loop.attempt(transacted, this);
@@ -66,16 +72,19 @@ public final class Backlog implements Fetch {
             }
         } while (attempt.gotMessage() && !attempt.needsFinder() && continues(turn));
         session.lastDeliverySucceeded = transacted.lastDeliverySucceeded;
-        transacted.jms().setMessageListener(listener);
         return true;
     }
 
     private boolean continues(Turn turn) {
-        return isEnabled() && System.nanoTime() - turn.endNanos() < 0 && loop.isAdmitting();
+        return loop.direct().isEnabled() && System.nanoTime() - turn.startNanos() < TURN.toNanos()
+                && loop.isAdmitting();
     }
 
+    /** Deliveries overlap in a backlog. One session instead waits less for a message than it takes to deliver it. */
     private boolean isLikely(Turn turn) {
-        return exists || (turns.get() != turn.number() && overlaps.incrementAndGet() % PROBE_EVERY == 0);
+        boolean busy = loop.settings().maximumSessions() > 1 ? turns.get() != turn.number()
+                : turn.startNanos() - lastEndNanos < System.nanoTime() - turn.startNanos();
+        return exists || (busy && signs.incrementAndGet() % PROBE_EVERY == 0);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.QuiesceNotice;
 import io.github.backstop.ra.overlay.GateClosedException;
@@ -24,6 +25,7 @@ final class DeliveryAttempt {
     private final PoisonGuard guard;
 
     private GatedEndpoint endpoint;
+    private boolean rolledBack; // also if that was excused, or counted at a timeout
     private boolean fetched;
     private boolean gotMessage;
     private boolean redelivered;
@@ -66,9 +68,10 @@ final class DeliveryAttempt {
         if (!session.isXa() && !session.lastDeliverySucceeded) {
             loop.factory.requireBean(); // the server discards an instance that throws
         }
-        endpoint = loop.factory.createEndpoint(session.resource());
-        endpoint.excuseRollbacks(this::reportOutage);
+        endpoint = loop.factory.createEndpoint(session.lender());
+        endpoint.excuseRollbacks(this::isExcused);
         QuiesceNotice.clear();
+        Loan loan = session.isXa() ? session.lender().lend() : null;
         try {
             if (session.isXa()) {
                 inGlobalTransaction();
@@ -76,6 +79,9 @@ final class DeliveryAttempt {
                 withoutGlobalTransaction();
             }
         } finally {
+            if (loan != null) {
+                loan.close();
+            }
             spoiled |= endpoint.hasResourceFailed() || (session.isXa() && !session.resource().isIdle());
             if (endpoint.isConnectionBroken()) {
                 loop.reports.brokeDuringDelivery();
@@ -83,6 +89,12 @@ final class DeliveryAttempt {
             endpoint.release();
             guard.ended(endpoint);
         }
+    }
+
+    /** The endpoint asks this of each rollback. */
+    private boolean isExcused(Throwable thrown) {
+        rolledBack = true;
+        return reportOutage(thrown);
     }
 
     /** A bean's reply fails when the queue manager goes down. With the default limit that would stop the port. */
@@ -205,7 +217,7 @@ final class DeliveryAttempt {
     }
 
     boolean wentBack() {
-        return !fetched || getFailure != null || guard.hasFailed();
+        return !fetched || getFailure != null || guard.hasFailed() || rolledBack;
     }
 
     boolean gotMessage() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.ra.internal.sending.Lender;
 import io.github.backstop.ra.xa.CompletingXaResource;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
@@ -13,6 +14,7 @@ public final class PooledSession {
 
     private final Session session;
     private final CompletingXaResource resource; // null without a global transaction
+    private final Lender lender; // in front of the resource
     private final boolean local;
     private final MessageSource source;
     private MessageConsumer consumer;
@@ -23,9 +25,10 @@ public final class PooledSession {
     MessageConsumer directConsumer; // null until the first direct receive
     PooledSession companion; // null unless this session acknowledges by itself and has met a backlog
 
-    PooledSession(Session session, CompletingXaResource resource, boolean local, MessageSource source) {
+    PooledSession(Session session, CompletingXaResource resource, Lender lender, boolean local, MessageSource source) {
         this.session = session;
         this.resource = resource;
+        this.lender = lender;
         this.local = local;
         this.source = source;
     }
@@ -36,6 +39,11 @@ public final class PooledSession {
 
     CompletingXaResource resource() {
         return resource;
+    }
+
+    /** Returns what the server enlists; null without a global transaction. */
+    public Lender lender() {
+        return lender;
     }
 
     public boolean isXa() {

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.ra.internal.sending.Lender;
+import io.github.backstop.ra.internal.sending.LendingConnection;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.xa.BranchGuard;
+import io.github.backstop.ra.xa.CompletingXaResource;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -25,6 +28,7 @@ final class PortConnection {
     private final ProviderReports reports;
     private Connection connection;
     private BranchGuard branches; // null without global transactions
+    private LendingConnection lending; // the same
 
     PortConnection(MessageSource source, ConsumerType type, ProviderReports reports) {
         this.source = source;
@@ -39,6 +43,7 @@ final class PortConnection {
             branches = new BranchGuard(source.connections().settings(), (XAConnection) connection,
                     "port " + source.port());
             branches.onBroken(failure -> reports.brokeDuringDelivery());
+            lending = LendingConnection.of(source.port(), source.connections().settings(), connection);
         }
         connection.start();
     }
@@ -51,10 +56,12 @@ final class PortConnection {
         PooledSession session;
         if (branches != null) {
             XASession xa = ((XAConnection) connection).createXASession();
-            session = new PooledSession(xa, branches.wrap(xa.getXAResource()), false, source);
+            CompletingXaResource resource = branches.wrap(xa.getXAResource());
+            session = new PooledSession(xa, resource, new Lender(resource, xa, lending), false, source);
         } else {
             boolean local = type.usesLocalTransactions();
-            session = new PooledSession(connection.createSession(local, source.acknowledgement()), null, local, source);
+            session = new PooledSession(connection.createSession(local, source.acknowledgement()), null, null, local,
+                    source);
         }
         type.prepare(session);
         return session;
@@ -64,7 +71,7 @@ final class PortConnection {
     void addTransactedSession(PooledSession session) throws JMSException {
         if (!session.transacted().isTransacted()) {
             session.companion = new PooledSession(connection.createSession(true, Session.SESSION_TRANSACTED), null,
-                    true, source);
+                    null, true, source);
         }
     }
 

@@ -6,6 +6,7 @@ import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.QueueAccess;
+import io.github.backstop.ra.internal.sending.Lender;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
@@ -135,7 +136,7 @@ final class ReceivingFinder implements Finder, Fetch {
      */
     private Message awaitOrCancel(PooledSession session) throws JMSException {
         try {
-            return await(session.consumer(sweep.usualSelector()));
+            return await(session.consumer(sweep.usualSelector()), session.lender());
         } catch (JMSException e) {
             if (MqFailure.of(e).kind() == MqFailure.Kind.CONNECTION_LOST) {
                 try {
@@ -148,12 +149,18 @@ final class ReceivingFinder implements Finder, Fetch {
         }
     }
 
-    private Message await(MessageConsumer consumer) throws JMSException {
+    /** @param lender null without a global transaction */
+    private Message await(MessageConsumer consumer, Lender lender) throws JMSException {
         long left = settings.timeout().toMillis();
         Message message;
         do {
-            message = consumer.receive(Math.min(left, LONGEST_PART_MILLIS));
-            left -= LONGEST_PART_MILLIS;
+            boolean keepsQueues = lender != null && lender.keepsQueues();
+            long part = Math.min(left, keepsQueues ? Lender.KEEPS_QUEUES.toMillis() : LONGEST_PART_MILLIS);
+            message = consumer.receive(part);
+            left -= part;
+            if (message == null && keepsQueues) {
+                lender.closeQueues(); // no other thread can while the session waits
+            }
         } while (message == null && left > 0 && loop.isOpen() && loop.heap().mayGet());
         return message;
     }

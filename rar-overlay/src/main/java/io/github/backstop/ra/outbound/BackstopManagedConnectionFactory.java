@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyValues;
 import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.ra.config.AdapterProperties;
@@ -9,6 +10,7 @@ import io.github.backstop.ra.config.ApplicationSessions;
 import io.github.backstop.ra.config.ConnectionBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
+import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.xa.BranchCompleter;
 import io.github.backstop.ra.xa.CrashRecoveryGate;
@@ -155,6 +157,18 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
         set(AdapterProperties.APPLICATION_SESSIONS, value);
     }
 
+    public String getShareDeliverySession() {
+        return get(AdapterProperties.SHARE_DELIVERY_SESSION);
+    }
+
+    public void setShareDeliverySession(String value) {
+        set(AdapterProperties.SHARE_DELIVERY_SESSION, value);
+    }
+
+    boolean sharesDeliverySession() throws ResourceException {
+        return valueOf(AdapterProperties.SHARE_DELIVERY_SESSION);
+    }
+
     ApplicationSessions sessionRules() throws ResourceException {
         String given = getApplicationSessions();
         try {
@@ -165,10 +179,13 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     }
 
     ProducerCache newProducerCache() throws ResourceException {
+        return new ProducerCache(valueOf(AdapterProperties.PRODUCER_CACHE_SIZE));
+    }
+
+    private <T> T valueOf(PropertyDefinition<T> property) throws ResourceException {
         try {
-            return new ProducerCache(PropertyValues.of(AdapterProperties.FACTORY_ONLY)
-                    .set(AdapterProperties.PRODUCER_CACHE_SIZE.name(), getProducerCacheSize(), SettingSource.DEFAULT)
-                    .build().get(AdapterProperties.PRODUCER_CACHE_SIZE));
+            return PropertyValues.of(AdapterProperties.FACTORY_ONLY)
+                    .set(property.name(), get(property), SettingSource.DEFAULT).build().get(property);
         } catch (InvalidPropertyException e) {
             throw new jakarta.resource.spi.InvalidPropertyException(e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.QuiesceNotice;
@@ -47,7 +48,8 @@ final class ManagedMqConnection implements ManagedConnection {
         producers = factory.newProducerCache();
         logWriter = factory.getLogWriter();
         try {
-            physical = new PhysicalConnection(settings, factory::transaction, this::lost, this::retire);
+            physical = new PhysicalConnection(settings, factory, factory.sharesDeliverySession(), this::lost,
+                    this::retire);
         } catch (JMSException e) {
             String text = "cannot connect to " + settings + ": " + MqFailure.of(e).text();
             throw e instanceof JMSSecurityException ? new jakarta.resource.spi.SecurityException(text, e)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 
@@ -9,7 +10,7 @@ import jakarta.jms.Session;
  * is open at a time: two would lock each other out of an exclusive queue or a durable subscription.
  */
 final class PerSession<T extends AutoCloseable> {
-    private record Opened<T>(Lease lease, Session session, T resource) { }
+    private record Opened<T>(Lease lease, Object scope, T resource) { }
 
     private final Factory<T> factory;
     private volatile Opened<T> opened;
@@ -24,16 +25,22 @@ final class PerSession<T extends AutoCloseable> {
     }
 
     T get(Lease lease, Session session) throws JMSException {
-        if (!isOpenOn(session)) {
+        return get(lease, session, () -> factory.create(session));
+    }
+
+    /** @param scope the session, or whatever else the resource ends with */
+    T get(Lease lease, Object scope, ContextLoader.JmsCall<T> open) throws JMSException {
+        if (!isOpenOn(scope)) {
             close();
-            opened = new Opened<>(lease, session, factory.create(session));
+            opened = new Opened<>(lease, scope, open.call());
             lease.add(opened.resource());
         }
         return opened.resource();
     }
 
-    boolean isOpenOn(Session session) {
-        return opened != null && opened.session() == session && opened.lease().holds(opened.resource());
+    @SuppressWarnings("ReferenceEquality") // the client's sessions compare as maps of their properties
+    boolean isOpenOn(Object scope) {
+        return opened != null && opened.scope() == scope && opened.lease().holds(opened.resource());
     }
 
     void close() {

@@ -2,7 +2,11 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.internal.platform.ServerTransactions;
+import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.QuiesceNotice;
 import io.github.backstop.ra.xa.BranchGuard;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.IllegalStateException;
@@ -11,15 +15,17 @@ import jakarta.jms.Session;
 import jakarta.jms.XASession;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.LocalTransactionException;
+import jakarta.transaction.Transaction;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 
@@ -33,7 +39,12 @@ final class PhysicalConnection {
 
     private final ClientConnection client;
     private final ExceptionListener listener;
-    private final Supplier<ThreadTransaction> transactions;
+    private final BackstopManagedConnectionFactory factory;
+    private final ConnectionSettings settings;
+    private final boolean shares;
+    private final String queueManagerId;
+    private final Consumer<XAException> xaFailures;
+    private final AtomicInteger loans = new AtomicInteger();
     private final BranchGuard branches;
     private final Map<Mode, Session> sessions = new ConcurrentHashMap<>();
     private final Deque<Session> idleTransacted = new ConcurrentLinkedDeque<>();
@@ -41,6 +52,7 @@ final class PhysicalConnection {
     private final HeldMessage held = new HeldMessage();
     // fair, so that a timeout thread gets its turn between two waits of a receive
     private final ReentrantLock lock = new ReentrantLock(true);
+    private volatile boolean closing;
     private volatile boolean closed;
 
     // written under lock
@@ -48,12 +60,17 @@ final class PhysicalConnection {
     private volatile ThreadTransaction enlistedIn = ThreadTransaction.UNKNOWN;
     private volatile boolean aborted;
     private volatile XAResource resource;
+    private volatile DeferredBranch deferred; // null unless the present transaction is a delivery's
 
-    PhysicalConnection(ConnectionSettings settings, Supplier<ThreadTransaction> transactions,
+    PhysicalConnection(ConnectionSettings settings, BackstopManagedConnectionFactory factory, boolean shares,
                        ExceptionListener listener, Consumer<XAException> xaFailures) throws JMSException {
-        this.transactions = transactions;
+        this.settings = settings;
+        this.factory = factory;
+        this.shares = shares;
+        this.xaFailures = xaFailures;
         this.listener = listener;
         client = ClientConnection.open(settings, listener);
+        queueManagerId = MqConnections.queueManagerId(client.get());
         branches = new BranchGuard(settings, client.get(), "connection factory");
         branches.onBroken(xaFailures);
     }
@@ -92,7 +109,7 @@ final class PhysicalConnection {
 
     /** Whether a transaction is running or prepared. */
     boolean hasOpenTransaction() {
-        return mode == Mode.LOCAL || !branches.isIdle();
+        return mode == Mode.LOCAL || loans.get() > 0 || !branches.isIdle();
     }
 
     /** The session of the present transaction. */
@@ -143,12 +160,66 @@ final class PhysicalConnection {
 
     // ---- transactions
 
-    void enter(Mode transactional) {
-        ThreadTransaction transaction = transactions.get();
+    /** Whether this connection's sends may use the delivery's session. */
+    boolean mayBorrow(Loan loan) {
+        return shares && loan.serves(settings, queueManagerId);
+    }
+
+    /** Returns the thread's transaction, on a server that lets an adapter enlist a further resource. */
+    Optional<Transaction> openTransaction() {
+        return ServerTransactions.enlisting(factory.transaction().key());
+    }
+
+    /** The connection counts as being in a transaction until the loan ends. */
+    void borrow(DeferredBranch branch) {
+        loans.incrementAndGet();
+        branch.loan().addBorrower(branch);
+    }
+
+    void loanEnded() {
+        if (loans.decrementAndGet() == 0 && closing) {
+            closeWhenIdle();
+        }
+    }
+
+    /** Returns null unless sends use a delivery's session. */
+    DeferredBranch deferred() {
+        return deferred;
+    }
+
+    /** Precedes a call that needs the connection's own session in the transaction. */
+    void enlistOwnBranch() throws JMSException {
+        DeferredBranch branch = deferred;
+        if (branch != null) {
+            branch.enlist(resource);
+        }
+    }
+
+    /** The server does not see this failure, and would keep a dead connection in its pool. */
+    void notStarted(XAException failure) {
+        xaFailures.accept(failure);
+    }
+
+    /** The client may not wait for a put in a transaction. Then only the prepare fails, and gives no reason. */
+    void noteQuiesce() {
+        try {
+            ContextLoader.callAsAdapter(() -> {
+                client.get().createSession().close();
+                return null;
+            });
+        } catch (JMSException | RuntimeException e) {
+            QuiesceNotice.noteRefusedSession(e);
+        }
+    }
+
+    /** @param branch null if the connection does all its work itself */
+    void enter(Mode transactional, DeferredBranch branch) {
+        ThreadTransaction transaction = factory.transaction();
         exclusively(() -> {
             held.giveBack();
             enlistedIn = transaction;
             aborted = false;
+            deferred = branch;
             mode = transactional;
             return null;
         });
@@ -160,6 +231,7 @@ final class PhysicalConnection {
             held.giveBack();
             aborted = failed;
             mode = Mode.NONE;
+            deferred = null;
             enlistedIn = ThreadTransaction.UNKNOWN;
             return null;
         });
@@ -169,7 +241,7 @@ final class PhysicalConnection {
         if (mode != Mode.NONE) {
             throw new LocalTransactionException("a transaction is under way already: " + mode);
         }
-        enter(Mode.LOCAL);
+        enter(Mode.LOCAL, null);
     }
 
     void commitLocal() throws JMSException {
@@ -198,6 +270,10 @@ final class PhysicalConnection {
 
     /** Closes now, or as soon as no branch is running or prepared. */
     void closeWhenIdle() {
+        closing = true;
+        if (loans.get() > 0) {
+            return;
+        }
         branches.closeWhenIdle(() -> {
             closed = true;
             sessions.values().forEach(Quietly::close);

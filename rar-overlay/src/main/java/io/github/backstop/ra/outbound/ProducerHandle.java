@@ -4,6 +4,8 @@ package io.github.backstop.ra.outbound;
 import static io.github.backstop.ra.config.DestinationBean.unwrap;
 
 import io.github.backstop.ra.config.DestinationBean;
+import io.github.backstop.ra.internal.sending.ClientProducer;
+import io.github.backstop.ra.internal.sending.Loan;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
@@ -20,7 +22,7 @@ import jakarta.jms.TopicPublisher;
 final class ProducerHandle implements QueueSender, TopicPublisher {
     private final SessionBinding binding;
     private final Destination destination; // null = named at each send
-    private final PerSession<ProducerCache.Entry> producers;
+    private final PerSession<ClientProducer> producers;
     private volatile boolean closed;
 
     private boolean disableMessageId;
@@ -30,18 +32,24 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
     private long timeToLive = Message.DEFAULT_TIME_TO_LIVE;
     private long deliveryDelay = Message.DEFAULT_DELIVERY_DELAY;
 
-    ProducerHandle(SessionBinding binding, Destination destination, PerSession<ProducerCache.Entry> producers)
+    ProducerHandle(SessionBinding binding, Destination destination, PerSession<ClientProducer> producers)
             throws JMSException {
         this.binding = binding;
         this.destination = destination;
         this.producers = producers;
-        binding.call(producers::get); // a wrong destination shows here
+        binding.callToSend(this::producer); // a wrong destination shows here, if the queue is opened
     }
 
-    private void onProducer(ProducerCache.Use call) throws JMSException {
+    private ClientProducer producer(Lease lease) throws JMSException {
+        Loan loan = binding.loan();
+        return loan == null ? producers.get(lease)
+                : producers.get(lease, loan, () -> loan.producer(unwrap(destination)));
+    }
+
+    private void onProducer(ClientProducer.Use call) throws JMSException {
         checkOpen();
-        binding.call(lease -> {
-            producers.get(lease).use(producer -> call.run(ready(producer)));
+        binding.callToSend(lease -> {
+            producer(lease).use(producer -> call.run(ready(producer)));
             binding.noteWork();
             return null;
         });
@@ -75,7 +83,13 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
 
     @Override
     public void send(Message message, int mode, int level, long life) throws JMSException {
-        onProducer(producer -> producer.send(withClientReplyTo(message), mode, level, life));
+        onProducer(producer -> {
+            if (destination != null && producer.getDestination() == null) {
+                put(producer, destination, message, mode, level, life);
+            } else {
+                producer.send(withClientReplyTo(message), mode, level, life);
+            }
+        });
     }
 
     @Override
@@ -86,10 +100,18 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
     @Override
     public void send(Destination to, Message message, int mode, int level, long life) throws JMSException {
         onProducer(producer -> {
-            Destination named = unwrap(to);
-            producer.send(ConfirmedPuts.to(named), withClientReplyTo(message), mode, level, life);
-            message.setJMSDestination(named);
+            if (destination != null && producer.getDestination() == null) {
+                throw new UnsupportedOperationException("the producer was created with a destination");
+            }
+            put(producer, to, message, mode, level, life);
         });
+    }
+
+    private static void put(MessageProducer producer, Destination to, Message message, int mode, int level, long life)
+            throws JMSException {
+        Destination named = unwrap(to);
+        producer.send(ConfirmedPuts.to(named), withClientReplyTo(message), mode, level, life);
+        message.setJMSDestination(named);
     }
 
     @Override

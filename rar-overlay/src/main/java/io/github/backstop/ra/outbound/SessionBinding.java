@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.internal.sending.Loan;
+import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -22,6 +24,7 @@ final class SessionBinding {
     // used by one thread at a time, as sessions are
     private ThreadTransaction leasedIn;
     private boolean everEnlisted;
+    private boolean borrows = true;
 
     SessionBinding(BackstopConnectionFactory factory, UserRequest user, LocalWork local) throws JMSException {
         this.factory = factory;
@@ -32,6 +35,26 @@ final class SessionBinding {
 
     /** Runs a call of the client in the thread's transaction, or throws: never outside it. */
     <T> T call(Operation<T> operation) throws JMSException {
+        return call(operation, true);
+    }
+
+    /** As {@link #call}, for a call that gets no message, and puts one only through {@link #loan} if there is one. */
+    <T> T callToSend(Operation<T> operation) throws JMSException {
+        return call(operation, !borrows);
+    }
+
+    /** Returns the delivery's session if sends use it, or null. Use it only inside {@link #callToSend}. */
+    Loan loan() {
+        DeferredBranch deferred = lease.physical().deferred();
+        return borrows && deferred != null ? deferred.loan() : null;
+    }
+
+    /** A noLocal subscriber recognises only what its own connection has published. */
+    void sendByItself() {
+        borrows = false;
+    }
+
+    private <T> T call(Operation<T> operation, boolean needsBranch) throws JMSException {
         checkOpen();
         ThreadTransaction transaction = factory.transaction();
         if (transaction.state() == ThreadTransaction.State.ROLLED_BACK
@@ -46,8 +69,14 @@ final class SessionBinding {
         if (!fits) {
             renew(transaction);
         }
+        if (needsBranch) {
+            lease.physical().enlistOwnBranch();
+        }
         return locked(held -> {
             checkEnlistment(transaction, held.physical());
+            if (needsBranch && held.physical().deferred() != null) {
+                held.physical().deferred().associate();
+            }
             return operation.run(held);
         });
     }
@@ -103,7 +132,7 @@ final class SessionBinding {
             return;
         }
         // only a transaction makes it worth taking a new lease to learn whether this pool joins it
-        boolean global = factory.transaction().exists() ? call(held -> held.physical().mode() != Mode.NONE)
+        boolean global = factory.transaction().exists() ? callToSend(held -> held.physical().mode() != Mode.NONE)
                 : lease.isUsable() && lease.physical().mode() != Mode.NONE;
         if (!global) {
             local.reportIfIgnored();

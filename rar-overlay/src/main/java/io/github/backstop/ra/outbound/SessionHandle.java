@@ -3,6 +3,7 @@ package io.github.backstop.ra.outbound;
 
 import static io.github.backstop.ra.config.DestinationBean.unwrap;
 
+import io.github.backstop.ra.internal.sending.ClientProducer;
 import io.github.backstop.ra.outbound.ConsumerHandle.Source;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.Destination;
@@ -34,7 +35,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     private final Api api;
     private final int acknowledgeMode;
     // shared, because a JMSProducer has no close and applications create one per message
-    private final PerSession<ProducerCache.Entry> anonymous = producers(null);
+    private final PerSession<ClientProducer> anonymous = producers(null);
 
     SessionHandle(ConnectionHandle connection, SessionBinding binding, Api api, int acknowledgeMode) {
         this.connection = connection;
@@ -57,7 +58,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
 
     @Override
     <T> T onSession(PerSession.Factory<T> use) throws JMSException {
-        return binding.call(lease -> use.create(lease.session()));
+        return binding.callToSend(lease -> use.create(lease.session()));
     }
 
     private void refuseOn(Api domain, String method) throws IllegalStateException {
@@ -84,13 +85,13 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     @Override
     public TemporaryQueue createTemporaryQueue() throws JMSException {
         refuseOn(Api.TOPIC, "createTemporaryQueue");
-        return binding.call(connection.temporaries()::createQueue);
+        return binding.callToSend(connection.temporaries()::createQueue);
     }
 
     @Override
     public TemporaryTopic createTemporaryTopic() throws JMSException {
         refuseOn(Api.QUEUE, "createTemporaryTopic");
-        return binding.call(connection.temporaries()::createTopic);
+        return binding.callToSend(connection.temporaries()::createTopic);
     }
 
     // ---- producers and consumers
@@ -100,7 +101,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
         return new ProducerHandle(binding, destination, destination == null ? anonymous : producers(destination));
     }
 
-    private PerSession<ProducerCache.Entry> producers(Destination destination) {
+    private PerSession<ClientProducer> producers(Destination destination) {
         return new PerSession<>(session -> binding.producers().borrow(session, unwrap(destination)));
     }
 
@@ -127,6 +128,9 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     @Override
     public ConsumerHandle createConsumer(Destination destination, String selector, boolean noLocal)
             throws JMSException {
+        if (noLocal) {
+            binding.sendByItself();
+        }
         return new ConsumerHandle(this, new Source(destination, false, noLocal), session -> connection.temporaries()
                 .open(session, destination, from -> session.createConsumer(from, selector, noLocal)));
     }
@@ -216,8 +220,8 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     @Override
     public void unsubscribe(String name) throws JMSException {
         refuseOn(Api.QUEUE, "unsubscribe");
-        onSession(session -> {
-            session.unsubscribe(name);
+        binding.call(lease -> {
+            lease.session().unsubscribe(name);
             return null;
         });
     }
@@ -226,7 +230,7 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
 
     @Override
     public boolean getTransacted() throws JMSException {
-        return binding.call(lease -> lease.physical().mode() != Mode.NONE || binding.isLocallyTransacted());
+        return binding.callToSend(lease -> lease.physical().mode() != Mode.NONE || binding.isLocallyTransacted());
     }
 
     /** 0 inside a transaction, as {@link Session#getAcknowledgeMode} says for transacted sessions. */

@@ -1,68 +1,102 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
-import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.mq.QuiesceNotice;
-import jakarta.jms.JMSException;
+import io.github.backstop.ra.xa.CompletingXaResource;
+import jakarta.transaction.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
-/** Sends the application's calls to the XA session while a branch is active. */
-final class SwitchingXaResource implements XAResource {
-    private final XAResource resource;
+/**
+ * Sends the application's calls to the XA session while a branch is active. In a delivery's transaction the branch is a
+ * {@link DeferredBranch}.
+ */
+final class SwitchingXaResource implements XAResource, Loan.Joiner {
+    private final CompletingXaResource resource;
     private final PhysicalConnection physical;
+    /** Each is kept until the next begins, because a timeout thread may complete it after its delivery. */
+    private final List<DeferredBranch> deferred = new CopyOnWriteArrayList<>();
 
-    SwitchingXaResource(XAResource resource, PhysicalConnection physical) {
+    SwitchingXaResource(CompletingXaResource resource, PhysicalConnection physical) {
         this.resource = resource;
         this.physical = physical;
     }
 
     @Override
     public void start(Xid xid, int flags) throws XAException {
-        resource.start(xid, flags);
-        physical.enter(Mode.GLOBAL);
+        DeferredBranch branch = enlistedAs(xid).or(() -> defer(xid, flags)).orElse(null);
+        if (branch == null) {
+            resource.start(xid, flags);
+        }
+        physical.enter(Mode.GLOBAL, branch);
+    }
+
+    private Optional<DeferredBranch> enlistedAs(Xid xid) {
+        return deferred.isEmpty() ? Optional.empty()
+                : deferred.stream().filter(branch -> branch.isEnlistedAs(xid)).findFirst();
+    }
+
+    private Optional<DeferredBranch> defer(Xid xid, int flags) {
+        return Loan.current().filter(loan -> physical.mayBorrow(loan) && loan.isInTransactionOf(xid)).map(loan -> {
+            Transaction joined = flags == TMJOIN && resource.isIdle() ? physical.openTransaction().orElse(null) : null;
+            if (flags != TMNOFLAGS && joined == null) {
+                return null; // a branch that this session has really begun
+            }
+            DeferredBranch branch = new DeferredBranch(loan, xid, joined, resource, physical);
+            deferred.removeIf(earlier -> earlier.loan().isOver());
+            deferred.add(branch);
+            physical.borrow(branch);
+            return branch;
+        });
+    }
+
+    private boolean isUnused(Xid xid) {
+        return deferred.stream().anyMatch(branch -> branch.isUnused(xid));
     }
 
     @Override
     public void end(Xid xid, int flags) throws XAException {
         physical.leave((flags & TMFAIL) != 0);
-        resource.end(xid, flags);
+        Optional<DeferredBranch> branch = enlistedAs(xid);
+        if (branch.isPresent()) {
+            branch.get().dissociate(flags);
+        } else {
+            resource.end(xid, flags);
+        }
     }
 
     @Override
     public int prepare(Xid xid) throws XAException {
+        if (isUnused(xid)) {
+            return XA_RDONLY;
+        }
         try {
             return resource.prepare(xid);
         } catch (XAException e) {
             if (e.errorCode == XAException.XA_RBROLLBACK) {
-                noteQuiesce();
+                physical.noteQuiesce();
             }
             throw e;
         }
     }
 
-    /** The client may not wait for a put in a transaction. Then only the prepare fails, and gives no reason. */
-    private void noteQuiesce() {
-        try {
-            ContextLoader.callAsAdapter(() -> {
-                physical.client().get().createSession().close();
-                return null;
-            });
-        } catch (JMSException | RuntimeException e) {
-            QuiesceNotice.noteRefusedSession(e);
+    @Override
+    public void commit(Xid xid, boolean onePhase) throws XAException {
+        if (!isUnused(xid)) {
+            resource.commit(xid, onePhase);
         }
     }
 
     @Override
-    public void commit(Xid xid, boolean onePhase) throws XAException {
-        resource.commit(xid, onePhase);
-    }
-
-    @Override
     public void rollback(Xid xid) throws XAException {
-        resource.rollback(xid);
+        if (!isUnused(xid)) {
+            resource.rollback(xid);
+        }
     }
 
     @Override
@@ -75,10 +109,21 @@ final class SwitchingXaResource implements XAResource {
         return resource.recover(flag);
     }
 
-    /** Never joins another connection's branch: it would not be told the outcome, and so could never close. */
+    /**
+     * Joins only a delivery's branch, which saves the two-phase commit. Another pooled connection's would not tell this
+     * one the outcome, so that it could never close.
+     */
     @Override
-    public boolean isSameRM(XAResource other) {
-        return other == this;
+    public boolean isSameRM(XAResource other) throws XAException {
+        Loan loan = Loan.current().orElse(null);
+        return other == this || (loan != null && joins(loan) && loan.isLentBy(other));
+    }
+
+    /** Only where the connection can still get a branch of its own, should the bean receive. */
+    @Override
+    public boolean joins(Loan loan) {
+        return loan == Loan.current().orElse(null) && physical.mayBorrow(loan) && resource.isIdle()
+                && physical.openTransaction().isPresent();
     }
 
     @Override

@@ -73,7 +73,8 @@ class RoundTripsTest {
         deliver(site.start("port", bean, consumer.with(spec -> { })), 100);
 
         assertThat(count(call -> call.verb() == Verb.MQOPEN && call.object().equals("Q1"))).isLessThan(20);
-        assertThat(count(call -> call.verb() == Verb.XA_START)).isEqualTo(100);
+        assertThat(count(call -> call.verb() == Verb.XA_START)).as("one may find the queue empty")
+                .isBetween(100L, 101L);
     }
 
     @ParameterizedTest

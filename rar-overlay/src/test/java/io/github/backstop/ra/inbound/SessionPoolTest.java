@@ -30,7 +30,7 @@ class SessionPoolTest {
     }
 
     private static PooledSession session() throws JMSException {
-        return new PooledSession(null, null, false, null);
+        return new PooledSession(null, null, null, false, null);
     }
 
     private void fill(int sessions) throws JMSException {

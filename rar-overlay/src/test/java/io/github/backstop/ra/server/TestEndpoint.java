@@ -40,7 +40,7 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
         if (resource != null) {
             fresh.enlist(resource);
         }
-        transaction = fresh;
+        transaction = bean.isDeliveryTransacted(method) ? fresh.begin() : fresh;
         bean.began(fresh);
     }
 

@@ -26,6 +26,12 @@ public final class TestServer implements BootstrapContext, WorkManager, AutoClos
     private final AtomicInteger rejections = new AtomicInteger();
     private volatile Runnable beforeWorkManager = () -> { };
     private volatile Semaphore free = new Semaphore(Integer.MAX_VALUE);
+    private volatile TestRegistry registry;
+
+    /** Without this the server has no registry. */
+    public void offer(TestRegistry offered) {
+        registry = offered;
+    }
 
     /** From now on work is queued while so many threads are busy. The result counts the free ones. */
     public Semaphore limitThreads(int count) {
@@ -119,7 +125,7 @@ public final class TestServer implements BootstrapContext, WorkManager, AutoClos
 
     @Override
     public TransactionSynchronizationRegistry getTransactionSynchronizationRegistry() {
-        return null;
+        return registry;
     }
 
     @Override

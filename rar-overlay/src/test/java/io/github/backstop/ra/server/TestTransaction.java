@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.server;
 
+import jakarta.transaction.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 
@@ -12,16 +15,49 @@ import javax.transaction.xa.XAResource;
 public final class TestTransaction {
     private record Branch(XAResource resource, TestXid xid) { }
 
+    private static final ThreadLocal<TestTransaction> CURRENT = new ThreadLocal<>();
+
     private volatile Runnable afterEnd = () -> { };
     private final TestXid xid = TestXid.next();
     private final List<Branch> branches = new ArrayList<>();
     private final List<Consumer<Boolean>> whenOver = new ArrayList<>();
+    private final List<Branch> joined = new ArrayList<>();
+    private final List<Runnable> beforeCompletion = new ArrayList<>();
+    private TestTransaction suspended;
+    private boolean timedOut;
     private boolean rollbackOnly;
     private boolean rollsBackAfterFailedEnd = true;
+
+    /** Makes it the thread's transaction until it completes, and suspends any other. */
+    public TestTransaction begin() {
+        suspended = CURRENT.get();
+        CURRENT.set(this);
+        return this;
+    }
+
+    public static Optional<TestTransaction> current() {
+        return Optional.ofNullable(CURRENT.get());
+    }
+
+    int status() {
+        return timedOut ? Status.STATUS_ROLLEDBACK : rollbackOnly ? Status.STATUS_MARKED_ROLLBACK
+                : Status.STATUS_ACTIVE;
+    }
+
+    public void beforeCompletion(Runnable action) {
+        beforeCompletion.add(action);
+    }
 
     public void enlist(XAResource resource) {
         TestXid branch = new TestXid(xid.transaction(), branches.size() + 1);
         try {
+            for (Branch other : branches) {
+                if (other.resource().isSameRM(resource) && resource.isSameRM(other.resource())) {
+                    resource.start(other.xid(), XAResource.TMJOIN);
+                    joined.add(new Branch(resource, other.xid()));
+                    return;
+                }
+            }
             resource.start(branch, XAResource.TMNOFLAGS);
         } catch (XAException e) {
             throw new IllegalStateException("start failed with " + e.errorCode, e);
@@ -33,13 +69,15 @@ public final class TestTransaction {
     public void timeOut() {
         CompletableFuture.runAsync(() -> {
             try {
-                each(branch -> branch.resource().end(branch.xid(), XAResource.TMFAIL));
+                endAll(XAResource.TMFAIL);
             } catch (XAException e) {
                 // XA_RB* is the usual answer
             }
             rollBackWhatIsLeft();
         }).join();
         branches.clear();
+        joined.clear();
+        timedOut = true;
         rollbackOnly = true;
     }
 
@@ -75,9 +113,15 @@ public final class TestTransaction {
         TransactionLog.began(xid);
         boolean settled = false;
         try {
+            if (!rollbackOnly) {
+                beforeCompletion.forEach(Runnable::run);
+            }
             end();
             settled = true;
         } finally {
+            if (CURRENT.get() == this) {
+                CURRENT.set(suspended);
+            }
             TransactionLog.ended(xid, settled);
             boolean answered = settled;
             whenOver.forEach(action -> action.accept(answered));
@@ -86,7 +130,7 @@ public final class TestTransaction {
 
     private void end() throws XAException {
         try {
-            each(branch -> branch.resource().end(branch.xid(), XAResource.TMSUCCESS));
+            endAll(XAResource.TMSUCCESS);
         } catch (XAException e) {
             if (rollsBackAfterFailedEnd) {
                 rollBackWhatIsLeft();
@@ -101,6 +145,11 @@ public final class TestTransaction {
         } else {
             each(this::commit, prepared());
         }
+    }
+
+    private void endAll(int flags) throws XAException {
+        each(branch -> branch.resource().end(branch.xid(), flags),
+                Stream.concat(branches.stream(), joined.stream()).toList());
     }
 
     private List<Branch> prepared() throws XAException {

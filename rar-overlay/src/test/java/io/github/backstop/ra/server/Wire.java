@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 /** The network between a client and a queue manager, which can be cut: whoever connects again gets through. */
 public final class Wire implements AutoCloseable {
     private final ServerSocket listener;
+    private final AtomicLong roundTrips = new AtomicLong();
     private volatile int target;
     private volatile boolean silent;
     private volatile UnaryOperator<byte[]> rewrite = UnaryOperator.identity();
@@ -56,6 +59,11 @@ public final class Wire implements AutoCloseable {
         return clients.size();
     }
 
+    /** Counts how often the queue manager has begun to answer, on any connection. */
+    public long roundTrips() {
+        return roundTrips.get();
+    }
+
     /** Swallows all bytes, of new connections too, or stops doing so. Nobody sees a connection end. */
     public void silent(boolean value) {
         silent = value;
@@ -77,19 +85,21 @@ public final class Wire implements AutoCloseable {
                 open.add(server);
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
-                daemon(() -> pass(client, server));
-                daemon(() -> pass(server, client));
+                AtomicBoolean asked = new AtomicBoolean();
+                daemon(() -> pass(client, server, () -> asked.set(true)));
+                daemon(() -> pass(server, client, () -> roundTrips.addAndGet(asked.getAndSet(false) ? 1 : 0)));
             }
         } catch (IOException e) {
             close(); // the test is over
         }
     }
 
-    private void pass(Socket from, Socket to) {
+    private void pass(Socket from, Socket to, Runnable passing) {
         try (from; to) {
             byte[] buffer = new byte[8192];
             for (int read; (read = from.getInputStream().read(buffer)) >= 0;) {
                 if (!silent) {
+                    passing.run();
                     to.getOutputStream().write(rewrite.apply(buffer), 0, read);
                 }
             }

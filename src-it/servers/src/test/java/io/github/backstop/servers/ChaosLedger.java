@@ -24,11 +24,14 @@ import java.util.stream.Stream;
 final class ChaosLedger {
     private static final int BATCH = 10;
     private static final int BACKLOG = 30;
+    private static final int TOKENS = 5;
+    private static final int TOKEN_EVERY = 7;
 
     private final ChaosQueueManager queueManager;
     private final ChaosDatabase database;
     private final Random random;
     private final Map<String, List<String>> sent = new TreeMap<>();
+    private int tokens;
 
     ChaosLedger(ChaosQueueManager queueManager, ChaosDatabase database, long seed) {
         this.queueManager = queueManager;
@@ -39,12 +42,16 @@ final class ChaosLedger {
 
     /** Adds a batch to each queue that is running low. The texts name the latest fault, to help trace a failure. */
     void feed(int fault) throws IOException, MQException {
+        for (; tokens < TOKENS; tokens++) {
+            queueManager.put("TOKENS", "new", new byte[CMQC.MQ_MSG_ID_LENGTH]);
+        }
         for (String queue : ChaosQueueManager.INPUTS) {
             if (queueManager.depth(queue) < BACKLOG) {
                 List<String> texts = sent.get(queue);
                 for (int i = 0; i < BATCH; i++) {
                     boolean poison = isPoison(queue);
-                    String text = queue + "-" + texts.size() + "-fault" + fault + (poison ? "-poison" : "");
+                    String text = queue + "-" + texts.size() + "-fault" + fault
+                            + (texts.size() % TOKEN_EVERY == 1 ? "-token" : "") + (poison ? "-poison" : "");
                     byte[] id = new byte[CMQC.MQ_MSG_ID_LENGTH]; // zeros ask for a unique one
                     if (random.nextInt(poison ? 2 : 5) == 0) {
                         Arrays.fill(id, (byte) 7);
@@ -120,6 +127,10 @@ final class ChaosLedger {
         }
         Stream.of(rows, replies, moved).flatMap(place -> place.keySet().stream())
                 .filter(text -> !inputs.contains(text)).forEach(text -> wrong.add("never sent: " + text));
+        List<String> passed = queueManager.texts("TOKENS");
+        if (passed.size() != tokens || (tokens > 0 && !passed.contains("used"))) {
+            wrong.add(tokens + " tokens have become " + passed);
+        }
         long poison = inputs.stream().filter(input -> input.endsWith("poison")).count();
         String totals = "%d inputs (%d poison), %d booked, %d on the backout queue"
                 .formatted(inputs.size(), poison, rows.size(), moved.size());

@@ -22,6 +22,7 @@ import java.util.jar.JarOutputStream;
 /** An application server that runs the booking beans, and can be killed and restarted. */
 abstract class ChaosServer implements AutoCloseable {
     private static final String DATABASE_PORT = "DATABASE_PORT";
+    private static final int BATCH = Integer.getInteger("chaos.batch", 1);
 
     final Site site;
     volatile ServerProcess process;
@@ -114,7 +115,8 @@ abstract class ChaosServer implements AutoCloseable {
         @Override
         void install(String databasePort) {
             process = payara.launch(site);
-            payara.configure(site, site.guide("chaos/payara.asadmin", "chaos.asadmin", DATABASE_PORT, databasePort));
+            payara.configure(site, site.guide("chaos/payara.asadmin", "chaos.asadmin", DATABASE_PORT, databasePort,
+                    "maximumMessages=1", "maximumMessages=" + BATCH));
         }
 
         @Override
@@ -159,7 +161,8 @@ abstract class ChaosServer implements AutoCloseable {
         @Override
         void install(String databasePort) {
             restart();
-            wildFly.configure(site, site.guide("chaos/wildfly.cli", "chaos.cli", DATABASE_PORT, databasePort));
+            wildFly.configure(site, site.guide("chaos/wildfly.cli", "chaos.cli", DATABASE_PORT, databasePort,
+                    "maximumMessages:add(value=1)", "maximumMessages:add(value=" + BATCH + ")"));
         }
 
         @Override
@@ -194,7 +197,8 @@ abstract class ChaosServer implements AutoCloseable {
 
         @Override
         void install(String databasePort) {
-            site.guide("chaos/liberty.xml", Liberty.SERVER + "server.xml", DATABASE_PORT, databasePort);
+            site.guide("chaos/liberty.xml", Liberty.SERVER + "server.xml", DATABASE_PORT, databasePort,
+                    "maximumMessages=\"1\"", "maximumMessages=\"" + BATCH + "\"");
             site.move("backstop.rar", Liberty.SERVER + "backstop.rar");
             site.move("postgresql.jar", Liberty.SERVER + "postgresql.jar");
             site.move("chaos.jar", APPLICATION);

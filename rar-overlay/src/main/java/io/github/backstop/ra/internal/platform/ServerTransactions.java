@@ -2,9 +2,13 @@
 package io.github.backstop.ra.internal.platform;
 
 import io.github.backstop.port.internal.platform.PrivateName;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 
 /** What the servers' transaction managers reveal only in their own ways. */
 public final class ServerTransactions {
@@ -29,6 +33,40 @@ public final class ServerTransactions {
                 throw new IllegalStateException("Liberty's transaction manager is not available", e);
             }
         });
+    }
+
+    /**
+     * Returns the thread's transaction where a resource that is enlisted in it directly is recovered like one of a
+     * pool: on Payara, whose key is the transaction, and on WildFly. Liberty would not know how to recover it.
+     *
+     * @param key of the transaction; may be null
+     */
+    public static Optional<Transaction> enlisting(Object key) {
+        if (key == null || LIBERTY_FACTORY.isPresent()) {
+            return Optional.empty();
+        } else if (key instanceof Transaction transaction) {
+            return Optional.of(transaction);
+        }
+        try {
+            return WildFly.MANAGER.isEmpty() ? Optional.empty()
+                    : Optional.ofNullable(WildFly.MANAGER.get().getTransaction());
+        } catch (SystemException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Looked up at first use, when the server has started. */
+    private static final class WildFly {
+        static final Optional<TransactionManager> MANAGER = lookUp();
+
+        private static Optional<TransactionManager> lookUp() {
+            try {
+                return InitialContext.doLookup("java:jboss/TransactionManager") instanceof TransactionManager manager
+                        ? Optional.of(manager) : Optional.empty();
+            } catch (NamingException | RuntimeException otherServer) {
+                return Optional.empty();
+            }
+        }
     }
 
     /** Liberty reveals a timeout only in the text of its exception. */

@@ -7,6 +7,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
+import jakarta.jms.Queue;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -27,12 +28,24 @@ public abstract class Booking implements MessageListener {
             }
             try (JMSContext context = InitialContext.<ConnectionFactory>doLookup("jms/backstop").createContext()) {
                 context.createProducer().send(context.createQueue("queue:///REPLIES?targetClient=1"), text);
+                if (text.contains("-token")) {
+                    passToken(context);
+                }
             }
             if (text.endsWith("poison")) {
                 throw new EJBException(text);
             }
         } catch (JMSException | NamingException | SQLException e) {
             throw new EJBException(e);
+        }
+    }
+
+    /** The get has a branch of its own and the put shares the delivery's, so a token is lost unless both agree. */
+    private static void passToken(JMSContext context) {
+        Queue tokens = context.createQueue("queue:///TOKENS?targetClient=1");
+        String token = context.createConsumer(tokens).receiveBodyNoWait(String.class);
+        if (token != null) {
+            context.createProducer().send(tokens, "used");
         }
     }
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.outbound;
+package io.github.backstop.ra.internal.sending;
 
 import com.ibm.mq.jakarta.jms.MQDestination;
+import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -15,20 +17,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps the most recently closed producers of a pooled connection open, because opening and closing one takes three
- * round trips. Guarded by the connection's lock. The producers end with their sessions.
+ * Keeps the most recently closed producers of a pooled connection or a port's session open, because opening and closing
+ * one takes three round trips. Guarded by its owner's lock. The producers end with their sessions.
  */
-final class ProducerCache {
+public final class ProducerCache {
 
     private final int size;
     private final Deque<Entry> idle = new ArrayDeque<>();
 
-    ProducerCache(int size) {
+    public ProducerCache(int size) {
         this.size = size;
     }
 
     /** The destination is one of the client's, or null for an anonymous producer. */
-    Entry borrow(Session session, Destination destination) throws JMSException {
+    public ClientProducer borrow(Session session, Destination destination) throws JMSException {
         Map<String, Object> properties = properties(destination);
         for (Entry entry : idle) {
             if (entry.fits(session, destination, properties)) {
@@ -45,14 +47,29 @@ final class ProducerCache {
         return size > 0 && !temporary && destination instanceof MQDestination named ? new HashMap<>(named) : Map.of();
     }
 
-    /** A call of the client's producer. */
-    @FunctionalInterface
-    interface Use {
-        void run(MessageProducer producer) throws JMSException;
+    boolean isEmpty() {
+        return idle.isEmpty();
+    }
+
+    void clear() {
+        idle.forEach(entry -> closeQuietly(entry.producer));
+        idle.clear();
+    }
+
+    /** The queue manager closes what is left with the connection. */
+    static void closeQuietly(AutoCloseable producer) {
+        try {
+            ContextLoader.callAsAdapter(() -> {
+                producer.close();
+                return null;
+            });
+        } catch (Exception e) {
+            AdapterMessage.CLOSE_FAILED.debug("-", "a producer", MqFailure.of(e).text());
+        }
     }
 
     /** A producer of the client. Closing it returns it to the cache. */
-    final class Entry implements AutoCloseable {
+    private final class Entry implements ClientProducer {
         private final Session session;
         private final Destination destination;
         private final Map<String, Object> openedWith;
@@ -74,7 +91,8 @@ final class ProducerCache {
         }
 
         /** A put on a stale handle did nothing, so it is repeated once on a new one. */
-        void use(Use use) throws JMSException {
+        @Override
+        public void use(Use use) throws JMSException {
             try {
                 use.run(producer);
             } catch (JMSException e) {
@@ -84,7 +102,7 @@ final class ProducerCache {
                 }
                 MessageProducer stale = producer;
                 producer = session.createProducer(destination);
-                Quietly.close(stale);
+                closeQuietly(stale);
                 use.run(producer);
                 failed = false;
             }

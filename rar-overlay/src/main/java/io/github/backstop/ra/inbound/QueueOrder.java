@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.QueueBrowser;
+import java.time.Duration;
+import java.util.OptionalInt;
+
+/**
+ * One session promises the order of the queue, and a direct receive would pass a message that was backed out. So that
+ * session receives directly only after a look has found none, and until its next rollback.
+ * Used by one thread at a time.
+ */
+final class QueueOrder {
+
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
+    /** A look reads the whole queue, and may take a tenth of the session's time. */
+    private static final int PAUSE_PER_LOOK = 10;
+
+    private final DeliveryLoop loop;
+    private volatile long clearAt = -1; // the loop's number of backouts
+    private volatile long nextLookNanos = System.nanoTime();
+
+    QueueOrder(DeliveryLoop loop) {
+        this.loop = loop;
+    }
+
+    /** Returns whether a direct receive keeps the port's promise, and looks at the queue if that is due. */
+    boolean allowsDirectReceive() {
+        long backouts = loop.backouts();
+        if (loop.settings().maximumSessions() > 1 || clearAt == backouts) {
+            return true;
+        }
+        OptionalInt threshold = loop.activation.backoutThreshold();
+        long start = System.nanoTime();
+        if (threshold.isEmpty() || start - nextLookNanos < 0) {
+            return false;
+        }
+        Duration pause = SHORTEST_PAUSE;
+        try {
+            if (!ContextLoader.callAsAdapter(() -> hasRedeliveries(threshold.getAsInt()))) {
+                clearAt = backouts;
+            }
+        } catch (JMSException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
+            pause = PAUSE_AFTER_FAILURE;
+        }
+        long end = System.nanoTime();
+        nextLookNanos = end + Math.max(pause.toNanos(), (end - start) * PAUSE_PER_LOOK);
+        return clearAt == backouts;
+    }
+
+    /**
+     * Leaves out messages at the threshold, which the browser would move. It needs a connection of its own, because
+     * closing it would wait for the port's connection consumer.
+     */
+    private boolean hasRedeliveries(int threshold) throws JMSException {
+        String count = JmsLookup.BACKOUT_COUNT;
+        String backedOut = count + " > 0" + (threshold > 0 ? " AND " + count + " < " + threshold : "");
+        MessageSource source = loop.source();
+        try (Connection connection = new MqConnections(source.connections().settings().withoutClientId())
+                        .connection(MqConnections.queueManagerId(loop.connection()));
+                QueueBrowser browser = connection.createSession().createBrowser(source.queue().queue(),
+                        JmsLookup.both(backedOut, source.selector()))) {
+            connection.start();
+            return browser.getEnumeration().hasMoreElements();
+        }
+    }
+}
