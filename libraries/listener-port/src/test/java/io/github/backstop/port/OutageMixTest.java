@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random mixes of outages, poison and restarts. A failure names its seed. */
 @ExtendWith(QuietPortLog.class)
+@Tag("slow")
 class OutageMixTest {
     private static final Throwable KNOWN = new IllegalStateException(new SQLException("no connection", "08001"));
     private static final List<Throwable> OUTAGES = List.of(KNOWN, new IllegalStateException("no"),

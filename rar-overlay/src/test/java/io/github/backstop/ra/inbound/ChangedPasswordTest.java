@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A password from a file changes while the adapter runs. */
 @Tag("client")
+@Tag("slow")
 class ChangedPasswordTest {
     private static final String BEFORE = Users.line("app", Set.of("mqm"), "old");
     private static final String AFTER = Users.line("app", Set.of("mqm"), "the new one");

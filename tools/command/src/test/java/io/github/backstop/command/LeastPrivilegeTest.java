@@ -39,6 +39,7 @@ import javax.management.JMX;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies only the grants that doctor prints, and then uses each feature as that user. */
+@Tag("slow")
 class LeastPrivilegeTest {
     private static final String OBJECTS = """
             DEFINE CHANNEL(APP.SVRCONN) CHLTYPE(SVRCONN)

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each probe of doctor --scratch fails on a queue manager that gets its one behaviour wrong. */
+@Tag("slow")
 class ScratchProbesTest {
     private static final String QUEUES = """
             DEFINE QLOCAL(IN) BOTHRESH(2) BOQNAME(BOQ) DEFREADA(YES)
