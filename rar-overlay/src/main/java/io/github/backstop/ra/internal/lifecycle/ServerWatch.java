@@ -80,8 +80,10 @@ final class ServerWatch {
     }
 
     private static void serverStops() {
+        // Before the announcement, which reaches this archive too: only a stop's first future includes its log line.
+        List<CompletableFuture<Void>> drains = ADAPTERS.stream().map(PortLifecycle::serverStops).toList();
         OtherArchives.announceStop();
-        await(PortLifecycle::serverStops);
+        drains.forEach(CoordinatedStop::await);
     }
 
     /** Payara does not wait for this listener, and the adapter's stop waits for the drain. */
