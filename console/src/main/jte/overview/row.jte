@@ -4,8 +4,10 @@
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
 @import io.github.backstop.console.pages.port.PortRow
+@import io.github.backstop.console.pages.port.Servers
 @param Visit visit
 @param PortRow row
+@param Servers servers
 !{Link failures = Link.to("failures").with("port", row.name());}
 <tr class="${row.tone()}${row.needsAttention() ? " attention" : ""}" data-key="${row.name()}" data-port="${row.name()}"
     data-state="${row.state()}" data-status="${row.name()}: ${row.state()}">
@@ -14,6 +16,7 @@
   @endif
   <th scope="row"><a class="clip" href="${Link.port(row.name()).href()}" title="${row.name()}">${row.name()}</a></th>
   <td><span class="badge ${row.tone()}">${row.state()}</span></td>
+  @if(servers.areSeveral())<td class="number" data-label="Servers">${row.share()}</td>@endif
   <td class="quiet tight extra"><span class="clip">${row.port().destination()}</span></td>
   <td class="number${row.waiting().value() > 0 ? "" : " zero"}" data-label="Waiting">
     @template.port.count(row.waiting(), Link.port(row.name()), "")
@@ -25,9 +28,16 @@
     @template.port.count(row.deadLettered(), failures)
   </td>
   <td class="number" data-label="Oldest">${row.oldest().map(Format::age).orElse("")}</td>
-  <td class="wide-only">@template.port.chart(row.chart())</td>
+  @if(servers.areSeveral())
+    <td class="wide-only number">${Format.number(row.fleet().figures().committed())} /
+      ${Format.number(row.fleet().figures().rolledBack())}</td>
+  @else
+    <td class="wide-only">@template.port.chart(row.chart())</td>
+  @endif
   <td class="fill">
-    @if(!row.headline().isEmpty())
+    @if(!row.headline().isEmpty() && !row.isWorstHere())
+      <a class="clip toned" href="${Link.port(row.name()).href()}">${row.headline()}</a>
+    @elseif(!row.headline().isEmpty())
       <details>
         <summary>
           <bdi class="toned">${row.headline()}</bdi>
@@ -42,5 +52,8 @@
         <span class="quiet">${Format.number(group.count())} of ${Format.number(row.failed())}</span></span>
     @endif
   </td>
-  @if(visit.operator())<td class="actions"><p class="buttons">@template.port.controls(row.port())</p></td>@endif
+  @if(visit.operator())
+    <td class="actions">
+      <p class="buttons">@template.port.controls(row, servers, servers.areSeveral() ? "" : " everywhere")</p></td>
+  @endif
 </tr>

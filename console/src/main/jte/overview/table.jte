@@ -7,6 +7,7 @@
 @import java.util.List
 @param Overview overview
 !{Visit visit = overview.visit();}
+!{boolean several = overview.servers().areSeveral();}
 !{List<PendingTransactions.Branch> branches = overview.transactions().branches();}
 <div id="live" data-part="${visit.link().at("ports").href()}" data-title="${overview.title()}">
   <div class="heading">
@@ -22,8 +23,10 @@
       @if(visit.operator())
         <p class="buttons">
           <span id="selection-count" class="quiet"></span>
-          <button data-action="start-selected" data-selection disabled>Start selected</button>
-          <button data-action="stop-selected" data-selection disabled>Stop selected</button>
+          <button data-action="start-selected" data-everywhere="${several ? "true" : null}" data-selection
+                  disabled>Start selected${several ? " everywhere" : ""}</button>
+          <button data-action="stop-selected" data-everywhere="${several ? "true" : null}" data-selection
+                  disabled>Stop selected${several ? " everywhere" : ""}</button>
         </p>
       @endif
     @endif
@@ -38,6 +41,7 @@
         @endfor
       </details>
     @endif
+    @template.part.servers(overview.servers())
     @template.part.journal(overview.journal())
     @template.part.freshness(overview.failures().freshness())
   </div>
@@ -47,7 +51,7 @@
         Deploy a message-driven bean that uses Backstop's resource adapter.<br>
         If you have done so, search the server log for lines that start with <code>BSTP</code>.</p>
     @else
-      <table class="ports" aria-label="Listener ports">
+      <table class="ports${several ? " fleet" : ""}" aria-label="Listener ports">
         <thead>
           <tr>
             @if(visit.operator())
@@ -55,18 +59,23 @@
             @endif
             @template.overview.column(overview.order(), "name", "Port")
             @template.overview.column(overview.order(), "state", "State")
+            @if(several)<th class="number" title="On how many servers the port has that state">Servers</th>@endif
             @template.overview.column(overview.order(), "queue", "Queue", "extra")
             @template.overview.column(overview.order(), "waiting", "Waiting", "number")
             @template.overview.column(overview.order(), "backedOut", "Backed out", "number")
             @template.overview.column(overview.order(), "deadLettered", "Dead-lettered", "number")
             @template.overview.column(overview.order(), "oldest", "Oldest", "number")
-            <th title="The last 15 minutes"><span class="toned good">Commits</span> /
+            <th class="${several ? "number" : null}"
+                title="${several ? "All servers, since their applications started" : "The last 15 minutes"}">
+              <span class="toned good">Commits</span> /
               <span class="toned bad">failures</span></th>
             <th>Cause</th>
-            @if(visit.operator())<th><span class="hidden">Actions</span></th>@endif
+            @if(visit.operator())
+              <th class="number">@if(several)All servers@else<span class="hidden">Actions</span>@endif</th>
+            @endif
           </tr>
         </thead>
-        <tbody>@for(PortRow row : overview.rows())@template.overview.row(visit, row)@endfor</tbody>
+        <tbody>@for(PortRow row : overview.rows())@template.overview.row(visit, row, overview.servers())@endfor</tbody>
       </table>
     @endif
   </div>

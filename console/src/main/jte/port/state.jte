@@ -1,4 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.fleet.FleetStop
+@import io.github.backstop.console.fleet.PortFigures
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.port.PortPage
@@ -8,6 +10,7 @@
 @param PortPage page
 !{PortRow row = page.row();}
 !{PortView port = row.port();}
+!{PortFigures figures = row.fleet().figures();}
 !{Link self = Link.port(port.name());}
 !{Link failures = Link.to("failures").with("port", port.name());}
 <div id="live" data-part="${page.visit().link().at("port/state").href()}" data-title="${page.title()}"
@@ -15,14 +18,25 @@
   <div class="heading" data-status="${port.name()}: ${row.state()}">
     <h1>${port.name()}</h1>
     <span class="badge ${row.tone()}">${row.state()}</span>
-    <span class="quiet">since @template.part.time(port.isPaused() ? port.pause().since() : port.stateSince())</span>
+    @if(page.servers().areSeveral())
+      <span class="quiet">on ${row.share()} servers</span>
+    @else
+      <span class="quiet">since @template.part.time(port.isPaused() ? port.pause().since() : port.stateSince())</span>
+    @endif
     <p class="buttons">
       <a class="button" href="${failures.at("history").href()}">History</a>
-      <a class="button" href="${failures.at("explain").href()}">Explain</a>
-      @if(page.visit().operator())@template.port.controls(port)@endif
+      @if(row.here())<a class="button" href="${failures.at("explain").href()}">Explain</a>@endif
+      @if(page.visit().operator())@template.port.controls(row, page.servers())@endif
     </p>
   </div>
-  @if(!row.headline().isEmpty())
+  @if(!page.servers().problem().isEmpty())@template.part.servers(page.servers())@endif
+  @if(row.fleet().stoppedEverywhere().isPresent())
+    !{FleetStop stop = row.fleet().stoppedEverywhere().get();}
+    <p id="stopped-everywhere" class="notice idle" data-key="stopped-everywhere"><b>Stopped everywhere</b> by
+      <bdi>${stop.operator()}</bdi>, @template.part.time(stop.at())<br>It stays stopped on a server that starts later.
+    </p>
+  @endif
+  @if(!row.headline().isEmpty() && row.isWorstHere())
     <section class="notice stack ${row.tone()}">
       <h2 class="toned">${row.headline()}</h2>
       @template.port.remedy(page.visit(), row)
@@ -34,36 +48,44 @@
       <div><dt>Backed out</dt><dd>@template.port.count(row.backedOut(), failures)</dd></div>
       <div><dt>Dead-lettered</dt><dd>@template.port.count(row.deadLettered(), failures)</dd></div>
       <div><dt>Oldest</dt><dd>${row.oldest().map(Format::age).orElse("–")}</dd></div>
-      <div><dt>Last 15 minutes</dt><dd>@template.port.chart(row.chart())</dd></div>
-      <div><dt>Delivered</dt><dd>${Format.number(port.delivered())}</dd></div>
-      <div><dt>Committed</dt><dd>${Format.number(port.committed())}</dd></div>
-      <div><dt>Rolled back</dt><dd>${Format.number(port.rolledBack())}</dd></div>
+      <div><dt>${page.servers().areSeveral() ? "This server" : "Last 15 minutes"}</dt>
+        <dd>@template.port.chart(row.chart())</dd></div>
+      <div><dt>Delivered</dt><dd>${Format.number(figures.delivered())}</dd></div>
+      <div><dt>Committed</dt><dd>${Format.number(figures.committed())}</dd></div>
+      <div><dt>Rolled back</dt><dd>${Format.number(figures.rolledBack())}</dd></div>
       <div><dt>Moved</dt>
-        @if(row.countsMoves())
-          <dd>${Format.number(port.mover().moved())}</dd>
+        @if(row.countsMoves() || figures.moved() > 0)
+          <dd>${Format.number(figures.moved())}</dd>
         @else
           <dd class="quiet" title="The provider does not report the messages that it moves">not counted</dd>
         @endif
       </div>
-      <div><dt>Sessions</dt><dd>${port.activeSessions()} of ${port.maximumSessions()}</dd></div>
+      <div><dt>Sessions</dt><dd>${figures.activeSessions()} of ${figures.maximumSessions()}</dd></div>
     </dl>
     <dl class="card padded facts">
       <dt>Bean</dt><dd>${Format.or(port.application(), "Unknown")}</dd>
       <dt>Destination</dt><dd>${Format.or(port.destination(), "None")}</dd>
+      @if(row.here())
       <dt>Backout queue</dt><dd>${row.signals().backout().map(QueueSignal::queue).orElse("None known")}</dd>
       <dt>Dead-letter queue</dt><dd>${row.signals().deadLetter().map(QueueSignal::queue).orElse("None known")}</dd>
       <dt>Maximum retries</dt><dd>${port.maximumRetries() < 0 ? "No limit" : Format.number(port.maximumRetries())}</dd>
+      @endif
     </dl>
   </div>
+  @if(!page.onServers().isEmpty())@template.port.servers(page)@endif
   @if(!row.signals().members().isEmpty())@template.port.members(row.signals())@endif
-  @if(row.headline().isEmpty())@template.port.everywhere(page.visit(), port)@endif
+  @if(row.headline().isEmpty() && !page.servers().areSeveral())@template.port.everywhere(page.visit(), port)@endif
   @if(port.hasFailure() && !row.isBlocked())
     <details class="card padded">
       <summary>Last failure</summary>
       <div class="stack">@template.port.failure(row)</div>
     </details>
   @endif
-  <nav class="tabs" aria-label="Port">
+  @if(!row.here())
+    <p class="notice info">This server, <bdi>${page.servers().self()}</bdi>, does not have the port. For its messages,
+      events and settings, open the console of a server that does.</p>
+  @endif
+  <nav class="tabs" hidden="${!row.here()}" aria-label="Port">
     @template.part.tab(self.href(), "Waiting", page.tab().equals("INPUT"))
     @template.part.tab(self.with("tab", "BACKOUT").href(), "Backed out", page.tab().equals("BACKOUT"))
     @template.part.tab(self.with("tab", "DEAD_LETTER").href(), "Dead letters", page.tab().equals("DEAD_LETTER"))

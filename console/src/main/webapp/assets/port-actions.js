@@ -10,11 +10,14 @@ const STOP_EFFECT = "Deliveries in progress finish. Other messages wait on the q
 const pathOf = (button) => `ports/${button.port.split("/").map(encodeURIComponent).join("/")}`;
 // GlassFish refuses a path that has a colon.
 const segmentOf = (id) => encodeURIComponent(id.replace(/^ID:(?=[0-9a-f]{48}(-[0-9a-f]{12})?$)/, ""));
-const onPort = (button) => post(`${pathOf(button)}/${button.action}`);
+const onPort = (button) => post(`${pathOf(button)}/${button.action}`
+  + (button.server ? `?${new URLSearchParams({ server: button.server })}` : ""));
 const confirmStop = (what) => confirmed({ title: `Stop ${what}?`, text: STOP_EFFECT, yes: "Stop" });
 
-async function onPorts(verb) {
-  const answer = await post(`${verb}-ports`, new URLSearchParams(selected().map((port) => ["port", port])));
+async function onPorts(verb, { everywhere }) {
+  const parameters = new URLSearchParams(selected().map((port) => ["port", port]));
+  if (everywhere) parameters.set("everywhere", everywhere);
+  const answer = await post(`${verb}-ports`, parameters);
   if (answer.ok) selectAll(false);
   return answer;
 }
@@ -48,7 +51,8 @@ async function redrive(button, dryRun) {
 
 export const portActions = {
   start: onPort,
-  stop: async (button) => await confirmStop(button.port) && onPort(button),
+  stop: async (button) => await confirmStop(button.port + (button.server ? ` on ${button.serverName}` : ""))
+    && onPort(button),
   "start-everywhere": onPort,
   "stop-everywhere": async (button) => await confirmStop(`${button.port} on all servers`) && onPort(button),
   "try-now": onPort,
@@ -58,8 +62,10 @@ export const portActions = {
       "good messages can be backed out or stop the port.",
     yes: "Resume",
   }) && onPort(button),
-  "start-selected": () => onPorts("start"),
-  "stop-selected": async () => await confirmStop(count(selected().length, "port")) && onPorts("stop"),
+  "start-selected": (button) => onPorts("start", button),
+  "stop-selected": async (button) =>
+    await confirmStop(count(selected().length, "port") + (button.everywhere ? " on all servers" : ""))
+    && onPorts("stop", button),
 
   move: onMessage,
   skip: onMessage,

@@ -1,17 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
+import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ErrorMapper;
 import io.github.backstop.console.api.http.PortAudit;
+import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.fleet.CommandOutcome;
+import io.github.backstop.console.fleet.Fleet;
+import io.github.backstop.console.fleet.FleetPort;
 import io.github.backstop.console.jmx.NoSuchPortException;
 import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.ports.PortCommand;
 import io.github.backstop.console.ports.PortStory;
 import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -19,10 +26,14 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BiConsumer;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -36,8 +47,14 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Ports")
 public class PortControlResource {
 
+    private static final String SERVER = "A name or id from fleet/servers. Default: the server that answers.";
+    private static final String EVERYWHERE = "On all servers, and not only on the one that answers.";
+
     @Inject
     private Ports ports;
+
+    @Inject
+    private Fleet fleet;
     @Inject
     private HttpServletRequest request;
 
@@ -50,63 +67,67 @@ public class PortControlResource {
 
     @POST
     @Path(ConsoleApi.PORT + "/start")
-    @Operation(summary = "Start a port, and wait until it has started or failed.")
-    public Message startPort(@PathParam("port") String port) {
-        return change(port, "start", (name, operator) -> {
-            ports.start(name, operator);
-            if (ports.view(name).stoppedBy().equals("CONFIGURATION")) {
-                throw new PortRefusedException(name + " did not start, it is " + state(name));
-            }
-        });
+    @Operation(summary = "Start a port on one server, and wait until it has started or failed.")
+    public Message startPort(@PathParam("port") String port,
+            @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server) {
+        return onServer(PortCommand.START, port, server);
     }
 
     @POST
     @Path(ConsoleApi.PORT + "/stop")
-    @Operation(summary = "Stop a port, and wait for its deliveries in flight.")
-    public Message stopPort(@PathParam("port") String port) {
-        return change(port, "stop", ports::stop);
+    @Operation(summary = "Stop a port on one server, and wait for its deliveries in flight.")
+    public Message stopPort(@PathParam("port") String port,
+            @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server) {
+        return onServer(PortCommand.STOP, port, server);
     }
 
     @POST
     @Path(ConsoleApi.PORT + "/start-everywhere")
-    @Operation(summary = "Start a port on all servers of its cluster (stopScope=CLUSTER).")
+    @Operation(summary = "Start a port on all servers that share the journal, or on its cluster (stopScope=CLUSTER).")
     public Message startPortEverywhere(@PathParam("port") String port) {
-        return change(port, "start everywhere", ports::startEverywhere);
+        return everywhere(PortCommand.START, List.of(port)).apply(port);
     }
 
     @POST
     @Path(ConsoleApi.PORT + "/stop-everywhere")
-    @Operation(summary = "Stop a port on all servers of its cluster (stopScope=CLUSTER).")
+    @Operation(summary = "Stop a port on all servers that share the journal, or on its cluster (stopScope=CLUSTER). "
+            + "It stays stopped on a server that starts later.")
     public Message stopPortEverywhere(@PathParam("port") String port) {
-        return change(port, "stop everywhere", ports::stopEverywhere);
+        return everywhere(PortCommand.STOP, List.of(port)).apply(port);
     }
 
     @POST
     @Path("start-ports")
     @Operation(summary = "Start several ports. If one refuses, the others still start and the status is 409.")
     @APIResponseSchema(value = PortResults.class, responseCode = "200", responseDescription = "OK")
-    public Response startPorts(@Parameter(required = true) @QueryParam("port") List<String> names) {
-        return changeEach(names, this::startPort);
+    public Response startPorts(@Parameter(required = true) @QueryParam("port") List<String> names,
+            @Parameter(description = EVERYWHERE) @QueryParam("everywhere") @Accepts(ValueRule.FLAG)
+            @DefaultValue("false") Boolean everywhere) {
+        return changeEach(PortCommand.START, names, everywhere);
     }
 
     @POST
     @Path("stop-ports")
     @Operation(summary = "Stop several ports. If one refuses, the others still stop and the status is 409.")
     @APIResponseSchema(value = PortResults.class, responseCode = "200", responseDescription = "OK")
-    public Response stopPorts(@Parameter(required = true) @QueryParam("port") List<String> names) {
-        return changeEach(names, this::stopPort);
+    public Response stopPorts(@Parameter(required = true) @QueryParam("port") List<String> names,
+            @Parameter(description = EVERYWHERE) @QueryParam("everywhere") @Accepts(ValueRule.FLAG)
+            @DefaultValue("false") Boolean everywhere) {
+        return changeEach(PortCommand.STOP, names, everywhere);
     }
 
-    private Response changeEach(List<String> names, Function<String, Message> action) {
+    private Response changeEach(PortCommand verb, List<String> names, boolean everywhere) {
         if (names.isEmpty()) {
             throw new IllegalArgumentException("parameter 'port' is required");
         }
-        List<String> known = ports.list().stream().map(PortView::name).toList();
+        List<String> known = everywhere ? fleet.view().ports().stream().map(FleetPort::name).toList()
+                : ports.list().stream().map(PortView::name).toList();
         for (String name : names) {
             if (!known.contains(name)) {
                 throw new NoSuchPortException(name);
             }
         }
+        Function<String, Message> action = everywhere ? everywhere(verb, names) : port -> onServer(verb, port, null);
         List<PortResult> results = names.stream().distinct().map(name -> attempt(name, action)).toList();
         List<String> refused = results.stream().filter(result -> !result.done()).map(PortResult::port).toList();
         String summary = "Done for " + (results.size() - refused.size()) + " of " + results.size() + " ports."
@@ -123,17 +144,46 @@ public class PortControlResource {
         }
     }
 
-    private Message change(String port, String verb, BiConsumer<String, String> action) {
-        return new PortAudit(request, port, verb).run(operator -> {
-            action.accept(port, operator);
-            return port + " is now " + state(port);
+    /** @param server null for this one */
+    private Message onServer(PortCommand verb, String port, String server) {
+        return new PortAudit(request, port, word(verb) + (server == null ? "" : " on " + server)).run(operator ->
+                server == null ? port + " is now " + verb.run(ports, port, operator)
+                        : fleet.on(server.strip(), verb, port, operator).require());
+    }
+
+    /** Returns the action for each port. The first that needs the fleet sends the command for all, in one wait. */
+    private Function<String, Message> everywhere(PortCommand verb, List<String> names) {
+        List<String> viaFleet = fleet.isShared() ? withoutClusters(names) : List.of();
+        Map<String, CommandOutcome> outcomes = new HashMap<>();
+        return port -> new PortAudit(request, port, word(verb) + " everywhere").run(operator -> {
+            if (!viaFleet.contains(port)) {
+                return onCluster(verb, port, operator);
+            } else if (outcomes.isEmpty()) {
+                outcomes.putAll(fleet.everywhere(verb, viaFleet, operator));
+            }
+            return outcomes.get(port).require();
         });
     }
 
-    // a start may have failed at once, and an operator should not have to look for it
-    private String state(String port) {
-        PortView view = ports.view(port);
-        String because = view.isStarted() || PortStory.reason(view).isEmpty() ? "" : ": " + PortStory.reason(view);
-        return PortStory.state(view).toLowerCase(Locale.ROOT) + because;
+    /** A port with a cluster tells the others itself. Only the fleet can lift a stop that it has recorded. */
+    private List<String> withoutClusters(List<String> names) {
+        Set<String> clustered = ports.list().stream().filter(PortView::hasCluster).map(PortView::name)
+                .collect(Collectors.toCollection(HashSet::new));
+        fleet.view().ports().stream().filter(port -> port.stoppedEverywhere().isPresent())
+                .forEach(port -> clustered.remove(port.name()));
+        return names.stream().filter(name -> !clustered.contains(name)).toList();
+    }
+
+    private String onCluster(PortCommand verb, String port, String operator) {
+        if (verb == PortCommand.START) {
+            ports.startEverywhere(port, operator);
+        } else {
+            ports.stopEverywhere(port, operator);
+        }
+        return port + " is now " + PortStory.stateAndReason(ports.view(port));
+    }
+
+    private static String word(PortCommand verb) {
+        return verb.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -18,6 +18,12 @@ public final class PortStory {
         };
     }
 
+    /** A start may have failed at once, and an operator should not have to look for the reason. */
+    public static String stateAndReason(PortView port) {
+        String because = port.isStarted() || reason(port).isEmpty() ? "" : ": " + reason(port);
+        return state(port).toLowerCase(java.util.Locale.ROOT) + because;
+    }
+
     /** Chooses colour and icon; the word beside them says the same. */
     public static String look(PortView port) {
         return switch (port.state()) {

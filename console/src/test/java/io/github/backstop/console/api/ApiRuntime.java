@@ -7,6 +7,7 @@ import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.testing.Http;
@@ -76,6 +77,7 @@ final class ApiRuntime implements BeforeAllCallback, BeforeEachCallback, AfterAl
             bindFactory(() -> new Ports(server)).to(Ports.class);
             bindFactory(() -> server).to(MBeanServer.class);
             bindFactory(() -> new DeadLetters(server)).to(DeadLetters.class);
+            bindFactory(() -> new Fleet(server, journal.database())).to(Fleet.class);
             bindFactory(() -> journal).to(Journal.class);
             bindFactory(() -> failures.as(FailedMessages.class)).to(FailedMessages.class);
             bindFactory(() -> failures.as(MessageContents.class)).to(MessageContents.class);

@@ -125,7 +125,7 @@ abstract class Incident {
         activate(queue, spec -> spec.setInitialState("STOPPED"));
     }
 
-    private void activate(String queue, Consumer<BackstopActivationSpec> settings) throws ResourceException {
+    void activate(String queue, Consumer<BackstopActivationSpec> settings) throws ResourceException {
         BackstopActivationSpec spec = new BackstopActivationSpec();
         spec.setResourceAdapter(adapter);
         spec.setQueueName(queue);

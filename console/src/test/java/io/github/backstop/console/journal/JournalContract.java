@@ -274,6 +274,23 @@ abstract class JournalContract {
         assertIsTheStockFailure(console.journal.causes(List.of(key(1))));
     }
 
+    /** 1ec70a2e refuses a version above 1, and may still run on another server or after a rollback. */
+    @Test
+    void addsItsTablesToVersion1AndLeavesThatVersionUsable() throws Exception {
+        restoreVersion1();
+
+        List<Integer> found = console.deploy().journal.database().transaction(connection -> Sql.query(connection,
+                "select max(version), (select count(*) from backstop_job) + (select count(*) from backstop_server) "
+                        + "from backstop_schema", row -> List.of(row.getInt(1), row.getInt(2))).get(0));
+        console.sql("insert into backstop_entry (kind, occurred_at, server, port, code, summary, operator_name, job, "
+                + "message_id, fingerprint, put_time_hash, origin_queue, bean, delivery_count, exception_class, frame, "
+                + "trace) values ('EVENT', current_timestamp, 'old', '', '', 'as 1ec70a2e writes', '', '', '', '', '', "
+                + "'', '', 0, '', '', '')");
+
+        assertThat(found).containsExactly(1, 0);
+        assertThat(console.texts()).containsExactly("as 1ec70a2e writes", "deleted", "stopped", "moved", "no stock");
+    }
+
     @Test
     void migratesOnceAndRefusesTheResultInAnOlderRelease() throws Exception {
         restoreVersion1();

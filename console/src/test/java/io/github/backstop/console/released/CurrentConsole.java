@@ -11,6 +11,7 @@ import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.signals.HealthServlet;
@@ -116,6 +117,7 @@ final class CurrentConsole implements ServedConsole {
             bindFactory(() -> new Ports(MBEANS)).to(Ports.class);
             bindFactory(() -> MBEANS).to(MBeanServer.class);
             bindFactory(() -> new DeadLetters(MBEANS)).to(DeadLetters.class);
+            bindFactory(() -> new Fleet(MBEANS, journal.database())).to(Fleet.class);
             bindFactory(() -> journal).to(Journal.class);
             bindFactory(() -> services.messages()).to(FailedMessages.class);
             bindFactory(() -> services.contents()).to(MessageContents.class);

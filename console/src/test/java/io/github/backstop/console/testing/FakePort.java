@@ -3,11 +3,12 @@ package io.github.backstop.console.testing;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
@@ -15,9 +16,10 @@ import javax.management.StandardMBean;
 /** A port in an MBean server of the test's own. */
 public final class FakePort {
 
-    public final List<String> asked = new ArrayList<>();
-    public RuntimeException refusal;
-    private final Map<String, Object> attributes = new HashMap<>();
+    public final List<String> asked = new CopyOnWriteArrayList<>();
+    public volatile RuntimeException refusal;
+    private final Map<String, Object> attributes = Collections.synchronizedMap(new HashMap<>());
+    private boolean obeys;
 
     public FakePort(String name, String state) {
         with("Name", name).with("State", state).with("StateSince", "2026-01-02T03:04:05Z");
@@ -63,6 +65,12 @@ public final class FakePort {
         return this;
     }
 
+    /** Changes its state when it is started or stopped. */
+    public FakePort obeying() {
+        obeys = true;
+        return this;
+    }
+
     public FakePort in(MBeanServer server) throws Exception {
         PortMXBean bean = (PortMXBean) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {PortMXBean.class}, (self, method, arguments) -> answer(method.getName(),
@@ -81,6 +89,10 @@ public final class FakePort {
             if (refusal != null) {
                 throw refusal;
             }
+        }
+        if (obeys && method.matches("start|stop")) {
+            boolean stop = method.equals("stop");
+            with("StoppedBy", stop ? "OPERATOR" : "").with("State", stop ? "STOPPED" : "STARTED");
         }
         if (method.equals("handleMessage")) {
             return "message " + arguments[2] + " was handled";

@@ -10,11 +10,8 @@ import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.retention.LeftState;
-import io.github.backstop.port.retention.StateMemory;
-import io.github.backstop.port.settings.InitialState;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.StateRetention;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
@@ -36,7 +33,7 @@ final class Consumer {
     private final ListenerPort port;
     private final GuardedState guarded;
     private final Members members;
-    private final StateMemory memory;
+    private final FirstStart first;
     private final ClusterMember cluster;
     private final Supplier<PortSettings> settingsSource;
     private final PortScheduler scheduler;
@@ -58,7 +55,7 @@ final class Consumer {
         this.port = port;
         this.guarded = guarded;
         members = new Members(builder.delegate);
-        memory = builder.memory;
+        first = new FirstStart(guarded, builder.memory, builder.scheduler);
         cluster = builder.cluster;
         settingsSource = builder.settings;
         scheduler = builder.scheduler;
@@ -113,7 +110,7 @@ final class Consumer {
     CompletableFuture<PortState> beginFirst(LeftState left) {
         return begin(() -> {
             PortSettings settings = settingsSource.get();
-            Begin begin = new Begin(settings, left == null ? left(settings) : left, true);
+            Begin begin = new Begin(settings, left == null ? first.state(settings) : left, true);
             // what stopped it with its cluster may be over
             return left != null && left.by() == StoppedBy.MEMBER ? new Begin(settings, null, true) : begin;
         });
@@ -140,20 +137,12 @@ final class Consumer {
         }
     }
 
-    private LeftState left(PortSettings settings) {
-        Optional<LeftState> kept = settings.stateRetention() == StateRetention.NONE ? Optional.empty()
-                : memory.recall();
-        return kept.orElseGet(() -> settings.initialState() == InitialState.STARTED
-                ? new LeftState(null, guarded.now(), "")
-                : new LeftState(StoppedBy.INITIAL_STATE, guarded.now(), "initialState=STOPPED"));
-    }
-
     private CompletableFuture<PortState> begin(Supplier<Begin> how) {
         timer.cancel();
         if (starting == null) {
             CompletableFuture<PortState> promise = new CompletableFuture<>();
             starting = promise;
-            guarded.work.add(() -> start(promise, how));
+            first.whenReady(() -> guarded.work.add(() -> start(promise, how)), () -> starting != promise, promise);
         }
         return starting;
     }

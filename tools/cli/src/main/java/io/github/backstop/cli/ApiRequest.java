@@ -29,9 +29,14 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
         }
         if (verb.path().contains("{id}")) {
             return new ApiRequest(verb.path().replace("{id}", PercentCode.segment(operands.get(0))), "", false, false);
+        } else if (verb == Verb.FLEET && !operands.isEmpty()) {
+            return new ApiRequest(verb.path() + '/' + PercentCode.path(operands.get(0)), "", false, false);
         } else if (verb.path().startsWith("api/")) {
             return forMessages(verb, parsed, repeated("id", operands));
         } else if ((verb == Verb.START || verb == Verb.STOP) && operands.size() > 1) {
+            if (VerbOption.SERVER.value(parsed).isPresent()) {
+                throw new UsageException("--server applies to one port at a time");
+            }
             return new ApiRequest("api/" + verb + "-ports", repeated("port", operands), false, false);
         }
         return forPort(verb, parsed, json, operands);

@@ -9,12 +9,12 @@ import picocli.CommandLine.Help;
 /** The tasks by which {@code --help} lists the commands. */
 enum CommandGroup {
     PORTS("Watch, start and stop ports",
-            "ports show events start stop start-everywhere stop-everywhere try-now dismiss-outage"),
+            "ports show events start stop start-everywhere stop-everywhere servers fleet try-now dismiss-outage"),
     ONE_MESSAGE("Handle one message of a port", "messages message move skip delete resend"),
     SEARCH("Find failed messages",
             "failure-groups failed-messages failed-message download export-failed search-cancel"),
     BULK("Resend, move or delete failed messages",
-            "resend-failed move-failed delete-failed edit-resend jobs job job-cancel"),
+            "resend-failed move-failed delete-failed edit-resend jobs job job-cancel job-resume job-undo"),
     DEAD_LETTERS("Handle dead letters and queues",
             "dead-letters dead-letter redrive redrive-all redrive-state redrive-cancel queue-work dlq"),
     HISTORY("Read or erase the history", "history erase-history journal"),

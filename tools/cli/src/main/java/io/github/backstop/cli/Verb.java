@@ -13,10 +13,12 @@ enum Verb {
     EVENTS("PORT", "/history", false, "List a port's events, newest first."),
     MESSAGES("PORT", "/messages", false, "List the first messages on one of a port's queues."),
     MESSAGE("PORT ID", "", false, "Show a message's headers, body and cause of failure."),
-    START("PORT [PORT...]", "/start", true, "Start ports."),
-    STOP("PORT [PORT...]", "/stop", true, "Stop ports."),
-    START_EVERYWHERE("PORT", "/start-everywhere", true, "Start a port on all servers of its cluster."),
-    STOP_EVERYWHERE("PORT", "/stop-everywhere", true, "Stop a port on all servers of its cluster."),
+    START("PORT [PORT...]", "/start", true, "Start ports on one server."),
+    STOP("PORT [PORT...]", "/stop", true, "Stop ports on one server."),
+    START_EVERYWHERE("PORT", "/start-everywhere", true, "Start a port on all servers."),
+    STOP_EVERYWHERE("PORT", "/stop-everywhere", true, "Stop a port on all servers, also on those that start later."),
+    SERVERS("", "api/fleet/servers", false, "List the servers that share the journal."),
+    FLEET("[PORT]", "api/fleet/ports", false, "List the ports of all servers, or one port on each server."),
     TRY_NOW("PORT", "/try-now", true, "Make a port that an outage has paused try at once."),
     DISMISS_OUTAGE("PORT", "/dismiss-outage", true, "Resume a paused port, and count failures against messages."),
     MOVE("PORT ID", "/move", true, "Move a message to the backout or dead-letter queue."),
@@ -107,6 +109,7 @@ enum Verb {
     /** The options that have an effect, in the order in which they are sent. */
     List<VerbOption> options() {
         return switch (this) {
+            case START, STOP -> List.of(VerbOption.SERVER);
             case MESSAGES -> List.of(VerbOption.PLACE, VerbOption.MOST_LISTED);
             case MESSAGE -> List.of(VerbOption.PLACE, VerbOption.BODY);
             case MOVE, SKIP, DELETE, RESEND -> List.of(VerbOption.PLACE);

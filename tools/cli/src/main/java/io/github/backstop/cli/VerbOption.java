@@ -18,6 +18,7 @@ enum VerbOption {
     ID("--id", "ID", "messageId", "Act on the message with this id. Default: all messages."),
     FORMAT("--format", "FORMAT", "format", "The format of an export: backstop (the default) or dmpmqmsg."),
     PORT("--port", "PORT", "port", "Only those of this listener port."),
+    SERVER("--server", "SERVER", "server", "A name or id that servers lists. Default: the server that answers."),
     SPLIT("--split", "", "split", "Split each group by SQL state, error code and message pattern."),
     QUEUE("--queue", "QUEUE", "queue", "Only messages that are on this queue."),
     FAILED_PLACE("--place", "PLACE", "place", "BACKOUT or DEAD_LETTER. Default: both."),

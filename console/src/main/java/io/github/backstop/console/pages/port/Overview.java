@@ -11,7 +11,7 @@ import java.util.StringJoiner;
 
 /** All ports, and whatever else an operator must know at once. */
 public record Overview(Visit visit, List<PortRow> rows, PortOrder order, FailureOverview failures,
-        JournalStatus journal, PendingTransactions transactions) {
+        JournalStatus journal, PendingTransactions transactions, Servers servers) {
 
     /** Trouble comes first, because a browser tab shows only the start. */
     public String title() {
@@ -39,10 +39,13 @@ public record Overview(Visit visit, List<PortRow> rows, PortOrder order, Failure
     }
 
     public String summary() {
-        long started = rows.stream().filter(row -> row.port().isStarted()).count();
+        long started = rows.stream().filter(row -> row.fleet().started() == row.fleet().servers()).count();
         String count = Format.count(rows.size(), "port");
         if (started == rows.size()) {
             return count + (started == 1 ? ", started" : ", all started");
+        }
+        if (servers.areSeveral()) {
+            return count + ": " + (rows.size() - started) + " not running everywhere, " + started + " started";
         }
         if (started == 0) {
             return count + (rows.size() == 1 ? ", not running" : ", none running");

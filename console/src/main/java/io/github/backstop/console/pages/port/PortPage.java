@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.port;
 
+import io.github.backstop.console.fleet.ServerPort;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.ports.Ports;
@@ -11,8 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import javax.management.openmbean.CompositeData;
 
-/** @param tab INPUT, BACKOUT, DEAD_LETTER, events or settings */
-public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> events, List<Setting> settings) {
+/**
+ * A port's page.
+ *
+ * @param tab       INPUT, BACKOUT, DEAD_LETTER, events or settings; empty for a port that only other servers have
+ * @param onServers empty with a single server
+ */
+public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> events, List<Setting> settings,
+        Servers servers, List<ServerPort> onServers) {
 
     /** A setting in force, and where its value came from. */
     public record Setting(String name, String value, String source, String meaning) {
@@ -27,12 +34,13 @@ public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> eve
         }
     }
 
-    static PortPage of(Visit visit, PortRow row, Ports ports) {
-        String tab = visit.choice("tab", "INPUT", "BACKOUT", "DEAD_LETTER", "events", "settings");
+    static PortPage of(Visit visit, PortRow row, Ports ports, Servers servers, List<ServerPort> onServers) {
+        String tab = !row.here() ? "" : visit.choice("tab", "INPUT", "BACKOUT", "DEAD_LETTER", "events", "settings");
         return new PortPage(visit, row, tab,
                 tab.equals("events") ? Arrays.stream(ports.history(row.name())).map(PortEvent::of).toList() : List.of(),
                 tab.equals("settings") ? Arrays.stream(ports.settings(row.name())).map(Setting::of)
-                        .sorted(Comparator.comparing(Setting::isDefault)).toList() : List.of());
+                        .sorted(Comparator.comparing(Setting::isDefault)).toList() : List.of(),
+                servers, onServers);
     }
 
     public String title() {
@@ -42,7 +50,7 @@ public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> eve
     /** Returns where the messages of the tab are loaded from. */
     public Optional<Link> list() {
         return switch (tab) {
-            case "events", "settings" -> Optional.empty();
+            case "events", "settings", "" -> Optional.empty();
             case "INPUT" -> Optional.of(Link.to("port/messages").with("name", row.name()));
             default -> Optional.of(Link.to("messages").with("port", row.name()).with("place", tab));
         };

@@ -3,6 +3,8 @@ package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureOverview;
+import io.github.backstop.console.fleet.FleetPort;
+import io.github.backstop.console.fleet.PortCondition;
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.PortStory;
@@ -10,6 +12,8 @@ import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.QueueSignal;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,9 +23,17 @@ import java.util.stream.Stream;
  * @param counts  its own failed messages, also on shared queues; empty until the queues have been read
  * @param cause   the largest group of those
  * @param handled what an operator has done with the message that stopped the port; empty if nothing
+ * @param fleet   the port on all servers
+ * @param here    whether this server has the port; if not, the signals hold little more than its name
  */
 public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> counts, Optional<FailureGroup> cause,
-        ActivityChart chart, String handled) {
+        ActivityChart chart, String handled, FleetPort fleet, boolean here) {
+
+    static PortRow elsewhere(FleetPort port) {
+        PortView view = PortView.named(port.name(), port.application(), port.destination());
+        return new PortRow(new PortSignals(view, Map.of(), Map.of(), null, List.of()), Optional.empty(),
+                Optional.empty(), ActivityChart.of(List.of()), "", port, false);
+    }
 
     public PortView port() {
         return signals.view();
@@ -62,26 +74,44 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
     }
 
     public String state() {
-        return hasProblem() ? "Problem" : PortStory.state(port());
+        return worst().label();
+    }
+
+    /** The row shows the server that most needs attention. */
+    private PortCondition worst() {
+        return fleet.worst().condition();
+    }
+
+    /** Returns whether this server's own details explain the row's state. */
+    public boolean isWorstHere() {
+        return here && worst().equals(PortCondition.of(port()));
+    }
+
+    /** Returns on how many servers the port has the row's state. */
+    public String share() {
+        return fleet.worst().servers() + " of " + fleet.servers();
     }
 
     /** A running port with failed messages is not green. */
     public String tone() {
-        String look = PortStory.look(port());
-        return look.equals("started") && (hasProblem() || failed() > 0) ? "warn" : look;
+        return worst().tone().equals("started") && failed() > 0 ? "warn" : worst().tone();
     }
 
     /** Returns whether it delivers nothing although nobody asked for that. */
     public boolean isDown() {
-        return tone().equals("stopped") || port().state().equals("RECOVERING");
+        return tone().equals("stopped") || worst().state().equals("RECOVERING");
     }
 
     public boolean needsAttention() {
-        return isDown() || hasProblem() || failed() > 0;
+        return isDown() || worst().tone().equals("warn") || failed() > 0;
     }
 
     /** Returns why the port is not simply running, or an empty string. */
     public String headline() {
+        if (!isWorstHere()) {
+            return worst().tone().equals("started") ? "" : PortStory.capital(Format.or(worst().summary(), state()))
+                    + (fleet.worst().servers() == 1 ? ", on another server" : ", on other servers");
+        }
         if (!handled.isEmpty()) {
             return "Ready to start";
         }
@@ -103,15 +133,11 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
     }
 
     public boolean isBlocked() {
-        return port().hasMessageInItsWay() && handled.isEmpty();
+        return isWorstHere() && port().hasMessageInItsWay() && handled.isEmpty();
     }
 
     /** The provider's client does not report the messages that it moves. */
     public boolean countsMoves() {
         return port().mover().engine().equals("BACKSTOP");
-    }
-
-    private boolean hasProblem() {
-        return port().isStarted() && !port().stalled() && !port().problem().isEmpty();
     }
 }

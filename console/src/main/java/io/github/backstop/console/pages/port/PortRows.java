@@ -3,6 +3,9 @@ package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureOverview;
+import io.github.backstop.console.fleet.Fleet;
+import io.github.backstop.console.fleet.FleetPort;
+import io.github.backstop.console.fleet.FleetView;
 import io.github.backstop.console.journal.JournalStatus;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.ports.PendingTransactions;
@@ -17,10 +20,12 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Joins what the ports, the queue polls and the index of failed messages know. */
+/** Joins what the ports of all servers, the queue polls and the index of failed messages know. */
 @Dependent
 public class PortRows {
 
@@ -29,39 +34,59 @@ public class PortRows {
     private final Ports ports;
     private final PortActivity activity;
     private final FailedMessages messages;
+    private final Fleet fleet;
 
     @Inject
-    public PortRows(Ports ports, PortActivity activity, FailedMessages messages) {
+    public PortRows(Ports ports, PortActivity activity, FailedMessages messages, Fleet fleet) {
         this.ports = ports;
         this.activity = activity;
         this.messages = messages;
+        this.fleet = fleet;
     }
 
-    Overview overview(Visit visit, JournalStatus journal) {
+    public Overview overview(Visit visit, JournalStatus journal) {
         PortOrder order = PortOrder.of(visit);
         FailureOverview failures = messages.overview();
+        Map<String, PortSignals> own = ownPorts();
+        FleetView all = fleet.view(own.values().stream().map(PortSignals::view).toList());
         Caller caller = visit.caller();
         boolean seesAll = caller.sees(PortRoles.ALL);
-        return new Overview(visit, ports.withQueues().stream().filter(port -> caller.sees(port.view().name()))
-                .map(port -> row(port, failures)).sorted(order.comparator()).toList(), order,
+        return new Overview(visit, all.ports().stream().filter(port -> caller.sees(port.name()))
+                .map(port -> row(port, own, failures)).sorted(order.comparator()).toList(), order,
                 seesAll ? failures : failures.only(caller::sees), journal,
-                seesAll ? ports.transactions() : new PendingTransactions(List.of(), 0));
+                seesAll ? ports.transactions() : new PendingTransactions(List.of(), 0), Servers.of(all));
     }
 
-    PortRow named(String name) {
-        return row(ports.withQueues().stream().filter(port -> port.view().name().equals(name)).findFirst()
-                .orElseThrow(() -> new NoSuchElementException(name)), messages.overview());
+    public PortPage page(Visit visit) {
+        String name = visit.get("name");
+        Map<String, PortSignals> own = ownPorts();
+        FleetView all = fleet.view(own.values().stream().map(PortSignals::view).toList());
+        FleetPort port = all.ports().stream().filter(one -> one.name().equals(name)).findFirst()
+                .orElseThrow(() -> new NoSuchElementException(name));
+        Servers servers = Servers.of(all);
+        return PortPage.of(visit, row(port, own, messages.overview()), ports, servers,
+                servers.areSeveral() ? fleet.servers(name) : List.of());
     }
 
-    private PortRow row(PortSignals port, FailureOverview failures) {
+    private Map<String, PortSignals> ownPorts() {
+        return ports.withQueues().stream()
+                .collect(Collectors.toMap(port -> port.view().name(), port -> port, (first, second) -> first));
+    }
+
+    private PortRow row(FleetPort everywhere, Map<String, PortSignals> own, FailureOverview failures) {
+        PortSignals port = own.get(everywhere.name());
+        if (port == null) {
+            return PortRow.elsewhere(everywhere);
+        }
         PortView view = port.view();
         Optional<FailureOverview.PortCounts> counts = Optional.ofNullable(failures.ports().get(view.name()));
         ActivityChart chart = ActivityChart.of(activity.of(view));
         try {
             return new PortRow(port, counts, counts.flatMap(FailureOverview.PortCounts::oldest)
-                    .flatMap(any -> messages.groups(view.name()).groups().stream().findFirst()), chart, handled(view));
+                    .flatMap(any -> messages.groups(view.name()).groups().stream().findFirst()), chart, handled(view),
+                    everywhere, true);
         } catch (NoSuchElementException undeployed) {
-            return new PortRow(port, counts, Optional.empty(), chart, "");
+            return new PortRow(port, counts, Optional.empty(), chart, "", everywhere, true);
         }
     }
 

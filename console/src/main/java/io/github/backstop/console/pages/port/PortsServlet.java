@@ -24,8 +24,8 @@ public class PortsServlet extends ViewServlet {
     protected View view(Visit visit) {
         String place = visit.choice("place", "INPUT", "BACKOUT", "DEAD_LETTER");
         return switch (visit.link().path()) {
-            case "port" -> new View("port/page", PortPage.of(visit, rows.named(visit.get("name")), ports));
-            case "port/state" -> new View("port/state", PortPage.of(visit, rows.named(visit.get("name")), ports));
+            case "port" -> new View("port/page", rows.page(visit));
+            case "port/state" -> new View("port/state", rows.page(visit));
             case "port/messages" -> new View("port/messages", QueueHead.of(visit, place, ports));
             case "port/message" -> new View("port/message", QueuedMessagePage.of(visit, place, ports));
             case "ports" -> new View("overview/table", rows.overview(visit, journal.status()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.console.failures.FailureOverview;
 import io.github.backstop.console.failures.Freshness;
 import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.fleet.FleetPort;
 import io.github.backstop.console.journal.JournalStatus;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Templates;
@@ -74,7 +75,7 @@ class OverviewTest {
         new FakePort(name, stoppedBy.isEmpty() ? "STARTED" : "STOPPED").with("StoppedBy", stoppedBy).in(server);
         return new PortRow(new PortSignals(ports.view(name), Map.of(), Map.of(), null,
                 List.of(queue("INPUT", waiting), queue("BACKOUT", backedOut))), Optional.empty(), Optional.empty(),
-                ActivityChart.of(List.of()), "");
+                ActivityChart.of(List.of()), "", FleetPort.alone(ports.view(name)), true);
     }
 
     private static QueueSignal queue(String place, int depth) {
@@ -94,7 +95,7 @@ class OverviewTest {
                 new Visit(Link.to("./"), Http.VIEWER, new Requester("victor", false), ""), List.of(row),
                 new PortOrder("state", false),
                 new FailureOverview(Map.of(), List.of(), new Freshness(Optional.empty(), false, List.of())), journal,
-                new PendingTransactions(branches, 0))));
+                new PendingTransactions(branches, 0), new Servers("one", List.of(), ""))));
         return http.body.toString();
     }
 }

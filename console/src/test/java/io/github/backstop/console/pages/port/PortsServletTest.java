@@ -4,6 +4,7 @@ package io.github.backstop.console.pages.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.ports.PortActivity;
 import io.github.backstop.console.ports.Ports;
@@ -52,7 +53,8 @@ class PortsServletTest {
         failures = new FailureServices(MBeanServerFactory.newMBeanServer(), journal, directory, Instant::now);
         page.ports = new Ports(server);
         page.journal = journal;
-        page.rows = new PortRows(page.ports, new PortActivity(page.ports), failures.messages());
+        page.rows = new PortRows(page.ports, new PortActivity(page.ports), failures.messages(),
+                new Fleet(server, journal.database()));
     }
 
     @AfterEach

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.api;
+
+import io.github.backstop.console.fleet.Fleet;
+import io.github.backstop.console.fleet.FleetPort;
+import io.github.backstop.console.fleet.FleetServer;
+import io.github.backstop.console.fleet.FleetStop;
+import io.github.backstop.console.fleet.FleetView;
+import io.github.backstop.console.fleet.PortCondition;
+import io.github.backstop.console.fleet.PortFigures;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The servers that share the journal's database, and their ports. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Fleet")
+public class FleetResource {
+    private static final String PROBLEM = "Why only the answering server is listed; empty if the list is complete.";
+
+    @Inject
+    private Fleet fleet;
+
+    public record ServerSummary(
+            @Schema(description = "Its backstop.journal.serverName.") String name,
+            @Schema(description = "LEFT: its console was stopped. GONE: it fell silent, and may still consume.")
+            FleetServer.Presence presence,
+            @Schema(description = "ISO-8601, UTC.") String lastSeen,
+            @Schema(description = "New at each start of its console.") String id) { }
+
+    public record FleetServers(@Schema(description = PROBLEM) String problem, List<ServerSummary> servers) { }
+
+    public record PortSummary(
+            @Schema(description = "Name of the port.") String name,
+            @Schema(description = "The state that most needs attention on any server.") String state,
+            @Schema(description = "Who stopped it there; empty if nobody did.") String stoppedBy,
+            @Schema(description = "Servers that have it and answer.") int servers,
+            @Schema(description = "Servers on which it is started.") int started,
+            @Schema(description = "Deliveries on these servers.") long delivered,
+            @Schema(description = "Deliveries that succeeded.") long committed,
+            @Schema(description = "Deliveries that failed.") long rolledBack,
+            @Schema(description = "Deliveries in flight.") long activeSessions,
+            @Schema(description = "Who stopped it on all servers, also on later ones; empty if nobody did.")
+            String stoppedEverywhereBy) { }
+
+    public record FleetPorts(@Schema(description = PROBLEM) String problem, List<PortSummary> ports) { }
+
+    public record PortOnServer(
+            @Schema(description = "Name of the server.") String server,
+            @Schema(description = "Unless it is PRESENT, the rest is what it last reported.")
+            FleetServer.Presence presence,
+            @Schema(description = "As in a port.") String state,
+            @Schema(description = "Who stopped it; empty if nobody did.") String stoppedBy,
+            @Schema(description = "Deliveries since its application started.") long delivered,
+            @Schema(description = "Deliveries that succeeded.") long committed,
+            @Schema(description = "Deliveries that failed.") long rolledBack,
+            @Schema(description = "Why it is in its state; may be empty.") String reason) { }
+
+    public record PortServers(@Schema(description = PROBLEM) String problem, List<PortOnServer> servers) { }
+
+    @GET
+    @Path("fleet/servers")
+    @Operation(summary = "List the servers, with those that have gone in the last 24 hours.")
+    public FleetServers listServers() {
+        FleetView view = fleet.view();
+        return new FleetServers(view.problem(), view.servers().stream().map(server ->
+                new ServerSummary(server.name(), server.presence(), server.lastSeen().toString(), server.id())).toList());
+    }
+
+    @GET
+    @Path("fleet/ports")
+    @Operation(summary = "List the ports of all servers, each once, with summed figures.")
+    public FleetPorts listFleetPorts() {
+        FleetView view = fleet.view();
+        return new FleetPorts(view.problem(), view.ports().stream().map(FleetResource::summary).toList());
+    }
+
+    @GET
+    @Path("fleet/" + ConsoleApi.PORT)
+    @Operation(summary = "Get a port's state on each server.")
+    public PortServers listPortServers(@PathParam("port") String port) {
+        return new PortServers(fleet.view().problem(), fleet.servers(port).stream().map(one -> new PortOnServer(
+                one.server().name(), one.server().presence(), one.condition().state(), one.condition().stoppedBy(),
+                one.figures().delivered(), one.figures().committed(), one.figures().rolledBack(), one.reason()))
+                .toList());
+    }
+
+    private static PortSummary summary(FleetPort port) {
+        PortCondition worst = port.worst().condition();
+        PortFigures figures = port.figures();
+        return new PortSummary(port.name(), worst.state(), worst.stoppedBy(), port.servers(), port.started(),
+                figures.delivered(), figures.committed(), figures.rolledBack(), figures.activeSessions(),
+                port.stoppedEverywhere().map(FleetStop::operator).orElse(""));
+    }
+}

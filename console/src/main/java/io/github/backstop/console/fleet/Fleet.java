@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+import io.github.backstop.console.fleet.CommandRows.Answer;
+import io.github.backstop.console.fleet.CommandRows.Command;
+import io.github.backstop.console.jmx.NoSuchPortException;
+import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.journal.SharedDatabase;
+import io.github.backstop.console.ports.PortCommand;
+import io.github.backstop.console.ports.PortView;
+import io.github.backstop.console.ports.Ports;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.management.MBeanServer;
+
+/**
+ * Shows, starts and stops the ports of all servers that share the journal's database. With the embedded database, or
+ * while the shared one is down, the fleet is this server alone. Thread safe.
+ */
+public final class Fleet implements AutoCloseable {
+    /** Below the usual timeout of a proxy. */
+    private static final Duration ANSWER_TIME = Duration.ofSeconds(45);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final String id = UUID.randomUUID().toString();
+    private final Ports ports;
+    private final SharedDatabase database;
+    private final Optional<FleetMember> member;
+
+    public Fleet(MBeanServer jmx, SharedDatabase database) {
+        this.database = database;
+        ports = new Ports(jmx);
+        member = database.isShared() ? Optional.of(new FleetMember(id, ports, database, jmx)) : Optional.empty();
+        member.ifPresent(FleetMember::start);
+    }
+
+    /** Returns whether other servers can be known at all. */
+    public boolean isShared() {
+        return member.isPresent();
+    }
+
+    public FleetView view() {
+        return view(ports.list());
+    }
+
+    /** @param own this server's ports, which are newer than what it has published */
+    public FleetView view(List<PortView> own) {
+        Optional<FleetMember.Others> others = member.flatMap(FleetMember::others);
+        Map<String, List<PortReport>> reports = Stream.concat(own.stream().map(PortReport::of),
+                others.stream().flatMap(known -> known.ports().stream()))
+                .collect(Collectors.groupingBy(PortReport::port, TreeMap::new, Collectors.toList()));
+        return new FleetView(database.serverName(),
+                others.map(FleetMember.Others::servers).orElseGet(() -> List.of(self())),
+                reports.entrySet().stream().map(port -> FleetPort.of(port.getValue(),
+                        others.map(known -> known.stops().get(port.getKey())))).toList(),
+                others.isPresent() || member.isEmpty() ? "" : problem());
+    }
+
+    private FleetServer self() {
+        return new FleetServer(id, database.serverName(), FleetServer.Presence.PRESENT, Instant.now());
+    }
+
+    private String problem() {
+        return member.map(FleetMember::problem).filter(text -> !text.isEmpty()).orElse("The database is slow.");
+    }
+
+    /** Returns the port on each server that has it, also on those that have gone. */
+    public List<ServerPort> servers(String port) {
+        List<ServerPort> servers = new ArrayList<>();
+        ports.list().stream().filter(own -> own.name().equals(port)).map(PortReport::of)
+                .forEach(own -> servers.add(new ServerPort(self(), own.condition(), own.reason(), own.figures())));
+        try {
+            if (member.filter(one -> one.problem().isEmpty()).isPresent()) {
+                database.transaction(connection -> FleetRows.ofPort(connection, port)).stream()
+                        .filter(row -> !row.server().id().equals(id)).forEach(servers::add);
+            }
+        } catch (JournalUnavailableException down) {
+            // The view says that the other servers are missing.
+        }
+        if (servers.isEmpty()) {
+            throw new NoSuchPortException(port);
+        }
+        servers.sort(Comparator.comparing(row -> row.server().name()));
+        return servers;
+    }
+
+    /** Carries out the command on all servers, and returns the outcome by port. The fleet must be shared. */
+    public Map<String, CommandOutcome> everywhere(PortCommand verb, List<String> names, String operator) {
+        return send(verb, names, Optional.empty(), operator);
+    }
+
+    /** Carries out the command on the server with this name or id. This server needs no database for that. */
+    public CommandOutcome on(String server, PortCommand verb, String port, String operator) {
+        if (server.equals(id) || (server.equals(database.serverName()) && !hasNamesake())) {
+            Command command = new Command(id, ports.view(port).name(), verb, operator);
+            return CommandOutcome.of(port,
+                    List.of(new Answer(port, self(), Optional.of(CommandRunner.run(ports, command)))), 1, "");
+        } else if (!isShared()) {
+            throw new NoSuchElementException("This console knows only the server " + database.serverName() + ".");
+        }
+        return send(verb, List.of(port), Optional.of(server), operator).get(port);
+    }
+
+    private boolean hasNamesake() {
+        return view(List.of()).servers().stream()
+                .anyMatch(other -> other.answers() && other.name().equals(database.serverName())
+                        && !other.id().equals(id));
+    }
+
+    private Map<String, CommandOutcome> send(PortCommand verb, List<String> names, Optional<String> server,
+            String operator) {
+        FleetMember self = member.orElseThrow();
+        if (self.problem().isEmpty()) {
+            self.sync(); // publishes a port that has just been deployed
+        }
+        if (!self.problem().isEmpty()) {
+            throw new PortRefusedException("Nothing was changed, because the other servers cannot be reached. Start "
+                    + "or stop the port on each server's own console. " + self.problem());
+        }
+        String request = UUID.randomUUID().toString();
+        Map<String, Integer> asked = database.exclusively(connection -> {
+            Map<String, Integer> counts = new HashMap<>();
+            for (String port : new TreeSet<>(names)) {
+                counts.put(port, send(connection, new Command(request, port, verb, operator), server));
+            }
+            return counts;
+        });
+        self.sync();
+        List<Answer> answers = await(request);
+        self.sync(); // the page that follows shows the result
+        String closing = server.isEmpty() && verb == PortCommand.STOP
+                ? "It stays stopped on a server that starts later." : "";
+        return asked.keySet().stream().collect(Collectors.toMap(port -> port, port -> CommandOutcome.of(port,
+                answers.stream().filter(answer -> answer.port().equals(port)).toList(), asked.get(port), closing)));
+    }
+
+    /** Returns the number of servers that it is for. */
+    private static int send(Connection connection, Command command, Optional<String> server) throws SQLException {
+        List<FleetServer> servers = FleetRows.ofPort(connection, command.port()).stream().map(ServerPort::server)
+                .toList();
+        if (servers.isEmpty()) {
+            throw new NoSuchPortException(command.port());
+        } else if (server.isPresent()) {
+            servers = List.of(chosen(servers, server.get(), command.port()));
+        } else {
+            CommandRows.remember(connection, command);
+        }
+        CommandRows.send(connection, command, servers);
+        return servers.size();
+    }
+
+    private static FleetServer chosen(List<FleetServer> servers, String name, String port) {
+        List<FleetServer> named = servers.stream().filter(one -> one.name().equals(name) || one.id().equals(name))
+                .toList();
+        List<FleetServer> present = named.stream().filter(FleetServer::answers).toList();
+        if (named.isEmpty()) {
+            throw new NoSuchElementException("No server " + name + " has the port " + port + ".");
+        } else if (present.size() != 1) {
+            throw new PortRefusedException(present.isEmpty() ? "Server " + name + " has gone."
+                    : present.size() + " servers are called " + name + ". Choose one by its id: "
+                            + present.stream().map(FleetServer::id).collect(Collectors.joining(", ")));
+        }
+        return present.get(0);
+    }
+
+    private List<Answer> await(String request) {
+        long deadline = System.nanoTime() + ANSWER_TIME.toNanos();
+        while (true) {
+            List<Answer> answers = database.transaction(connection -> CommandRows.answers(connection, request));
+            if (answers.stream().noneMatch(answer -> answer.result().isEmpty() && answer.server().answers())
+                    || System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+                return answers;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    @Override
+    public void close() {
+        member.ifPresent(FleetMember::close);
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+import io.github.backstop.console.journal.Journal;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.servlet.ServletContext;
+import java.lang.management.ManagementFactory;
+
+/** Keeps this server in the fleet for as long as the console is deployed, and makes the fleet injectable. */
+@ApplicationScoped
+public class FleetLifecycle {
+    @Inject
+    Journal journal;
+
+    private Fleet fleet;
+
+    /** Observing the event creates this bean: a server must obey commands even if nobody opens its pages. */
+    void deployed(@Observes @Initialized(ApplicationScoped.class) ServletContext console) { }
+
+    @PostConstruct
+    void start() {
+        fleet = new Fleet(ManagementFactory.getPlatformMBeanServer(), journal.database());
+    }
+
+    @Produces
+    Fleet fleet() {
+        return fleet;
+    }
+
+    /** Beans are destroyed in any order, and leaving needs the journal. */
+    void undeploying(@Observes @BeforeDestroyed(ApplicationScoped.class) ServletContext console) {
+        stop();
+    }
+
+    @PreDestroy
+    void stop() {
+        fleet.close();
+    }
+}

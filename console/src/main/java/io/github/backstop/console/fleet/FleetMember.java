@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+import io.github.backstop.console.fleet.CommandRows.Command;
+import io.github.backstop.console.fleet.CommandRows.Result;
+import io.github.backstop.console.journal.JournalUnavailableException;
+import io.github.backstop.console.journal.SharedDatabase;
+import io.github.backstop.console.ports.Ports;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
+
+/**
+ * This server's thread in the fleet. Each second it publishes the ports that have changed and fetches its commands.
+ * While somebody is looking it also reads the other servers' ports, so that a page need not wait for the database.
+ */
+final class FleetMember implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration WATCHED = Duration.ofSeconds(30);
+    private static final Duration MAX_AGE = Duration.ofSeconds(3);
+    /** A pass that takes longer counts as an outage of the database. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** @param read by {@link System#nanoTime} */
+    record Others(List<FleetServer> servers, List<PortReport> ports, Map<String, FleetStop> stops, long read) {
+    }
+
+    private final String id;
+    private final Ports ports;
+    private final SharedDatabase database;
+    private final MBeanServer jmx;
+    private final ExecutorService threads = Executors.newCachedThreadPool(FleetMember::daemon);
+    private final Semaphore wakeUp = new Semaphore(0);
+    private final AtomicReference<CountDownLatch> nextPass = new AtomicReference<>(new CountDownLatch(1));
+    private final CommandRunner commands;
+    private final Thread thread = daemon(this::run);
+    private volatile Map<String, FleetStop> stops = Map.of();
+    private volatile Optional<Others> others = Optional.empty();
+    private volatile long watchedUntil = System.nanoTime();
+    private volatile long passBegan = System.nanoTime();
+    private volatile String failure = "";
+    private volatile boolean closed;
+
+    // only the thread uses these
+    private Map<String, PortReport> published = Map.of();
+    private boolean publishedIsSure = true;
+    private boolean joined;
+
+    FleetMember(String id, Ports ports, SharedDatabase database, MBeanServer jmx) {
+        this.id = id;
+        this.ports = ports;
+        this.database = database;
+        this.jmx = jmx;
+        commands = new CommandRunner(ports, threads, wakeUp::release);
+    }
+
+    /** The threads must not inherit the identity of the request or deployment that starts them. */
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(null, task, "backstop-fleet", 0, false);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Returns empty while the database is down. Waits only at the first look after a pause. */
+    Optional<Others> others() {
+        watchedUntil = System.nanoTime() + WATCHED.toNanos();
+        if (problem().isEmpty() && others.filter(known -> !hasPassed(known.read(), MAX_AGE)).isEmpty()) {
+            sync();
+        }
+        return problem().isEmpty() ? others : Optional.empty();
+    }
+
+    String problem() {
+        return failure.isEmpty() && hasPassed(passBegan, PATIENCE) ? "The database does not answer." : failure;
+    }
+
+    private static boolean hasPassed(long since, Duration time) {
+        return System.nanoTime() - since >= time.toNanos();
+    }
+
+    /** Waits for a pass that starts after this call. */
+    void sync() {
+        CountDownLatch pass = nextPass.get();
+        wakeUp.release();
+        try {
+            if (!pass.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                others = Optional.empty();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        pass();
+        boolean registered = register();
+        try {
+            while (!closed) {
+                if (wakeUp.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                    wakeUp.drainPermits();
+                }
+                pass();
+            }
+            database.transaction(connection -> FleetRows.leave(connection, id));
+        } catch (InterruptedException | JournalUnavailableException e) {
+            // The others notice the silence.
+        } finally {
+            threads.shutdown();
+            if (registered) {
+                unregister();
+            }
+        }
+    }
+
+    private void pass() {
+        CountDownLatch pass = nextPass.getAndSet(new CountDownLatch(1));
+        passBegan = System.nanoTime();
+        try {
+            exchange();
+            if (passBegan - watchedUntil < 0) {
+                others = Optional.of(database.transaction(connection -> new Others(FleetRows.servers(connection),
+                        FleetRows.ofOthers(connection, id), stops, System.nanoTime())));
+            }
+            if (!joined) {
+                FleetMessage.JOINED.log(database.serverName());
+            }
+            joined = true;
+            failure = "";
+        } catch (RuntimeException | OutOfMemoryError e) {
+            String reason = e instanceof JournalUnavailableException ? e.getMessage() : e.toString();
+            if (failure.isEmpty()) {
+                FleetMessage.CUT_OFF.log(reason);
+            }
+            joined = false;
+            failure = reason;
+        } finally {
+            pass.countDown();
+        }
+    }
+
+    private void exchange() {
+        Map<Command, Result> results = commands.results(); // first, so that no result is ahead of its port's row
+        Map<String, PortReport> current = ports.list().stream().map(PortReport::of)
+                .collect(Collectors.toMap(PortReport::port, report -> report, (first, second) -> first));
+        boolean sure = publishedIsSure;
+        publishedIsSure = false; // a commit can succeed and its answer get lost
+        database.transaction(connection -> {
+            publish(connection, FleetRows.heartbeat(connection, id, database.serverName()) && sure, current);
+            CommandRows.answer(connection, id, results);
+            FleetRows.forgetGone(connection, database.serverName());
+            return null;
+        });
+        published = current;
+        publishedIsSure = true;
+        commands.written(results);
+        // The rows are committed by now, so a stop is either among those read here, or sends this server a command.
+        List<Command> open = database.transaction(connection -> {
+            stops = CommandRows.stops(connection);
+            return CommandRows.open(connection, id);
+        });
+        commands.obey(open, stops, current);
+    }
+
+    private void publish(Connection connection, boolean changesOnly, Map<String, PortReport> current)
+            throws SQLException {
+        Map<String, PortReport> known = changesOnly ? published : Map.of();
+        if (!changesOnly) {
+            FleetRows.withdrawAll(connection, id);
+        }
+        FleetRows.publish(connection, id,
+                known.keySet().stream().filter(port -> !known.get(port).equals(current.get(port))).toList(),
+                current.values().stream().filter(report -> !report.equals(known.get(report.port()))).toList());
+    }
+
+    private boolean register() {
+        FleetMXBean answers = port -> Optional.ofNullable(stops.get(port)).map(FleetStop::operator).orElse("");
+        try {
+            jmx.registerMBean(new StandardMBean(answers, FleetMXBean.class, true), new ObjectName(FleetMXBean.NAME));
+            return true;
+        } catch (JMException e) {
+            FleetMessage.NOT_REGISTERED.log(e);
+            return false;
+        }
+    }
+
+    private void unregister() {
+        try {
+            jmx.unregisterMBean(new ObjectName(FleetMXBean.NAME));
+        } catch (JMException ignored) {
+            // somebody else has removed it
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        wakeUp.release();
+        try {
+            thread.join(PATIENCE.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

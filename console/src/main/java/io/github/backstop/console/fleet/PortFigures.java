@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+import io.github.backstop.console.ports.PortView;
+
+/** A port's counters on one server, or their sums. Each server counts from the start of its application. */
+public record PortFigures(long delivered, long committed, long rolledBack, long moved, long activeSessions,
+        long maximumSessions) {
+
+    static final PortFigures NONE = new PortFigures(0, 0, 0, 0, 0, 0);
+
+    static PortFigures of(PortView port) {
+        return new PortFigures(port.delivered(), port.committed(), port.rolledBack(), port.mover().moved(),
+                port.activeSessions(), port.maximumSessions());
+    }
+
+    PortFigures plus(PortFigures other) {
+        return new PortFigures(delivered + other.delivered, committed + other.committed, rolledBack + other.rolledBack,
+                moved + other.moved, activeSessions + other.activeSessions, maximumSessions + other.maximumSessions);
+    }
+}

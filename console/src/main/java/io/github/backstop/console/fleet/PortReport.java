@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+import io.github.backstop.console.ports.PortStory;
+import io.github.backstop.console.ports.PortView;
+
+/**
+ * What one server, or several in the same condition, say about a port.
+ *
+ * @param reason empty for several
+ */
+record PortReport(String port, String application, String destination, PortCondition condition, String reason,
+        PortFigures figures, int servers) {
+
+    static PortReport of(PortView port) {
+        return new PortReport(port.name(), port.application(), port.destination(), PortCondition.of(port),
+                port.isStarted() ? port.problem() : PortStory.reason(port), PortFigures.of(port), 1);
+    }
+}

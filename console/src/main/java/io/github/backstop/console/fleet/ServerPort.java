@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+/** A port on one server, as that server last reported it. */
+public record ServerPort(FleetServer server, PortCondition condition, String reason, PortFigures figures) {
+}

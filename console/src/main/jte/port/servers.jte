@@ -1,0 +1,46 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.fleet.ServerPort
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.port.PortPage
+@import io.github.backstop.console.pages.port.Servers
+@import io.github.backstop.console.ports.PortStory
+@param PortPage page
+<div class="card" data-key="on-servers">
+  <table aria-label="Servers">
+    <thead>
+      <tr><th>Server</th><th>State</th><th class="number">Committed</th><th class="number">Rolled back</th>
+        <th class="number">Sessions</th><th>Cause</th>
+        @if(page.visit().operator())<th><span class="hidden">Actions</span></th>@endif</tr>
+    </thead>
+    <tbody>
+    @for(ServerPort port : page.onServers())
+      !{String name = port.server().name();}
+      <tr data-key="${port.server().id()}">
+        <th scope="row" class="tight"><bdi>${name}</bdi></th>
+        @if(port.server().answers())
+          <td><span class="badge ${port.condition().tone()}">${port.condition().label()}</span></td>
+          <td class="number" data-label="Committed">${Format.number(port.figures().committed())}</td>
+          <td class="number" data-label="Rolled back">${Format.number(port.figures().rolledBack())}</td>
+          <td class="number" data-label="Sessions">
+            ${port.figures().activeSessions()} of ${port.figures().maximumSessions()}</td>
+          <td class="fill">
+            @if(!port.condition().summary().isEmpty())${PortStory.capital(port.condition().summary())}.@endif
+            <bdi class="quiet">${port.reason()}</bdi></td>
+          @if(page.visit().operator())
+            <td><p class="buttons">
+              <button data-action="start" data-server="${port.server().id()}" data-server-name="${name}"
+                      aria-label="Start on ${name}" disabled="${!port.condition().mayStart()}">Start</button>
+              <button data-action="stop" data-server="${port.server().id()}" data-server-name="${name}"
+                      aria-label="Stop on ${name}" disabled="${!port.condition().mayStop()}">Stop</button>
+            </p></td>
+          @endif
+        @else
+          <td><span class="badge ${Servers.tone(port.server())}">${Servers.label(port.server())}</span></td>
+          <td class="quiet" colspan="${page.visit().operator() ? 5 : 4}">${port.condition().label()} when last seen,
+            @template.part.time(port.server().lastSeen())</td>
+        @endif
+      </tr>
+    @endfor
+    </tbody>
+  </table>
+</div>

@@ -1,0 +1,50 @@
+-- SPDX-License-Identifier: Apache-2.0
+-- One row for each run of a console.
+create table if not exists backstop_server (
+    id       varchar primary key,
+    name     varchar not null,
+    seen_at  timestamp with time zone not null,
+    has_left boolean not null default false
+);
+
+create table if not exists backstop_port (
+    server           varchar not null,
+    port             varchar not null,
+    application      varchar not null,
+    destination      varchar not null,
+    state            varchar not null,
+    stopped_by       varchar not null,
+    label            varchar not null,
+    tone             varchar not null,
+    summary          varchar not null,
+    may_start        boolean not null,
+    may_stop         boolean not null,
+    reason           varchar not null,
+    delivered        bigint not null,
+    committed        bigint not null,
+    rolled_back      bigint not null,
+    moved            bigint not null,
+    active_sessions  bigint not null,
+    maximum_sessions bigint not null,
+    primary key (server, port)
+);
+
+-- The latest command for each port of each server. Its result is null until the server has carried it out.
+create table if not exists backstop_command (
+    server        varchar not null,
+    port          varchar not null,
+    id            varchar not null,
+    verb          varchar not null,
+    operator_name varchar not null,
+    done          boolean not null default false,
+    result        varchar,
+    primary key (server, port)
+);
+
+-- Ports that were stopped everywhere, and stay stopped on a server that starts later.
+create table if not exists backstop_fleet_stop (
+    port          varchar primary key,
+    id            varchar not null,
+    operator_name varchar not null,
+    stopped_at    timestamp with time zone not null default current_timestamp
+);

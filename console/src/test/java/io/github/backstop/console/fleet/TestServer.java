@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.SharedPostgres;
+import io.github.backstop.console.pages.html.Link;
+import io.github.backstop.console.pages.html.Templates;
+import io.github.backstop.console.pages.html.View;
+import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.pages.port.PortRows;
+import io.github.backstop.console.ports.PortActivity;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.testing.FakePort;
+import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.JerseyApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import org.glassfish.jersey.internal.inject.AbstractBinder;
+
+/** One server's console, with its own JMX, API and pages. Its ports obey start and stop, and deliver nothing. */
+final class TestServer implements AutoCloseable {
+    final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+    final Journal journal;
+    final Fleet fleet;
+    private final FailureServices failures;
+    private final PortRows rows;
+    private final JerseyApi api;
+
+    TestServer(String name, SharedPostgres postgres, Path directory) {
+        journal = postgres.journal(name, jmx, directory);
+        fleet = new Fleet(jmx, journal.database());
+        failures = new FailureServices(MBeanServerFactory.newMBeanServer(), journal, directory, Instant::now);
+        Ports ports = new Ports(jmx);
+        rows = new PortRows(ports, new PortActivity(ports), failures.messages(), fleet);
+        api = new JerseyApi(new AbstractBinder() {
+            @Override
+            protected void configure() {
+                bindFactory(() -> ports).to(Ports.class);
+                bindFactory(() -> fleet).to(Fleet.class);
+                bindFactory(() -> jmx).to(MBeanServer.class);
+                bindFactory(() -> journal).to(Journal.class);
+                bindFactory(() -> new DeadLetters(jmx)).to(DeadLetters.class);
+                bindFactory(() -> failures.messages()).to(FailedMessages.class);
+                bindFactory(() -> failures.contents()).to(MessageContents.class);
+            }
+        });
+    }
+
+    FakePort deploy(String port, long committed) throws Exception {
+        return new FakePort(port, "STARTED").with("Committed", committed).with("Destination", "Q." + port).obeying()
+                .in(jmx);
+    }
+
+    String state(String port) {
+        return new Ports(jmx).view(port).state();
+    }
+
+    /** Sends a request line, such as {@code GET /fleet/ports}, and returns the status and the text. */
+    String send(String line) {
+        Http http = api.send(new Http(line.split(" ", 2)[0], "/api", line.split(" ", 2)[1]).as(Http.OPERATOR));
+        return http.status + " " + http.body;
+    }
+
+    String overview() throws IOException {
+        return html(new View("overview/page", rows.overview(visit(Link.to("./")), journal.status())));
+    }
+
+    String page(String port) throws IOException {
+        return html(new View("port/page", rows.page(visit(Link.port(port)))));
+    }
+
+    private static Visit visit(Link link) {
+        return new Visit(link, Http.OPERATOR, new Requester("alice", true), "");
+    }
+
+    private static String html(View view) throws IOException {
+        Http http = Http.get("", null);
+        Templates.send(http.response(), view);
+        return http.body.toString();
+    }
+
+    @Override
+    public void close() {
+        fleet.close();
+        failures.close();
+        journal.close();
+    }
+}
