@@ -46,8 +46,8 @@ public class ApiPortFilter implements ContainerRequestFilter {
         }
         String port = uri.getPathParameters().getFirst("port");
         return port != null ? guard.place(port, query(uri, "place")) : switch (method.getName()) {
-            case "getSession", "getOpenApi", "getJournalStatus", "listPorts", "listJobs", "cancelSearch" ->
-                    PortGuard.OWN_PORTS;
+            case "getSession", "getOpenApi", "getJournalStatus", "listPorts", "listJobs", "cancelSearch",
+                    "listServers", "listFleetPorts" -> PortGuard.OWN_PORTS;
             case "getJob", "cancelJob", "resumeJob", "undoJob" -> guard.job(uri.getPathParameters().getFirst("id"));
             case "listHistory" -> guard.history(first(uri, "port"), first(uri, "job"));
             case "startPorts", "stopPorts", "listFailureGroups", "listFailedMessages" ->

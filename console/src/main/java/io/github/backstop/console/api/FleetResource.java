@@ -8,8 +8,10 @@ import io.github.backstop.console.fleet.FleetStop;
 import io.github.backstop.console.fleet.FleetView;
 import io.github.backstop.console.fleet.PortCondition;
 import io.github.backstop.console.fleet.PortFigures;
+import io.github.backstop.console.security.Caller;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -30,6 +32,9 @@ public class FleetResource {
 
     @Inject
     private Fleet fleet;
+
+    @Inject
+    private HttpServletRequest request;
 
     public record ServerSummary(
             @Schema(description = "Its backstop.journal.serverName.") String name,
@@ -74,7 +79,8 @@ public class FleetResource {
     public FleetServers listServers() {
         FleetView view = fleet.view();
         return new FleetServers(view.problem(), view.servers().stream().map(server ->
-                new ServerSummary(server.name(), server.presence(), server.lastSeen().toString(), server.id())).toList());
+                new ServerSummary(server.name(), server.presence(), server.lastSeen().toString(), server.id()))
+                .toList());
     }
 
     @GET
@@ -82,7 +88,8 @@ public class FleetResource {
     @Operation(summary = "List the ports of all servers, each once, with summed figures.")
     public FleetPorts listFleetPorts() {
         FleetView view = fleet.view();
-        return new FleetPorts(view.problem(), view.ports().stream().map(FleetResource::summary).toList());
+        return new FleetPorts(view.problem(), view.ports().stream()
+                .filter(port -> Caller.of(request).sees(port.name())).map(FleetResource::summary).toList());
     }
 
     @GET

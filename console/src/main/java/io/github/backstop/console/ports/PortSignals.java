@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.management.Attribute;
+import javax.management.AttributeList;
 
 /**
  * A port as programs watch it.
@@ -20,6 +22,13 @@ public record PortSignals(PortView view, Map<String, Long> stops, Map<String, Lo
     public PortSignals(PortView view, Map<String, Long> stops, Map<String, Long> dispositions, Instant failingSince,
             List<QueueSignal> queues) {
         this(view, stops, dispositions, failingSince, queues, List.of());
+    }
+
+    /** Returns a port of another server, of which this one knows no details. */
+    public static PortSignals named(String name, String application, String destination) {
+        return new PortSignals(new PortAttributes(new AttributeList(List.of(new Attribute("Name", name),
+                new Attribute("Application", application), new Attribute("Destination", destination)))).view(),
+                Map.of(), Map.of(), null, List.of());
     }
 
     public Optional<QueueSignal> input() {

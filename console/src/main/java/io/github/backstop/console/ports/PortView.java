@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.ports;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.management.Attribute;
-import javax.management.AttributeList;
 
 /** What the console knows of one listener port: the attributes of its MXBean at one moment. Texts are never null. */
 public record PortView(
@@ -40,12 +37,6 @@ public record PortView(
         DeliveryFigures figures) {
 
     private static final Pattern ATTEMPT_PROBLEM = Pattern.compile("; the last attempt failed: (.*); attempt \\d+");
-
-    /** Returns a port of another server, of which this one knows no details. */
-    public static PortView named(String name, String application, String destination) {
-        return new PortAttributes(new AttributeList(List.of(new Attribute("Name", name),
-                new Attribute("Application", application), new Attribute("Destination", destination)))).view();
-    }
 
     /** It waits for an outage to end. Attributes are read one by one, so the state has to agree. */
     public boolean isPaused() {

@@ -57,7 +57,8 @@ class ApiPortRolesTest {
     }
 
     static Stream<Route> routesOfAPort() {
-        return Route.except("getSession", "getOpenApi", "getJournalStatus", "listPorts", "listJobs", "cancelSearch");
+        return Route.except("getSession", "getOpenApi", "getJournalStatus", "listPorts", "listJobs", "cancelSearch",
+                "listServers", "listFleetPorts");
     }
 
     static Stream<Route> changes() {
@@ -110,6 +111,8 @@ class ApiPortRolesTest {
         assertThat(send(ApiRuntime.request("GET /jobs"), OTHER_TEAM).body.toString()).isEqualTo("{\"jobs\":[]}");
         assertThat(send(ApiRuntime.request("GET /ports?fields=name"), OWNER).body.toString())
                 .isEqualTo("{\"ports\":[{\"name\":\"orders\"}]}");
+        assertThat(send(ApiRuntime.request("GET /fleet/ports"), OWNER).body.toString()).contains("orders")
+                .doesNotContain("payments");
     }
 
     @Test

@@ -197,7 +197,7 @@ abstract class WrappedContract extends ProviderContract {
         assertThat(user.get("api/failed-messages/export?queue=BULK.BOQ", login).body()).contains("wrapped adapter");
 
         assertThat(user.post("api/jobs/resend?queue=BULK.BOQ&body=two", login).body()).contains("\"total\":1");
-        await().atMost(Duration.ofMinutes(1)).until(() -> user.get("api/jobs", login).body().contains("DONE"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> !user.get("api/jobs", login).body().contains("RUNNING"));
         assertThat(user.post("api/jobs/delete?queue=BULK.BOQ&confirm=1", login).body()).contains("\"total\":1");
         await().atMost(Duration.ofMinutes(1)).until(() -> texts("BULK.BOQ").isEmpty());
         assertThat(texts("BULK")).containsExactly("order two");

@@ -13,7 +13,6 @@ import io.github.backstop.console.ports.QueueSignal;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,8 +29,7 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
         ActivityChart chart, String handled, FleetPort fleet, boolean here) {
 
     static PortRow elsewhere(FleetPort port) {
-        PortView view = PortView.named(port.name(), port.application(), port.destination());
-        return new PortRow(new PortSignals(view, Map.of(), Map.of(), null, List.of()), Optional.empty(),
+        return new PortRow(PortSignals.named(port.name(), port.application(), port.destination()), Optional.empty(),
                 Optional.empty(), ActivityChart.of(List.of()), "", port, false);
     }
 

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.console.api.model.Setting;
+import io.github.backstop.console.failures.queues.ListenerPortMXBean;
+import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.journal.Journal;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Behind a wrapped adapter a resent message is a copy with a new id, so only the port's counters tell its fate. */
+class WrappedResendTest {
+
+    @ParameterizedTest
+    @CsvSource({"0, DONE, 30, 30", "30, STOPPED, 5, 10"})
+    void theJobReadsTheOutcomesFromTheCounters(int failing, JobState end, int leastDone, int mostDone,
+            @TempDir Path directory) throws Exception {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        jmx.registerMBean(new StandardMBean(new WrappedPort(failing), ListenerPortMXBean.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
+        try (Journal journal = Journal.inDirectory(directory, jmx);
+                FailureServices services = new FailureServices(jmx, journal, directory, Instant::now)) {
+            String id = services.jobs().start(Incident.request(JobRequest.Action.RESEND, Incident.EVERYTHING, ""),
+                    Incident.OPERATOR).id();
+
+            JobStatus job = Incident.eventually().until(() -> services.jobs().status(id),
+                    status -> status.state() != JobState.RUNNING && status.waiting() == 0);
+
+            assertThat(job.state()).isEqualTo(end);
+            assertThat(job.done()).isBetween(leastDone, mostDone);
+            assertThat(job.failedAgain()).isEqualTo(Math.min(failing, job.done()));
+        }
+    }
+
+    /** Has 30 backed-out messages, and processes each resent one at once. */
+    private static final class WrappedPort implements ListenerPortMXBean {
+        private final List<String> backedOut =
+                new CopyOnWriteArrayList<>(IntStream.range(0, 30).mapToObj(i -> "ID:" + (100 + i)).toList());
+        private final int failing;
+
+        WrappedPort(int failing) {
+            this.failing = failing;
+        }
+
+        @Override
+        public String getState() {
+            return "STARTED";
+        }
+
+        @Override
+        public String getDestination() {
+            return "ORDERS";
+        }
+
+        @Override
+        public long getCommitted() {
+            return Math.max(0, 30 - backedOut.size() - failing);
+        }
+
+        @Override
+        public long getRolledBack() {
+            return Math.min(30 - backedOut.size(), failing);
+        }
+
+        @Override
+        public long getMoved() {
+            return getRolledBack();
+        }
+
+        @Override
+        public int getActiveSessions() {
+            return 0;
+        }
+
+        @Override
+        public List<Setting> getSettingsInForce() {
+            return List.of(new Setting("backoutRequeueQueue", "BOQ"));
+        }
+
+        @Override
+        public RecentFailure getFailure(String messageId) {
+            return null;
+        }
+
+        @Override
+        public List<Summary> browseMessages(String place, int most) {
+            return backedOut.stream().map(id -> new Summary(id, "", "text", "ORDERS")).toList();
+        }
+
+        @Override
+        public Content readMessage(String place, String messageId, int longestBody) {
+            return backedOut.contains(messageId)
+                    ? new Content(new Summary(messageId, "", "text", "ORDERS"), Map.of(), "", true, true) : null;
+        }
+
+        @Override
+        public String handleMessage(String verb, String place, String messageId, String operator) {
+            backedOut.remove(messageId);
+            return "";
+        }
+    }
+}
