@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Rewrites a request's address before the REST runtime reads it. A form may stand in for the query, which is too short
- * for a large selection. This is a servlet filter because a REST filter cannot change the query on Liberty's JAX-RS 2.1.
+ * for a large selection. It is a servlet filter because Liberty's JAX-RS 2.1 lets no filter change the query.
  */
 @WebFilter("/api/*")
 public class ApiAddressFilter extends HttpFilter {
