@@ -21,7 +21,7 @@ public record MemberView(String queueManager, String queueManagerId, String addr
                          boolean primary) {
 
     /** Empty for a port that reads one queue manager. */
-    static List<MemberView> of(MBeanServer server, String port) {
+    public static List<MemberView> of(MBeanServer server, String port) {
         try {
             ObjectName name = new ObjectName("io.github.backstop:type=Members,name=" + ObjectName.quote(port));
             return !server.isRegistered(name) ? List.of()

@@ -179,7 +179,7 @@ public final class Indexer implements AutoCloseable {
     public Freshness freshness() {
         boolean indexing = lastPass.isEmpty() || busyFor().compareTo(SHORT_PASS) >= 0;
         return new Freshness(Stream.concat(lastPass.stream(), queues().stream().flatMap(q -> q.checkedAt().stream()))
-                .min(Comparator.naturalOrder()), indexing, Warnings.of(problem, discovery.problems(), queues()));
+                .min(Comparator.naturalOrder()), indexing, Warnings.of(problem, discovery, queues()));
     }
 
     /** A running pass ends at its next write. */

@@ -7,6 +7,7 @@ import io.github.backstop.console.failures.queues.PortQueues;
 import io.github.backstop.console.failures.queues.PortRoute;
 import io.github.backstop.console.failures.queues.SessionGroup;
 import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.ports.MemberView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +24,7 @@ final class QueueDiscovery {
     private final Denials denials = new Denials();
     private Instant expires = Instant.MIN;
     private volatile Map<String, String> problems = Map.of();
+    private volatile Map<String, String> onlyMembers = Map.of();
 
     QueueDiscovery(PortDirectory ports) {
         this.ports = ports;
@@ -33,7 +35,11 @@ final class QueueDiscovery {
         known.keySet().retainAll(names);
         boolean expired = now.isAfter(expires);
         Map<String, String> failed = new TreeMap<>();
+        Map<String, String> groups = new TreeMap<>();
         for (String port : names) {
+            List<MemberView> members = ports.members(port);
+            members.stream().filter(member -> member.primary() && members.size() > 1)
+                    .forEach(member -> groups.put(port, member.queueManager()));
             Optional<String> denial = denials.of(port, now).filter(problem -> !urgent);
             if (denial.isPresent()) {
                 failed.put(port, denial.get());
@@ -54,7 +60,13 @@ final class QueueDiscovery {
             expires = now.plus(MAX_AGE);
         }
         problems = failed;
+        onlyMembers = groups;
         return FailureQueue.of(known.values());
+    }
+
+    /** Returns, for each port that reads several queue managers, the one whose queues were found. */
+    Map<String, String> onlyMembers() {
+        return onlyMembers;
     }
 
     /** Returns, by port, why its queues may be missing; empty for a port without a problem. */

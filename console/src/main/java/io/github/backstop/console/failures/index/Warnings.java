@@ -16,16 +16,19 @@ final class Warnings {
     private Warnings() {
     }
 
-    static List<String> of(String indexProblem, Map<String, String> portProblems, List<TrackedQueue> queues) {
+    static List<String> of(String indexProblem, QueueDiscovery discovery, List<TrackedQueue> queues) {
         List<String> warnings = new ArrayList<>();
         if (!indexProblem.isEmpty()) {
             warnings.add("The queues could not be indexed: " + indexProblem);
         }
-        byProblem(portProblems.entrySet().stream()).forEach((problem, names) ->
+        byProblem(discovery.problems().entrySet().stream()).forEach((problem, names) ->
                 warnings.add("Cannot find the queues of " + list(names) + ": " + problem + "."));
         byProblem(queues.stream().map(queue -> Map.entry(queue.queue().name(), queue.problem())))
                 .forEach((problem, names) -> warnings.add("Cannot read " + list(names) + ": " + problem
                         + ". Messages there may be missing or out of date."));
+        byProblem(discovery.onlyMembers().entrySet().stream()).forEach((member, names) -> warnings.add("Of "
+                + list(names) + ", only failed messages on queue manager " + member + " are shown. For the other "
+                + "members of the group, use the port's own message lists or backstop dlq."));
         if (queues.stream().anyMatch(TrackedQueue::causesMissing)) {
             warnings.add("Some causes are missing because the journal was unavailable.");
         }

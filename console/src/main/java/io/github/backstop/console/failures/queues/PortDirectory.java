@@ -3,6 +3,7 @@ package io.github.backstop.console.failures.queues;
 
 import io.github.backstop.console.jmx.PortCall;
 import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.ports.MemberView;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -52,6 +53,11 @@ public final class PortDirectory {
         return new PortRoute(port, true, settings.getOrDefault("requeueConnectionFactory", ""),
                 port(port).getDestination(), settings.getOrDefault("backoutRequeueQueue", ""),
                 settings.getOrDefault("deadLetterQueue", ""));
+    }
+
+    /** Empty unless the port reads a whole queue manager group. */
+    public List<MemberView> members(String port) {
+        return MemberView.of(server, port);
     }
 
     public ListenerPortMXBean port(String port) {
