@@ -7,12 +7,15 @@ import io.github.backstop.cli.ExitCode;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.MqConnectionOptions;
 import io.github.backstop.port.text.SafeText;
+import io.github.backstop.ra.requeue.QueueInquiry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.json.JSONObject;
 import picocli.CommandLine.Command;
@@ -68,7 +71,9 @@ public final class DoctorCommand implements Callable<Integer> {
             MQQueueManager manager = connector.baseConnection();
             try {
                 report(Finding.ok("connection", connector.toString()));
-                AuthorityChecks authorities = check(manager, properties, mqsc);
+                report(ConnectionChecks.tls(properties, mqsc));
+                checkOtherMembers(connector, manager, mqsc);
+                AuthorityChecks authorities = check(manager, mqsc);
                 if (scratch.isRequested()) {
                     support.describe(manager);
                     acceptance.checkQueues(manager, properties, authorities);
@@ -124,9 +129,27 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private AuthorityChecks check(MQQueueManager manager, Map<String, String> properties, Mqsc mqsc)
-            throws MQException {
-        report(ConnectionChecks.tls(properties, mqsc));
+    /** Each member of a group has queues and authorities of its own. The findings of the first one follow. */
+    private void checkOtherMembers(MqConnector connector, MQQueueManager first, Mqsc mqsc) throws MQException {
+        Set<String> others = new TreeSet<>(connector.alternativeQueueManagerIds());
+        if (others.size() < 2) {
+            return;
+        }
+        String firstId = QueueInquiry.identifier(first);
+        others.remove(firstId);
+        for (String id : others) {
+            report(Finding.ok("member", id));
+            MQQueueManager member = connector.baseConnection(id);
+            try {
+                check(member, mqsc);
+            } finally {
+                member.disconnect();
+            }
+        }
+        report(Finding.ok("member", firstId));
+    }
+
+    private AuthorityChecks check(MQQueueManager manager, Mqsc mqsc) throws MQException {
         AuthorityChecks authorities = new AuthorityChecks(manager, mqsc.grantee(), features, this::report);
         new QueueChecks(manager, mqsc, authorities, this::report).run(queues, Optional.ofNullable(maximumRetries));
         authorities.checkNamedObjects();

@@ -73,7 +73,10 @@ enum Probe {
         try {
             return Finding.ok(subject, check.run(scratch));
         } catch (MQException | JMSException | XAException | IOException | ProbeFailure | RuntimeException e) {
-            String text = describe(e) + " (probe " + id() + "); " + feature.avoidance();
+            String why = describe(e);
+            String text = why + " (probe " + id() + "); " + (why.contains("MQRC_NOT_AUTHORIZED")
+                    ? "grant what docs/authorities.md lists for this feature and try again, or " : "")
+                    + feature.avoidance();
             // a warning, because scripts rely on exit code 0 where only direct receive fails
             return feature == ProbedFeature.DIRECT_RECEIVE ? Finding.warning(subject, text)
                     : Finding.error(subject, text);
