@@ -56,8 +56,9 @@ final class Attempt<C, E extends Exception> {
                 }
             }
         } catch (TimeoutException e) {
+            String why = limit.equals(Dialer.GLANCE) && book.isSilent(route) ? ", as before" : " (addressTimeout)";
             giveUp(limit);
-            throw unanswered(" gave no answer within " + limit.toSeconds() + " s (addressTimeout)");
+            throw unanswered(" gave no answer within " + limit.toSeconds() + " s" + why);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException unchecked) {
                 throw unchecked;

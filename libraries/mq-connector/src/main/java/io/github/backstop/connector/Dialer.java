@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Goes through the routes of a configuration, each within its own time limit. */
 final class Dialer<C, E extends Exception> {
     /** How long a survey waits for an address that is known to be silent. A later answer counts for the next one. */
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    static final Duration GLANCE = Duration.ofSeconds(1);
 
     private final Client<C, E> client;
     private final String configuredName;
