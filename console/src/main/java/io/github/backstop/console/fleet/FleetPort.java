@@ -53,7 +53,8 @@ public record FleetPort(String name, String application, String destination, int
         return stoppedEverywhere.isPresent() || count(PortCondition::mayStart) > 0;
     }
 
+    /** A stop makes sense even where every server has stopped, because it holds for later ones. */
     public boolean mayStop() {
-        return count(PortCondition::mayStop) > 0;
+        return stoppedEverywhere.isEmpty() || count(PortCondition::mayStop) > 0;
     }
 }

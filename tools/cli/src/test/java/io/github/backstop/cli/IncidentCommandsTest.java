@@ -62,6 +62,9 @@ class IncidentCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"start A lp/b, POST /api/start-ports port=A&port=lp%2Fb", "job-cancel j1, POST /api/jobs/j1/cancel",
+        "job-resume j1, POST /api/jobs/j1/resume", "job-undo j1, POST /api/jobs/j1/undo",
+        "stop P --server a@b, POST /api/ports/P/stop?server=a%40b", "servers, GET /api/fleet/servers",
+        "fleet, GET /api/fleet/ports", "fleet lp/b, GET /api/fleet/ports/lp/b",
         "delete-failed a b --confirm 2, POST /api/jobs/delete?confirm=2 id=a&id=b",
         "edit-resend a, POST /api/failed-message/edit-and-resend?id=a new body",
         "queue-work P browse Q --json, POST /api/ports/P/queue-work?verb=browse&queue=Q&format=json",
@@ -69,6 +72,12 @@ class IncidentCommandsTest {
     void sendsOneRequest(String command, String request) {
         assertThat(run(command)).isEqualTo(ExitCode.DONE);
         assertThat(asked).containsExactly(request);
+    }
+
+    @Test
+    void aServerIsNotIgnoredForSeveralPorts() {
+        assertThat(run("stop A B --server one")).isEqualTo(ExitCode.USAGE);
+        assertThat(asked).isEmpty();
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.testing.Http;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,15 +52,31 @@ class JobsServletTest {
         assertThat(page(MOVE, false, Instant.now(), 9)).doesNotContain("new-failures", REFRESHES);
     }
 
+    @Test
+    void anInterruptedDeleteOffersResumeUndoAndCancel() throws IOException {
+        JobStatus delete = new JobStatus("j1", JobRequest.Action.DELETE, false, "alice", JobState.INTERRUPTED, 9, 4, 0,
+                0, Map.of(), "", STARTED, Optional.empty(), 0, 0, 0, "<one>", List.of(), true,
+                Optional.of(Instant.now().plus(Duration.ofDays(1))));
+
+        assertThat(page(delete, 0)).contains("resume-job", "undo-job", "cancel-job", "&lt;one&gt;</bdi> stopped");
+        assertThat(page(RESEND, false, STARTED, 0))
+                .contains("\"processed\">6<", "\"failed-again\">2<", "\"waiting\">1<")
+                .doesNotContain("resume-job", "undo-job", "cancel-job");
+    }
+
     private String page(JobRequest.Action action, boolean dryRun, Instant ended, int failed) throws IOException {
-        JobsServlet servlet = new JobsServlet();
-        servlet.jobs = stub(BulkJobs.class, arguments -> new JobStatus("j1", action, dryRun, "alice", JobState.DONE,
+        return page(new JobStatus("j1", action, dryRun, "alice", JobState.DONE,
                 9, 9, 0, 0, Map.of("ORDERS", 9), "", STARTED, Optional.of(ended), 6, 2, 1, "one", List.of(), false,
-                Optional.empty()));
+                Optional.empty()), failed);
+    }
+
+    private String page(JobStatus job, int failed) throws IOException {
+        JobsServlet servlet = new JobsServlet();
+        servlet.jobs = stub(BulkJobs.class, arguments -> job);
         servlet.messages = stub(FailedMessages.class, arguments -> {
             queries.add((MessageQuery) arguments[0]);
             return new MessagePage(List.of(), failed, 0, "", "", Optional.empty(),
-                    new Freshness(Optional.of(ended), false, List.of()));
+                    new Freshness(job.ended(), false, List.of()));
         });
         Http http = Http.get("/job", null).parameter("id", "j1").as(Http.OPERATOR);
         servlet.doGet(http.request(), http.response());
