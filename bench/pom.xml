@@ -24,7 +24,7 @@
     <!-- numbers of the benchmarks to run -->
     <bench.only>0,1,2,3,4,5,6,7,9,10,11</bench.only>
     <!-- of benchmark 0 -->
-    <bench.parts>workloads,sessions,latency,idle</bench.parts>
+    <bench.parts>beans,workloads,sessions,latency,idle</bench.parts>
     <!-- Options of the application server's JVM, such as a profiler's agent. -->
     <bench.server.jvm>-XX:+UseG1GC</bench.server.jvm>
     <bench.results>${project.build.directory}/results</bench.results>

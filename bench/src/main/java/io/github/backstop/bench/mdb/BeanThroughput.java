@@ -10,7 +10,7 @@ import java.util.List;
 /** Messages through a message-driven bean on Payara Micro. The property {@code bench.parts} chooses a subset. */
 public final class BeanThroughput implements Benchmark {
 
-    private static final String PARTS = "workloads,sessions,latency,idle";
+    private static final String PARTS = "beans,workloads,sessions,latency,idle";
 
     @Override
     public Section run(Setting setting) throws IOException {
@@ -34,6 +34,7 @@ public final class BeanThroughput implements Benchmark {
 
     private static Experiment experiment(String part) {
         return switch (part) {
+            case "beans" -> new OrdinaryBeans();
             case "sessions" -> new SessionScaling();
             case "workloads" -> new Workloads();
             case "latency" -> new PutLatency();

@@ -14,7 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /** A loopback TCP proxy that delays bytes without limiting their rate. */
@@ -23,6 +25,7 @@ final class LatencyProxy implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final AtomicLong roundTrips = new AtomicLong();
     private volatile long oneWayNanos;
 
     LatencyProxy(int target) throws IOException {
@@ -35,6 +38,11 @@ final class LatencyProxy implements AutoCloseable {
 
     int connections() {
         return sockets.size() / 2;
+    }
+
+    /** Counts each time that a socket turns from asking to answering, so conversations that overlap count once. */
+    long roundTrips() {
+        return roundTrips.get();
     }
 
     void roundTrip(int millis) {
@@ -53,8 +61,10 @@ final class LatencyProxy implements AutoCloseable {
                 Socket client = listener.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
                 sockets.addAll(List.of(client, server));
-                threads.execute(() -> forward(client, server));
-                threads.execute(() -> forward(server, client));
+                AtomicBoolean asked = new AtomicBoolean();
+                threads.execute(() -> forward(client, server, () -> asked.set(true)));
+                threads.execute(() -> forward(server, client,
+                        () -> roundTrips.addAndGet(asked.getAndSet(false) ? 1 : 0)));
             }
         } catch (IOException e) {
             if (!listener.isClosed()) {
@@ -63,7 +73,7 @@ final class LatencyProxy implements AutoCloseable {
         }
     }
 
-    private void forward(Socket from, Socket to) {
+    private void forward(Socket from, Socket to, Runnable onRead) {
         ExecutorService writer = Executors.newSingleThreadExecutor();
         AtomicInteger queued = new AtomicInteger();
         byte[] buffer = new byte[65_536];
@@ -71,6 +81,7 @@ final class LatencyProxy implements AutoCloseable {
             to.setTcpNoDelay(true);
             InputStream in = from.getInputStream();
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                onRead.run();
                 if (oneWayNanos == 0 && queued.get() == 0) {
                     to.getOutputStream().write(buffer, 0, length);
                     continue;

@@ -19,7 +19,7 @@ final class Rates {
 
     /** Runs every code path without latency until the JIT compilers have had their time. */
     static void warmUp(Testbed bed, List<Scenario> scenarios, int seconds) throws Exception {
-        List<Scenario> fast = scenarios.stream().filter(one -> one.receiver().sessions() == 10)
+        List<Scenario> fast = scenarios.stream().filter(one -> one.receiver().sessions() <= 10)
                 .map(one -> new Scenario(one.receiver(), 0).with(one.action())).distinct().toList();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         for (int i = 0; System.nanoTime() - end < 0; i++) {

@@ -39,7 +39,7 @@ record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action actio
     /** Fills the queue, lets the receiver empty it, and returns good messages per second. */
     double drain(Testbed bed, int messages) throws Exception {
         int poison = (int) IntStream.range(0, messages).filter(i -> actionOf(i) == MeteredBean.Action.THROW).count();
-        boolean replying = action.name().startsWith("REPLY");
+        boolean replying = action.name().startsWith("REPLY") && receiver.kind() != Receiver.Kind.ACTIVEMQ;
         int left = bed.depth(receiver.queue()) + (action == MeteredBean.Action.ROLL_BACK ? messages : 0);
         int backedOut = bed.depth("BACKOUT") + poison;
         int replies = bed.depth("REPLIES") + (replying ? messages : 0);
@@ -59,8 +59,7 @@ record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action actio
         List<RecordedCall> calls = recorder.stop().calls();
         int sender = calls.stream().filter(call -> call.verb() == Verb.MQPUT1 && call.object().equals(receiver.queue()))
                 .findFirst().orElseThrow().connection();
-        // Neither is waited for: a DELIVER answers a REQUEST, and an MQPUT1 in a transaction is asynchronous.
-        return calls.stream().filter(call -> call.verb() != Verb.DELIVER && call.verb() != Verb.MQPUT1)
+        return calls.stream().filter(call -> call.verb() != Verb.DELIVER) // it answers a REQUEST
                 .filter(call -> call.verb() != Verb.MQGET || call.object().equals(receiver.queue()))
                 .filter(call -> call.connection() != sender).count() / (double) messages;
     }
@@ -92,6 +91,7 @@ record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action actio
                 message.setIntProperty("number", i);
                 message.setLongProperty("sent", due);
                 message.setStringProperty("action", actionOf(i).name());
+                message.setStringProperty("factory", replyFactory());
                 LatencyProxy.sleepUntil(System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(due - Meter.micros()));
                 producer.send(queue, message);
                 if (gapMicros > 0 || (i + 1) % COMMIT_EVERY == 0) {
@@ -100,6 +100,10 @@ record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action actio
             }
             session.commit();
         }
+    }
+
+    private String replyFactory() {
+        return receiver.kind() == Receiver.Kind.ACTIVEMQ ? "jms/activemq" : "jms/replies";
     }
 
     private MeteredBean.Action actionOf(int number) {

@@ -25,10 +25,16 @@ final class Testbed implements AutoCloseable {
             create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
             --transactionsupport XATransaction --steadypoolsize 0 --property producerCacheSize=8 caching
             create-connector-resource --poolname caching jms/caching
+            create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource \
+            --restype javax.sql.XADataSource --property url=jdbc\\:h2\\:mem\\:rows;DB_CLOSE_DELAY\\=-1 rows
+            create-jdbc-resource --connectionpoolid rows jdbc/rows
             """;
     private static final String ACTIVEMQ = """
             create-resource-adapter-config --property ServerUrl=tcp\\://127.0.0.1\\:%d activemq
             deploy "%s"
+            create-connector-connection-pool --raname activemq --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 activemq
+            create-connector-resource --poolname activemq jms/activemq
             """;
 
     final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
@@ -65,6 +71,7 @@ final class Testbed implements AutoCloseable {
         if (server.hasLogged("Boot Command deploy failed")) {
             throw new IllegalStateException("a deployment failed; see server.log");
         }
+        server.ask("table");
         for (Receiver receiver : receivers) {
             if (receiver.kind() == Receiver.Kind.BARE) {
                 server.ask("loop", "port", mqProxy.port(), "queue", receiver.queue(), "sessions", receiver.sessions());
@@ -85,6 +92,11 @@ final class Testbed implements AutoCloseable {
     void roundTrip(int millis) {
         mqProxy.roundTrip(millis);
         activeMqProxy.roundTrip(millis);
+    }
+
+    /** Returns how many the proxy in front of the receiver's broker has seen. */
+    long roundTrips(Receiver receiver) {
+        return (receiver.kind() == Receiver.Kind.ACTIVEMQ ? activeMqProxy : mqProxy).roundTrips();
     }
 
     /** Returns a connection that bypasses the proxy. */

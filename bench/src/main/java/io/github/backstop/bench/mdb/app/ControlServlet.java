@@ -9,9 +9,15 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
 
 /** Carries out the benchmark's commands inside the server. */
 @WebServlet("/control")
@@ -25,17 +31,20 @@ public class ControlServlet extends HttpServlet {
         response.setContentType("text/plain");
         try {
             response.getWriter().print(perform(Line.parse(request.getReader().readLine())));
-        } catch (JMSException | JMException | InterruptedException | RuntimeException e) {
+        } catch (JMSException | JMException | SQLException | NamingException | InterruptedException
+                | RuntimeException e) {
             response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
             e.printStackTrace(response.getWriter());
         }
     }
 
-    private static String perform(Line line) throws JMSException, JMException, InterruptedException {
+    private static String perform(Line line)
+            throws JMSException, JMException, SQLException, NamingException, InterruptedException {
         switch (line.verb()) {
             case "expect" -> Meter.expect((int) line.number("messages"));
             case "release" -> Meter.current().release();
             case "journal" -> System.setProperty("backstop.journal.enabled", line.text("enabled"));
+            case "table" -> createTable();
             case "loop" -> BareLoop.start((int) line.number("port"), line.text("queue"), (int) line.number("sessions"));
             case "start" -> JMX.invoke(port(line), line.verb(), null, null);
             default -> {
@@ -43,6 +52,13 @@ public class ControlServlet extends HttpServlet {
             }
         }
         return "";
+    }
+
+    private static void createTable() throws SQLException, NamingException {
+        DataSource rows = InitialContext.doLookup("jdbc/rows");
+        try (Connection database = rows.getConnection(); Statement create = database.createStatement()) {
+            create.execute("create table orders (number int)");
+        }
     }
 
     private static String answer(Line line) throws JMException, InterruptedException {

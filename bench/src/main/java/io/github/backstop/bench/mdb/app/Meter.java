@@ -66,6 +66,9 @@ public final class Meter {
 
     synchronized void fail(Exception cause) {
         failure = cause;
+        while (missing.getCount() > 0) {
+            missing.countDown();
+        }
     }
 
     /** Returns messages per second, without the first and the last tenth of the batch. */

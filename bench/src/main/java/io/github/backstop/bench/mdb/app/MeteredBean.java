@@ -11,12 +11,19 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
 
 /** The message-driven bean. It does what the message's {@code action} property says. */
 public class MeteredBean implements MessageListener {
 
     /** What the bean does besides counting. */
-    public enum Action { NOTHING, THROW, ROLL_BACK, REPLY, REPLY_WITH_PRODUCER, REPLY_WITH_CACHE }
+    public enum Action { NOTHING, THROW, ROLL_BACK, REPLY, REPLY_WITH_PRODUCER, REPLY_WITH_CACHE, ROW, REPLY_AND_ROW }
 
     @Resource
     private MessageDrivenContext container;
@@ -26,6 +33,12 @@ public class MeteredBean implements MessageListener {
 
     @Resource(lookup = "jms/caching")
     private ConnectionFactory caching;
+
+    @Resource(lookup = "jdbc/rows")
+    private DataSource rows;
+
+    /** ActiveMQ's is not always deployed, so it cannot be injected. */
+    private final Map<String, ConnectionFactory> factories = new HashMap<>();
 
     @Override
     public void onMessage(Message message) {
@@ -37,15 +50,33 @@ public class MeteredBean implements MessageListener {
                 container.setRollbackOnly();
             } else if (action == Action.REPLY) {
                 reply();
-            } else if (action == Action.REPLY_WITH_PRODUCER) {
-                replyWithProducer(replies);
+            } else if (action == Action.REPLY_WITH_PRODUCER || action == Action.REPLY_AND_ROW) {
+                replyWithProducer(factory(message.getStringProperty("factory")));
             } else if (action == Action.REPLY_WITH_CACHE) {
                 replyWithProducer(caching);
             }
+            if (action == Action.ROW || action == Action.REPLY_AND_ROW) {
+                writeRow(message.getIntProperty("number"));
+            }
             Meter.current().count(message);
-        } catch (JMSException | InterruptedException e) {
+        } catch (JMSException | NamingException | SQLException | InterruptedException e) {
             Meter.current().fail(e);
             throw new EJBException(e);
+        }
+    }
+
+    private ConnectionFactory factory(String name) throws NamingException {
+        if (!factories.containsKey(name)) {
+            factories.put(name, InitialContext.doLookup(name));
+        }
+        return factories.get(name);
+    }
+
+    private void writeRow(int number) throws SQLException {
+        try (java.sql.Connection database = rows.getConnection();
+                PreparedStatement insert = database.prepareStatement("insert into orders values (?)")) {
+            insert.setInt(1, number);
+            insert.executeUpdate();
         }
     }
 
