@@ -23,7 +23,7 @@ record Migrations(List<String> versions) {
      * Tables that an earlier release can ignore. They leave the version alone, because that release would refuse a
      * higher one, and servers that share a database are upgraded one at a time. They run at every start.
      */
-    private static final List<String> ADDITIONS = List.of("jobs.sql", "fleet.sql");
+    private static final List<String> ADDITIONS = List.of("jobs.sql", "fleet.sql", "logins.sql");
 
     /** Call it under {@link Store#lock}. */
     void apply(Connection connection) throws SQLException {
