@@ -45,6 +45,7 @@ final class LoginStore implements AutoCloseable {
         return thread;
     });
     private volatile boolean hangs;
+    private volatile boolean reachable;
 
     LoginStore(LoginTable table, InstantSource clock) {
         this.table = table;
@@ -52,15 +53,20 @@ final class LoginStore implements AutoCloseable {
     }
 
     Optional<Row> find(String id) {
-        ask(() -> {
+        reachable = ask(() -> {
             Optional<Row> stored = table.find(id);
             adopt(id, stored);
             return stored;
-        });
+        }).isPresent();
         synchronized (this) {
             return Optional.ofNullable(local.get(id)).filter(known -> known.unsent() != Unsent.ENDED).map(Local::row)
                     .filter(row -> row.expires().isAfter(clock.instant()));
         }
+    }
+
+    /** Returns whether the database answered the last {@link #find}. */
+    boolean isReachable() {
+        return reachable;
     }
 
     void add(Row row) {

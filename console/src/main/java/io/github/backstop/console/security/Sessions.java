@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Begins and ends logins, and has each checked again at intervals, so that a removed user loses access. */
 final class Sessions {
 
-    /** How long a login outlasts its check while the identity provider does not answer. */
+    /** How long a login outlasts its check while the identity provider or the database does not answer. */
     static final Duration GRACE = Duration.ofMinutes(4);
     /** One server checks at a time, because a provider may revoke a refresh token that is used twice. */
     static final Duration TURN = Duration.ofSeconds(30);
@@ -62,7 +62,10 @@ final class Sessions {
                 return Optional.of(login.account());
             }
             boolean taken = login.attempted().isAfter(login.confirmed()) && now.isBefore(login.attempted().plus(TURN));
-            if (!taken && store.update(login.attemptedAt(now).encrypt(key, now))) {
+            // without the database, servers cannot take turns with a refresh token, so they put that off
+            boolean putOff = login.account().method() == LoginSettings.Method.OIDC && !store.isReachable()
+                    && isInGrace(login);
+            if (!taken && !putOff && store.update(login.attemptedAt(now).encrypt(key, now))) {
                 return checked(key, login.attemptedAt(now), check);
             }
             if (isInGrace(login)) {

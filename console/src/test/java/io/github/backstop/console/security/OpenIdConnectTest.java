@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
+import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.testing.Http;
 import java.io.IOException;
 import java.net.URI;
@@ -49,7 +50,11 @@ class OpenIdConnectTest {
     }
 
     private void start(String... more) throws IOException {
-        SERVERS.start(Stream.concat(Stream.of("oidc.issuer=" + provider.issuer(), "oidc.clientId=console",
+        start(SERVERS.journal, more);
+    }
+
+    private void start(Journal journal, String... more) throws IOException {
+        SERVERS.start(journal, Stream.concat(Stream.of("oidc.issuer=" + provider.issuer(), "oidc.clientId=console",
                 "oidc.clientSecretFile=" + Files.writeString(directory.resolve("secret"), "secret\n")),
                 Stream.of(more)).toArray(String[]::new));
     }
@@ -158,6 +163,21 @@ class OpenIdConnectTest {
         provider.down = false;
         SERVERS.advance(Sessions.TURN);
         assertThat(SERVERS.change(login).status).isEqualTo(200);
+    }
+
+    @Test
+    void aShortOutageOfTheDatabaseSpendsNoRefreshTokenTwice() throws Exception {
+        Journal journal = Servers.openJournal();
+        start(journal);
+        Http login = signOn();
+        assertThat(List.of(SERVERS.read(login).status, SERVERS.read(login).status)).containsOnly(200);
+        journal.close();
+
+        SERVERS.advance(RECHECK);
+        assertThat(List.of(SERVERS.read(login).status, SERVERS.read(login).status)).containsOnly(200);
+        provider.removed = true;
+        SERVERS.advance(Sessions.GRACE);
+        assertThat(List.of(SERVERS.read(login).status, SERVERS.read(login).status)).containsOnly(401);
     }
 
     @Test
