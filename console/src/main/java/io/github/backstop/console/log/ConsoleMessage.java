@@ -17,6 +17,7 @@ public enum ConsoleMessage {
             "console: the port %s could not be read and is not shown (%s); are console and adapter of one release?"),
     NOT_ALLOWED("BSTP0256W", Level.WARNING,
             "audit: %s: %s: refused, as the role %s is needed; put the user into the group %s if it is to have it"),
+    PORT_NOT_ALLOWED("BSTP2704W", Level.WARNING, "audit: %s: %s: refused: %s"),
     LOGIN("BSTP0257I", Level.INFO, "audit: %s: logged in as %s"),
     LOGIN_FAILED("BSTP0258W", Level.WARNING, "audit: %s at %s: login failed: %s"),
     BODY_READ("BSTP0259I", Level.INFO, "audit: %s: read the body of message %s of port %s"),

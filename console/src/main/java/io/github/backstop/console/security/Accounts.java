@@ -44,11 +44,12 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider) {
 
     /** For a request that has a principal. */
     Caller ofContainer(HttpServletRequest request) throws LoginRefusedException {
-        return caller(request.getRemoteUser(), request::isUserInRole);
+        return caller(request.getRemoteUser(), request::isUserInRole, group -> ServerGroups.contain(request, group));
     }
 
     Account of(Identity identity) throws LoginRefusedException {
-        return new Account(caller(identity.user(), identity.groups()::contains), Method.OIDC, identity.subject(),
+        Predicate<String> isMember = identity.groups()::contains;
+        return new Account(caller(identity.user(), isMember, isMember), Method.OIDC, identity.subject(),
                 identity.refreshToken(), identity.groups());
     }
 
@@ -67,8 +68,12 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider) {
         }
     }
 
-    private Caller caller(String user, Predicate<String> isInGroup) throws LoginRefusedException {
-        PortRoles roles = RolesFile.rolesOf(settings.rolesFile(), user, isInGroup);
+    private Caller caller(String user, Predicate<String> isInRole, Predicate<String> isInGroup)
+            throws LoginRefusedException {
+        PortRoles everywhere = isInRole.test(Caller.OPERATOR_ROLE) ? PortRoles.onAllPorts(true)
+                : isInRole.test(Caller.VIEWER_ROLE) ? PortRoles.onAllPorts(false) : PortRoles.NONE;
+        PortRoles roles = settings.rolesFile().map(file -> everywhere.and(RolesFile.rolesOf(file, user, isInGroup)))
+                .orElse(everywhere);
         if (roles.equals(PortRoles.NONE)) {
             throw new LoginRefusedException("the user " + user + " is neither in the role " + Caller.OPERATOR_ROLE
                     + " nor in " + Caller.VIEWER_ROLE + "; put it into the group of that name"

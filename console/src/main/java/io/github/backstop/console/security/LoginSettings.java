@@ -97,7 +97,7 @@ record LoginSettings(Set<Method> methods, Duration recheck, Optional<Path> roles
 
     private static Path rolesFile(String name) {
         try {
-            RolesFile.groups(Path.of(name));
+            RolesFile.check(Path.of(name));
             return Path.of(name);
         } catch (IOException broken) {
             throw new IllegalArgumentException(broken.getMessage(), broken);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,24 +23,23 @@ final class RolesFile {
     }
 
     /** Reads the file each time, so that a change needs no restart. A broken file gives nobody a role. */
-    static PortRoles rolesOf(Optional<Path> file, String user, Predicate<String> isInGroup) {
-        PortRoles roles = isInGroup.test(Caller.OPERATOR_ROLE) ? PortRoles.onAllPorts(true)
-                : isInGroup.test(Caller.VIEWER_ROLE) ? PortRoles.onAllPorts(false) : PortRoles.NONE;
+    static PortRoles rolesOf(Path file, String user, Predicate<String> isInGroup) {
+        PortRoles roles = PortRoles.NONE;
         try {
-            for (Grant grant : file.isEmpty() ? List.<Grant>of() : read(file.get())) {
+            for (Grant grant : read(file)) {
                 if (grant.toGroup() ? isInGroup.test(grant.name()) : grant.name().equals(user)) {
                     roles = roles.and(grant.roles());
                 }
             }
         } catch (IOException broken) {
-            LoginMessage.ROLES_FILE_BROKEN.log(file.orElseThrow(), broken.getMessage());
+            LoginMessage.ROLES_FILE_BROKEN.log(file, broken.getMessage());
         }
         return roles;
     }
 
-    /** Returns the groups that the file names. */
-    static List<String> groups(Path file) throws IOException {
-        return read(file).stream().filter(Grant::toGroup).map(Grant::name).distinct().toList();
+    /** Throws if the file is broken. */
+    static void check(Path file) throws IOException {
+        read(file);
     }
 
     private static List<Grant> read(Path file) throws IOException {

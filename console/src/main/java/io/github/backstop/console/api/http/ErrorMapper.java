@@ -41,7 +41,9 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
             return answer(status, "The request failed. See BSTP1600E in the server log.");
         }
         String caller = Caller.of(request).at(request);
-        if (status.equals(Status.FORBIDDEN)) {
+        if (status.equals(Status.FORBIDDEN) && Caller.of(request).roles().isLimited()) {
+            ConsoleMessage.PORT_NOT_ALLOWED.log(caller, what, describe(failure));
+        } else if (status.equals(Status.FORBIDDEN)) {
             ConsoleMessage.NOT_ALLOWED.log(caller, what, Caller.OPERATOR_ROLE, Caller.OPERATOR_ROLE);
         } else if (request.getMethod().equals("POST") && !PortAudit.hasLogged(request)) {
             ConsoleMessage.ACTION_REFUSED.log(caller, what, describe(failure));

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.security;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
+import java.util.ArrayList;
+import java.util.List;
+import javax.security.auth.Subject;
+
+/**
+ * Asks the application server for its current user's groups. The servlet API knows only roles, and only WildFly takes
+ * a group that no descriptor names for a role.
+ */
+final class ServerGroups {
+
+    private ServerGroups() {
+    }
+
+    static boolean contain(HttpServletRequest request, String group) {
+        return request.isUserInRole(group) || onPayara().contains(group) || onLiberty().contains(group);
+    }
+
+    private static List<String> onPayara() {
+        try {
+            Class<?> group = Class.forName("org.glassfish.security.common.Group");
+            return Class.forName("jakarta.security.jacc.PolicyContext").getMethod("getContext", String.class)
+                    .invoke(null, "javax.security.auth.Subject.container") instanceof Subject subject
+                    ? subject.getPrincipals().stream().filter(group::isInstance).map(Principal::getName).toList()
+                    : List.of();
+        } catch (ReflectiveOperationException anotherServer) {
+            return List.of();
+        }
+    }
+
+    private static List<String> onLiberty() {
+        try {
+            Class<?> credential = Class.forName("com.ibm.websphere.security.cred.WSCredential");
+            List<String> groups = new ArrayList<>();
+            if (Class.forName("com.ibm.websphere.security.auth.WSSubject").getMethod("getCallerSubject")
+                    .invoke(null) instanceof Subject subject) {
+                for (Object held : subject.getPublicCredentials(credential)) {
+                    String prefix = "group:" + credential.getMethod("getRealmName").invoke(held) + "/";
+                    ((List<?>) credential.getMethod("getGroupIds").invoke(held)).stream().map(String::valueOf)
+                            .filter(id -> id.startsWith(prefix))
+                            .forEach(id -> groups.add(id.substring(prefix.length())));
+                }
+            }
+            return groups;
+        } catch (ReflectiveOperationException anotherServer) {
+            return List.of();
+        }
+    }
+}
