@@ -31,7 +31,7 @@ class AdapterMigrationIT {
               <jmsActivationSpec id="relay/RelayBean">
                 <properties.wmqJms destinationRef="in" queueManager="QM1" hostName="127.0.0.1" port="%1$d"/>
               </jmsActivationSpec>
-              <application location="relay.jar"/>
+              <application type="ejb" location="relay.jar"/>
             </server>
             """;
     private static final String WILDFLY = """
@@ -123,8 +123,9 @@ class AdapterMigrationIT {
                 assertThat(port.state()).isEqualTo("STARTED");
                 assertThat(port.text("RolledBack")).isEqualTo("4");
                 assertThat(port.text("MaximumSessions")).isEqualTo("3");
-                assertThat(port.text("SettingsInForce")).containsPattern("recoveryRetries\\W+3600")
-                        .containsPattern("recoveryInterval\\W+5\\b");
+                assertThat(port.text("SettingsInForce"))
+                        .contains("name=recoveryRetries, source=admin object, value=3600}",
+                                "name=recoveryInterval, source=admin object, value=5}");
             }));
         }
     }

@@ -16,7 +16,7 @@ abstract class ProvidersContract extends ServerContract {
 
     @Override
     final String client() {
-        return NEXT_CLIENT;
+        return edition() == Edition.JAKARTA ? NEXT_CLIENT : super.client();
     }
 
     @Override
