@@ -134,6 +134,11 @@ class PortsServletTest {
     }
 
     @Test
+    void theFooterNamesVersionAndCommit() throws Exception {
+        assertThat(get("")).containsPattern("<footer[^>]*>Backstop \\d\\S+ \\(commit ([0-9a-f]{12}|unknown)");
+    }
+
+    @Test
     void theSummaryCountsOnlyWhatThereIs() throws Exception {
         FakePort first = new FakePort("a", "STARTED").in(server);
         assertThat(get("/ports")).contains(">1 port, started<");
