@@ -51,7 +51,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <project.build.outputTimestamp>2026-11-29T00:00:00Z</project.build.outputTimestamp>
+    <!-- New for each version: Liberty keeps its copy of an EAR's module while the entry's time stays the same. -->
+    <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Test JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.pool}</test.jvm>

@@ -142,6 +142,7 @@
                 <java classname="io.github.backstop.edition.internal.JavaxEdition"
                       classpathref="maven.compile.classpath" fork="true" failonerror="true">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                  <sysproperty key="backstop.edition.time" value="${project.build.outputTimestamp}"/>
                   <arg file="${project.basedir}/../.."/>
                   <arg file="${edition.directory}"/>
                   <arg file="${com.ibm.mq:com.ibm.mq.allclient:jar}"/>

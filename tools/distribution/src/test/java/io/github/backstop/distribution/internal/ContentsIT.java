@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipFile;
 import org.cyclonedx.Version;
 import org.cyclonedx.exception.ParseException;
 import org.cyclonedx.model.Bom;
@@ -17,6 +18,8 @@ import org.cyclonedx.parsers.JsonParser;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a company's review asks of the download. */
 class ContentsIT {
@@ -85,6 +88,15 @@ class ContentsIT {
                 .filter(purl -> !purl.contains("com.ibm")).toList());
         assertThat(sbom(bare)).content().doesNotContain("ibm");
         assertThat(bare.home().resolve("THIRD-PARTY.md")).content().doesNotContain("IBM");
+    }
+
+    /** Liberty keeps its copy of a module whose time is that of the last version. */
+    @ParameterizedTest
+    @ValueSource(strings = {"deploy/backstop-no-rar.ear", "deploy/javax/backstop-javax-no-rar.ear"})
+    void theConsoleInAnEarIsNewerThanThoseOfEarlierReleases(String file) throws IOException {
+        try (ZipFile ear = new ZipFile(full.home().resolve(file).toFile())) {
+            assertThat(ear.getEntry("backstop-console.war").getTimeLocal()).isAfter("2026-11-30T00:00:00");
+        }
     }
 
     @Test

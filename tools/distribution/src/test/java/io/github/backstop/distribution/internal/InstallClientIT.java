@@ -9,6 +9,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,9 @@ class InstallClientIT {
 
     @Test
     void anUpdateReplacesEveryCopyOfItsEdition() throws Exception {
+        Path ear = full.home().resolve("deploy/backstop.ear");
+        LocalDateTime built = timeOfRar(ear);
+
         JSONObject result = new JSONObject(full.backstop("install-client", update(), "--json").output());
 
         assertThat(result.getJSONArray("changed").length()).isEqualTo(3);
@@ -85,6 +89,13 @@ class InstallClientIT {
         assertThat(parts).filteredOn(part -> part.artifact().equals(JAKARTA)).singleElement()
                 .satisfies(part -> assertThat(part.places()).hasSize(3).allMatch(place -> place.contains("99.0.0.5")));
         assertThat(parts).extracting(Part::artifact).contains(JAVAX);
+        assertThat(timeOfRar(ear)).as("Liberty's cache goes by it").isNotEqualTo(built);
+    }
+
+    private static LocalDateTime timeOfRar(Path ear) throws IOException {
+        try (ZipFile zip = new ZipFile(ear.toFile())) {
+            return zip.getEntry("backstop.rar").getTimeLocal();
+        }
     }
 
     @Test

@@ -4,7 +4,9 @@ package io.github.backstop.edition.internal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.Deflater;
@@ -14,8 +16,9 @@ import java.util.zip.ZipOutputStream;
 
 /** Archives in memory, as their entries by name, in order. */
 final class Zip {
-    /** Fixed, and in no time zone, so that the same entries give the same bytes. */
-    private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+    /** In no time zone, so that builds agree. It changes with the version, because Liberty caches modules by it. */
+    private static final LocalDateTime TIME = LocalDateTime.ofInstant(
+            Instant.parse(System.getProperty("backstop.edition.time", "2000-01-01T00:00:00Z")), ZoneOffset.UTC);
 
     private Zip() { }
 

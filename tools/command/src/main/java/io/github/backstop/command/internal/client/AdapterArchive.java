@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,7 @@ final class AdapterArchive {
                 }
             }
             if (descriptor != null && jar.isPresent()) {
-                add(jar.get().name(), descriptor.getTimeLocal(), jar.get().file(), out);
+                add(jar.get().name(), LocalDateTime.now(ZoneId.systemDefault()), jar.get().file(), out);
             }
         }
     }
@@ -92,7 +93,9 @@ final class AdapterArchive {
         try {
             Files.copy(ear.getInputStream(module), before);
             copy(before, after, jar);
-            add(module.getName(), module.getTimeLocal(), after, out);
+            // Liberty keeps its copy of a module while the entry's time stays the same. A build must not vary, though.
+            add(module.getName(), jar.isPresent() ? LocalDateTime.now(ZoneId.systemDefault()) : module.getTimeLocal(),
+                    after, out);
         } finally {
             for (Path path : List.of(before, after, directory)) {
                 Files.deleteIfExists(path);
