@@ -22,7 +22,7 @@
     <!-- short: about 35 minutes; full: some hours -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->
-    <bench.only>0,1,2,3,4,5,6,7,9,10,11</bench.only>
+    <bench.only>0,1,2,3,4,5,6,7,9,10,11,12</bench.only>
     <!-- of benchmark 0 -->
     <bench.parts>beans,workloads,sessions,latency,idle</bench.parts>
     <!-- Options of the application server's JVM, such as a profiler's agent. -->
@@ -78,6 +78,11 @@
       <groupId>org.apache.activemq</groupId>
       <artifactId>activemq-ra</artifactId>
       <version>${activemq.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.13</version>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

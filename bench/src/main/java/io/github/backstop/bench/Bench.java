@@ -2,6 +2,7 @@
 package io.github.backstop.bench;
 
 import io.github.backstop.bench.failures.FailedMessageScaling;
+import io.github.backstop.bench.fleet.FleetScaling;
 import io.github.backstop.bench.mdb.BeanThroughput;
 import io.github.backstop.bench.report.Report;
 import io.github.backstop.bench.scaling.InputScaling;
@@ -41,7 +42,8 @@ public final class Bench {
             Map.entry("7", StartUp::new),
             Map.entry("9", Durability::new),
             Map.entry("10", InputScaling::new),
-            Map.entry("11", FailedMessageScaling::new)));
+            Map.entry("11", FailedMessageScaling::new),
+            Map.entry("12", FleetScaling::new)));
 
     private Bench() {
     }
