@@ -14,13 +14,14 @@
   <packaging>jar</packaging>
   <name>Backstop :: Browser tests</name>
   <description>Backstop's console and the admin console of a full Payara, in Chromium. The main sources are a bean that is
-    deployed there. Only with -Pbrowser: it needs /usr/bin/chromium and /usr/bin/chromedriver.</description>
+    deployed there. Only with -Pbrowser: it needs Debian's chromium, chromium-driver, haproxy and postgresql.</description>
 
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- password hashing is many times slower without the optimizing compiler -->
     <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <payara.version>6.2025.9</payara.version>
+    <keycloak.version>26.7.3</keycloak.version>
     <!-- the profile leaves the tests of all other modules out -->
     <maven.test.skip>false</maven.test.skip>
     <excludedGroups/>
@@ -137,6 +138,13 @@
                   <type>zip</type>
                   <outputDirectory>${project.build.directory}/server</outputDirectory>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.keycloak</groupId>
+                  <artifactId>keycloak-quarkus-dist</artifactId>
+                  <version>${keycloak.version}</version>
+                  <type>zip</type>
+                  <outputDirectory>${project.build.directory}/server</outputDirectory>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -170,6 +178,18 @@
                   <version>${project.version}</version>
                   <destFileName>order-service.jar</destFileName>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>fish.payara.extras</groupId>
+                  <artifactId>payara-micro</artifactId>
+                  <version>6.2025.10</version>
+                  <destFileName>payara-micro.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.postgresql</groupId>
+                  <artifactId>postgresql</artifactId>
+                  <version>42.7.13</version>
+                  <destFileName>postgresql.jar</destFileName>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -186,7 +206,7 @@
           </execution>
         </executions>
         <configuration>
-          <!-- the incident counts ports and messages, so it gets the fresh server -->
+          <!-- The fleet has ended before the shared server starts. The incident counts ports, so it gets that fresh. -->
           <runOrder>reversealphabetical</runOrder>
           <environmentVariables>
             <!-- Selenium neither downloads a driver nor reports usage -->
@@ -195,6 +215,7 @@
           </environmentVariables>
           <systemPropertyVariables>
             <it.target>${project.build.directory}</it.target>
+            <it.keycloak>${project.build.directory}/server/keycloak-${keycloak.version}</it.keycloak>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -48,7 +48,8 @@ final class Browser implements AutoCloseable {
                 "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
                 "--user-data-dir=" + Files.createTempDirectory(directory, "profile"));
         // the admin console embeds pages from its vendor's site
-        options.addArguments("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--no-proxy-server");
+        options.addArguments("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE " + Keycloak.HOST,
+                "--no-proxy-server");
         if (System.getProperty("user.name").equals("root")) {
             options.addArguments("--no-sandbox"); // Chromium does not start as root with its sandbox
         }
@@ -78,6 +79,14 @@ final class Browser implements AutoCloseable {
 
     void deleteCookies() {
         driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+    }
+
+    boolean isSecureCookie(String name) {
+        return driver.manage().getCookieNamed(name).isSecure();
+    }
+
+    void acceptAnyCertificate() {
+        driver.executeCdpCommand("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
     }
 
     void resize(int width, int height) {

@@ -3,21 +3,14 @@ package io.github.backstop.adminit;
 
 import static org.awaitility.Awaitility.await;
 
-import com.example.shop.BookingBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSProducer;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** 30 ports with the default engine. On one of them 3,000 payments fail for three causes and are backed out. */
@@ -55,7 +48,7 @@ final class Incident {
         // or Payara logs several stack traces for each failure
         installation.server().asadmin("set-log-levels",
                 "javax.enterprise.ejb.container=SEVERE:javax.enterprise.system.container.ejb.mdb=SEVERE");
-        installation.server().asadmin("deploy", application().toString());
+        installation.server().asadmin("deploy", ShopApplication.write(directory, QUEUES).toString());
         await("the payments to be backed out").atMost(Duration.ofMinutes(15))
                 .until(() -> queueManager.queue("PAYMENTS.BOQ").depth() == PAYMENTS);
     }
@@ -94,46 +87,5 @@ final class Incident {
 
     List<String> booked() throws IOException {
         return Files.readAllLines(directory.resolve("booked"));
-    }
-
-    private Path application() throws IOException {
-        Path file = directory.resolve("shop.jar");
-        String bean = BookingBean.class.getName().replace('.', '/') + ".class";
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
-                InputStream code = BookingBean.class.getResourceAsStream("/" + bean)) {
-            jar.putNextEntry(new JarEntry(bean));
-            code.transferTo(jar);
-            describe(jar, "ejb-jar", "xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'", this::bean);
-            describe(jar, "glassfish-ejb-jar", "", """
-                    <ejb><ejb-name>%s</ejb-name><mdb-resource-adapter>
-                    <resource-adapter-mid>backstop</resource-adapter-mid></mdb-resource-adapter></ejb>
-                    """::formatted);
-        }
-        return file;
-    }
-
-    private static void describe(JarOutputStream jar, String root, String attributes, Function<String, String> bean)
-            throws IOException {
-        jar.putNextEntry(new JarEntry("META-INF/" + root + ".xml"));
-        jar.write("<%1$s %2$s><enterprise-beans>%3$s</enterprise-beans></%1$s>".formatted(root, attributes,
-                QUEUES.stream().map(bean).collect(Collectors.joining())).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private String bean(String queue) {
-        return """
-                <message-driven><ejb-name>%s</ejb-name><ejb-class>%s</ejb-class>
-                <messaging-type>jakarta.jms.MessageListener</messaging-type>
-                <transaction-type>Container</transaction-type><activation-config>%s</activation-config>
-                <env-entry><env-entry-name>directory</env-entry-name><env-entry-type>java.lang.String</env-entry-type>
-                <env-entry-value>%s</env-entry-value></env-entry></message-driven>
-                """.formatted(queue, BookingBean.class.getName(), property("listenerPort", "LP." + queue)
-                + property("destination", queue) + property("maximumRetries", "5"), directory);
-    }
-
-    private static String property(String name, String value) {
-        return """
-                <activation-config-property><activation-config-property-name>%s</activation-config-property-name>
-                <activation-config-property-value>%s</activation-config-property-value></activation-config-property>
-                """.formatted(name, value);
     }
 }

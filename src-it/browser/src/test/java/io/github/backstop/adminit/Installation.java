@@ -112,6 +112,10 @@ final class Installation implements AutoCloseable {
     }
 
     JMSContext connect() throws JMSException {
+        return connect(queueManager);
+    }
+
+    static JMSContext connect(EmbeddedQueueManager queueManager) throws JMSException {
         MQConnectionFactory factory = new MQConnectionFactory();
         factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
         factory.setHostName("127.0.0.1");

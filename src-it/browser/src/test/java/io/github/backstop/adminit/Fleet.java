@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.adminit;
+
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Two Payara Micros on one queue manager and one PostgreSQL, behind HAProxy, with Keycloak and a browser. */
+final class Fleet {
+
+    static final List<String> SERVERS = List.of("one", "two");
+    /** Users of both servers' realms. The second is in the group "payments". */
+    static final String LOCAL_OPERATOR = "alice";
+    static final String LOCAL_TEAM_MEMBER = "peter";
+
+    final Path directory = Files.createTempDirectory(Installation.TARGET, "fleet");
+    final Map<String, Program> servers = new TreeMap<>();
+    Browser browser;
+    Keycloak keycloak;
+    EmbeddedQueueManager queueManager;
+    Postgres database;
+    HaProxy proxy;
+    private final Map<String, Integer> httpPorts = Map.of("one", Program.freePort(), "two", Program.freePort());
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+
+    Fleet() throws IOException {
+        forgetBookings();
+        Files.writeString(directory.resolve("secret"), Keycloak.SECRET);
+        Files.writeString(directory.resolve("roles"), "operator group payments: LP.PAY*\n");
+    }
+
+    /** The slow parts start side by side. */
+    void start() throws Exception {
+        keycloak = keep(new Keycloak(directory));
+        browser = keep(Browser.open(directory.resolve("browser")));
+        browser.acceptAnyCertificate();
+        proxy = keep(new HaProxy(directory, httpPorts.get("one"), httpPorts.get("two")));
+        database = keep(new Postgres());
+        database.start();
+        queueManager = keep(EmbeddedQueueManager.named("QM1").mqsc("""
+                DEFINE QLOCAL(PAYMENTS.BOQ)
+                DEFINE QLOCAL(PAYMENTS) BOTHRESH(1) BOQNAME(PAYMENTS.BOQ)
+                DEFINE QLOCAL(STOCK.BOQ)
+                DEFINE QLOCAL(STOCK) BOTHRESH(1) BOQNAME(STOCK.BOQ)
+                """).start());
+        Path application = ShopApplication.write(directory, List.of("PAYMENTS", "STOCK"));
+        try (FileSystem ear = FileSystems.newFileSystem(Installation.ARCHIVES.resolve("backstop-no-rar.ear"))) {
+            Files.copy(ear.getPath("backstop-console.war"), directory.resolve("console.war")); // Micro deploys no EAR
+        }
+        for (String name : SERVERS) {
+            servers.put(name, keep(launch(name, application)));
+        }
+        keycloak.createRealm(proxy.console());
+        proxy.awaitStart();
+        for (Program server : servers.values()) {
+            server.awaitReady("ready in");
+        }
+    }
+
+    /** Returns a server's own address, which bypasses the proxy. */
+    String console(String server) {
+        return "http://127.0.0.1:" + httpPorts.get(server) + "/backstop/";
+    }
+
+    /** Puts one message for each order, and returns their ids. */
+    List<String> send(String queue, List<String> orders) throws JMSException {
+        try (JMSContext context = Installation.connect(queueManager)) {
+            List<String> ids = new ArrayList<>();
+            for (String order : orders) {
+                Message message = context.createTextMessage(order);
+                Incident.producer(context, order, "none").send(context.createQueue(queue), message);
+                ids.add(message.getJMSMessageID());
+            }
+            return ids;
+        }
+    }
+
+    List<String> booked() throws IOException {
+        return Files.readAllLines(directory.resolve("booked"));
+    }
+
+    void forgetBookings() throws IOException {
+        Files.writeString(directory.resolve("booked"), "");
+    }
+
+    private Program launch(String name, Path application) throws IOException {
+        Path home = Files.createDirectory(directory.resolve(name));
+        Files.writeString(home.resolve("password"), "AS_ADMIN_USERPASSWORD=" + Keycloak.SECRET);
+        // --nocluster alone still starts Hazelcast
+        Files.writeString(home.resolve("preboot"), """
+                set %1$s.network-config.network-listeners.network-listener.http-listener.address=127.0.0.1
+                set %1$s.hazelcast-config-specific-configuration.enabled=false
+                """.formatted("configs.config.server-config"));
+        Files.writeString(home.resolve("postboot"), """
+                add-library %1$s/postgresql.jar
+                create-jdbc-connection-pool --restype javax.sql.DataSource \
+                --datasourceclassname org.postgresql.ds.PGSimpleDataSource --isconnectvalidatereq=true \
+                --validationmethod custom-validation \
+                --validationclassname org.glassfish.api.jdbc.validation.PostgresConnectionValidation --property \
+                serverName=127.0.0.1:portNumber=%2$d:databaseName=postgres:user=backstop:password=x:socketTimeout=60 \
+                journal
+                create-jdbc-resource --connectionpoolid journal jdbc/journal
+                create-file-user --passwordfile password --groups backstop-operator %3$s
+                create-file-user --passwordfile password --groups payments %4$s
+                create-resource-adapter-config --property hostName=127.0.0.1:port=%5$d:queueManager=QM1 backstop
+                deploy %1$s/backstop.rar
+                deploy %6$s
+                deploy --contextroot /backstop ../console.war
+                """.formatted(Installation.ARCHIVES, database.port(), LOCAL_OPERATOR, LOCAL_TEAM_MEMBER,
+                queueManager.port(), application));
+        String login = "-Dbackstop.login.";
+        return new Program(home.resolve("server.log"), Map.of(), Program.JDK.resolve("bin/java"),
+                "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m", "-Dh2.bindAddress=127.0.0.1",
+                "-Djava.io.tmpdir=" + home,
+                "-Dbackstop.journal.dataSource=jdbc/journal", "-Dbackstop.journal.serverName=" + name,
+                login + "oidc.issuer=" + keycloak.issuer(), login + "oidc.clientId=backstop",
+                login + "oidc.clientSecretFile=../secret", login + "rolesFile=../roles", login + "recheckSeconds=3",
+                login + "trustedProxies=" + HaProxy.ADDRESS,
+                "-jar", Installation.ARCHIVES.resolve("payara-micro.jar"), "--nocluster", "--disablephonehome",
+                "--rootDir", home.resolve("root"), "--port", httpPorts.get(name), "--prebootcommandfile", "preboot",
+                "--postbootcommandfile", "postboot");
+    }
+
+    private <T extends AutoCloseable> T keep(T part) {
+        started.push(part);
+        return part;
+    }
+
+    void stop() throws Exception {
+        try {
+            if (!started.isEmpty()) {
+                started.pop().close();
+            }
+        } finally {
+            if (!started.isEmpty()) {
+                stop();
+            }
+        }
+    }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.adminit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+
+/** A real Keycloak, unpacked by the build. Its users and clients are in {@code realm.json}. */
+final class Keycloak implements AutoCloseable {
+
+    /** Of every user and client. */
+    static final String SECRET = "only-for-this-test";
+    /** Loopback, but another site than the console's, so that the browser applies its rules for cookies. */
+    static final String HOST = "127.0.0.2";
+
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final String realm = UUID.randomUUID().toString();
+    private final String url;
+    private final Program program;
+
+    Keycloak(Path directory) throws IOException {
+        int port = Program.freePort();
+        url = "http://" + HOST + ":" + port;
+        program = new Program(directory.resolve("keycloak.log"), Map.of("JAVA_HOME", Program.JDK.toString(),
+                "JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1",
+                // it would look for SSSD on the machine's message bus
+                "DBUS_SYSTEM_BUS_ADDRESS", "unix:path=" + directory.resolve("no-bus")),
+                "sh", Path.of(System.getProperty("it.keycloak"), "bin", "kc.sh"), "start", "--cache=local",
+                "--db=dev-mem", "--http-enabled=true", "--http-host=" + HOST, "--http-port=" + port,
+                "--http-management-host=" + HOST, "--http-management-port=" + Program.freePort(), "--hostname=" + url,
+                "--bootstrap-admin-client-id=test", "--bootstrap-admin-client-secret=" + SECRET);
+    }
+
+    String issuer() {
+        return url + "/realms/" + realm;
+    }
+
+    /** Waits for the start. */
+    void createRealm(String console) throws IOException, InterruptedException {
+        program.awaitReady("Listening on: " + url);
+        try (InputStream template = Keycloak.class.getResourceAsStream("realm.json")) {
+            String json = new String(template.readAllBytes(), StandardCharsets.UTF_8).replace("REALM", realm)
+                    .replace("CONSOLE", console).replace("SECRET", SECRET);
+            send(admin("").header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
+        }
+    }
+
+    /** Returns an access token of the client "script", which is an operator. */
+    String scriptToken() throws IOException, InterruptedException {
+        return token(realm, "grant_type=client_credentials&client_id=script");
+    }
+
+    /** Returns an access token that this client has got for a user. */
+    String userToken(String user) throws IOException, InterruptedException {
+        return token(realm, "grant_type=password&client_id=script&username=" + user + "&password=" + SECRET);
+    }
+
+    void remove(String user) throws IOException, InterruptedException {
+        String users = "/" + realm + "/users";
+        String id = Json.createReader(new StringReader(send(admin(users + "?exact=true&username=" + user))))
+                .readArray().getJsonObject(0).getString("id");
+        send(admin(users + "/" + id).DELETE());
+    }
+
+    private HttpRequest.Builder admin(String path) throws IOException, InterruptedException {
+        return HttpRequest.newBuilder(URI.create(url + "/admin/realms" + path))
+                .header("Authorization", "Bearer " + token("master", "grant_type=client_credentials&client_id=test"));
+    }
+
+    private String token(String of, String form) throws IOException, InterruptedException {
+        return Json.createReader(new StringReader(send(HttpRequest
+                .newBuilder(URI.create(url + "/realms/" + of + "/protocol/openid-connect/token"))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString(form + "&client_secret=" + SECRET))))).readObject()
+                .getString("access_token");
+    }
+
+    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> answer = http.send(request.timeout(Program.PATIENCE).build(),
+                HttpResponse.BodyHandlers.ofString());
+        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
+        return answer.body();
+    }
+
+    @Override
+    public void close() {
+        program.close();
+    }
+}

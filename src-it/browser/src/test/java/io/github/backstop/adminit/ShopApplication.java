@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.adminit;
+
+import com.example.shop.BookingBean;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+
+/** An application with one {@link BookingBean} for each queue, on the port of that name. */
+final class ShopApplication {
+
+    private ShopApplication() {
+    }
+
+    static Path write(Path directory, List<String> queues) throws IOException {
+        Path file = directory.resolve("shop.jar");
+        String bean = BookingBean.class.getName().replace('.', '/') + ".class";
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
+                InputStream code = BookingBean.class.getResourceAsStream("/" + bean)) {
+            jar.putNextEntry(new JarEntry(bean));
+            code.transferTo(jar);
+            describe(jar, queues, "ejb-jar", "xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'",
+                    queue -> bean(queue, directory));
+            describe(jar, queues, "glassfish-ejb-jar", "", """
+                    <ejb><ejb-name>%s</ejb-name><mdb-resource-adapter>
+                    <resource-adapter-mid>backstop</resource-adapter-mid></mdb-resource-adapter></ejb>
+                    """::formatted);
+        }
+        return file;
+    }
+
+    private static void describe(JarOutputStream jar, List<String> queues, String root, String attributes,
+            Function<String, String> bean) throws IOException {
+        jar.putNextEntry(new JarEntry("META-INF/" + root + ".xml"));
+        jar.write("<%1$s %2$s><enterprise-beans>%3$s</enterprise-beans></%1$s>".formatted(root, attributes,
+                queues.stream().map(bean).collect(Collectors.joining())).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String bean(String queue, Path directory) {
+        return """
+                <message-driven><ejb-name>%s</ejb-name><ejb-class>%s</ejb-class>
+                <messaging-type>jakarta.jms.MessageListener</messaging-type>
+                <transaction-type>Container</transaction-type><activation-config>%s</activation-config>
+                <env-entry><env-entry-name>directory</env-entry-name><env-entry-type>java.lang.String</env-entry-type>
+                <env-entry-value>%s</env-entry-value></env-entry></message-driven>
+                """.formatted(queue, BookingBean.class.getName(), property("listenerPort", "LP." + queue)
+                + property("destination", queue) + property("maximumRetries", "5"), directory);
+    }
+
+    private static String property(String name, String value) {
+        return """
+                <activation-config-property><activation-config-property-name>%s</activation-config-property-name>
+                <activation-config-property-value>%s</activation-config-property-value></activation-config-property>
+                """.formatted(name, value);
+    }
+}
