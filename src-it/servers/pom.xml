@@ -237,7 +237,7 @@
                 <echo level="warning">The first run downloads application servers: WildFly ${wildfly.version} (260 MB),
                   WildFly ${wildfly-javax.version} (210 MB),
 Open Liberty ${openliberty.version} (340 MB), Payara ${payara.version} (170 MB), Payara Micro
-${payara-micro.version} (100 MB), Payara embedded ${payara-embedded.version} (140 MB).
+${payara-micro.version} and ${payara7-micro.version} (100 MB each), Payara embedded ${payara-embedded.version} (140 MB).
 They are unpacked below ${servers.directory} and run on free ports of the loopback address.</echo>
               </target>
             </configuration>
@@ -361,6 +361,12 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                   <artifactId>payara-micro</artifactId>
                   <version>${payara-micro.version}</version>
                   <destFileName>payara-micro.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>fish.payara.extras</groupId>
+                  <artifactId>payara-micro</artifactId>
+                  <version>${payara7-micro.version}</version>
+                  <destFileName>payara7-micro.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
                   <groupId>fish.payara.extras</groupId>
@@ -524,6 +530,7 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
           <systemPropertyVariables>
             <servers.target>${project.build.directory}</servers.target>
             <servers.version>${project.version}</servers.version>
+            <servers.payara7>${payara7-micro.version}</servers.payara7>
             <servers.client>${ibm-mq-client.version}</servers.client>
             <servers.next.client>${ibm-mq-client.next.version}</servers.next.client>
           </systemPropertyVariables>

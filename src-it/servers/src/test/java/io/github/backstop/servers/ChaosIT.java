@@ -85,9 +85,11 @@ class ChaosIT {
     private static ChaosServer server(String name, Site site) {
         return switch (name) {
             case "payara" -> new ChaosServer.OnPayara(site);
+            case "payara7" -> new ChaosOnPayara7(site);
             case "wildfly", "wildfly-javax" -> new ChaosServer.OnWildFly(site);
             case "liberty", "liberty-javax" -> new ChaosServer.OnLiberty(site);
-            default -> throw new IllegalArgumentException(name + " is not payara, wildfly[-javax] or liberty[-javax]");
+            default -> throw new IllegalArgumentException(name + " is not payara[7], wildfly[-javax] or "
+                    + "liberty[-javax]");
         };
     }
 }

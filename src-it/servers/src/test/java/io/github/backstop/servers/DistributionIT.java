@@ -59,14 +59,19 @@ class DistributionIT {
     }
 
     @Test
-    void payaraMicro() throws IOException {
+    void payaraMicro7() throws IOException, InterruptedException {
         int httpPort = FreePorts.one();
-        site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "operator.password");
-        Path commands = site.write(Distribution.read(site, "setup/payara.asadmin")
-                .replace("# create-file-user", "create-file-user"), "setup/payara.asadmin");
-        try (ServerProcess server = PayaraMicro.launch(site, commands, httpPort)) {
+        assertThat(readme("mvn dependency:copy")).contains(":payara-micro:" + System.getProperty("servers.payara7"));
+        Files.copy(Payara7.jar(), site.directory().resolve("payara-micro.jar"));
+        setup("payara.asadmin");
+        environment.put("JAVA", Payara7.java().toString());
+        try (ServerProcess server = shell("server", readme("echo ").replace("choose-a-password", PASSWORD)
+                + "\nexec \"$JAVA\" " + readme("java ").substring("java ".length()) + " --port " + httpPort).start()) {
             PayaraMicro.awaitStart(server);
             stopAndRestartThePort(httpPort);
+            assertThat(Http.get(httpPort, "/health")).as("the server's own check").contains("backstop-listener-ports");
+            assertThat(server.output()).contains("BSTP2900I Backstop " + System.getProperty("servers.version")
+                    + " (commit ").doesNotContain("BSTP0443W", "BSTP2100W", "BSTP1804W");
         }
     }
 

@@ -2,6 +2,7 @@
 package io.github.backstop.servers;
 
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** A Payara Micro, which takes the adapter and the beans as commands of its start. */
 final class PayaraMicro implements Server {
@@ -19,12 +20,16 @@ final class PayaraMicro implements Server {
     }
 
     static ServerProcess launch(Site site, Path commands, int httpPort) {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        return new Command(site.directory(), "server", java, "-jar", Site.server("payara-micro.jar"),
+        return launch(Path.of(System.getProperty("java.home"), "bin", "java"), Site.server("payara-micro.jar"), site,
+                commands, httpPort);
+    }
+
+    static ServerProcess launch(Path java, Path jar, Site site, Path commands, int httpPort, String... options) {
+        return new Command(site.directory(), "server", Stream.concat(Stream.of(java, "-jar", jar,
                 "--nocluster", "--disablephonehome", "--rootDir", site.directory().resolve("root"),
                 "--port", httpPort,
                 "--prebootcommandfile", site.guide("micro/loopback.asadmin", "loopback.asadmin"),
-                "--postbootcommandfile", commands).start();
+                "--postbootcommandfile", commands), Stream.of(options)).toArray()).start();
     }
 
     static void awaitStart(ServerProcess server) {

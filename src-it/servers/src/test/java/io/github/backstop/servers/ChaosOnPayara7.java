@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/** Micro keeps only its transaction log, so each start runs the set-up commands again. */
+final class ChaosOnPayara7 extends ChaosServer {
+    private static final int PORTS = 5;
+
+    private int httpPort;
+    private Path commands;
+
+    ChaosOnPayara7(Site site) {
+        super(site);
+    }
+
+    @Override
+    void install(String databasePort) {
+        commands = site.guide("chaos/payara.asadmin", "chaos.asadmin", "DATABASE_PORT", databasePort,
+                "set configs.config.server-config.jms-service.type=DISABLED\n", "",
+                "add-library postgresql.jar", "deploy asadmin.war");
+        String servlet = "io/github/backstop/servers/probe/AsadminServlet.class";
+        try {
+            // by name, because Payara's classes are not on the tests' class path
+            new Archive().file("WEB-INF/classes/" + servlet.substring(0, servlet.lastIndexOf('/') + 1),
+                    Path.of(System.getProperty("servers.target"), "test-classes", servlet))
+                    .write(site.directory().resolve("asadmin.war"));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        restart();
+    }
+
+    @Override
+    void restart() {
+        httpPort = FreePorts.one();
+        process = PayaraMicro.launch(Payara7.java(), Payara7.jar(), site, commands, httpPort, "--addlibs",
+                "postgresql.jar");
+        PayaraMicro.awaitStart(process);
+    }
+
+    @Override
+    void redeploy() {
+        asadmin("deploy --force=true chaos.jar");
+    }
+
+    @Override
+    void restartAdapter(String name) {
+        long before = logged("BSTP0107I");
+        asadmin("set resources.resource-adapter-config.backstop.property.applicationName=" + name);
+        await().atMost(ChaosRun.PATIENCE).until(() -> logged("BSTP0107I") >= before + PORTS);
+    }
+
+    /** It has no command for that. */
+    @Override
+    void stop() {
+        process.java().destroy();
+    }
+
+    @Override
+    boolean hasTriedRecovery() {
+        return logged("RAR5005") > 0;
+    }
+
+    private void asadmin(String command) {
+        try {
+            assertThat(Http.get(httpPort, "/asadmin/run?command=" + URLEncoder.encode(command, StandardCharsets.UTF_8)))
+                    .as(command).startsWith("SUCCESS");
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(interrupted);
+        }
+    }
+}
