@@ -25,7 +25,7 @@ final class ChaosOnPayara7 extends ChaosServer {
     void install(String databasePort) {
         commands = site.guide("chaos/payara.asadmin", "chaos.asadmin", "DATABASE_PORT", databasePort,
                 "set configs.config.server-config.jms-service.type=DISABLED\n", "",
-                "add-library postgresql.jar", "deploy asadmin.war");
+                "add-library postgresql.jar", "deploy asadmin.war", "maximumMessages=1", "maximumMessages=" + BATCH);
         String servlet = "io/github/backstop/servers/probe/AsadminServlet.class";
         try {
             // by name, because Payara's classes are not on the tests' class path

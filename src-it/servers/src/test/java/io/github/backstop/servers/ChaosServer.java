@@ -22,7 +22,7 @@ import java.util.jar.JarOutputStream;
 /** An application server that runs the booking beans, and can be killed and restarted. */
 abstract class ChaosServer implements AutoCloseable {
     private static final String DATABASE_PORT = "DATABASE_PORT";
-    private static final int BATCH = Integer.getInteger("chaos.batch", 1);
+    static final int BATCH = Integer.getInteger("chaos.batch", 1);
 
     final Site site;
     volatile ServerProcess process;
