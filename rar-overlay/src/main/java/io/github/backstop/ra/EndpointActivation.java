@@ -59,6 +59,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /** A message-driven bean with its listener port, from activation to deactivation. */
 final class EndpointActivation implements ActiveBean {
@@ -193,8 +194,10 @@ final class EndpointActivation implements ActiveBean {
 
     private Delegate engine(String name, String application, GatedEndpointFactory gated) throws ResourceException {
         MessageSource source = source(name, application, threads);
-        return group.isEmpty() ? new InboundEngine(source, gated, this::consumerType) : group.get().engine(member ->
-                new InboundEngine(source.on(member.connections(), member.queue()), gated, this::consumerType));
+        Function<MessageSource, InboundEngine> engines = from ->
+                new InboundEngine(from, gated, this::consumerType, config.localTransaction());
+        return group.isEmpty() ? engines.apply(source)
+                : group.get().engine(member -> engines.apply(source.on(member.connections(), member.queue())));
     }
 
     private ConsumerType consumerType(PortSettings settings) {
@@ -207,11 +210,11 @@ final class EndpointActivation implements ActiveBean {
                 : new AsfConsumer(config.directReceive());
     }
 
-    /** Whether messages are got in a unit of work that is not the server's. */
+    /** In a container transaction the engine may yet find an obstacle, and then warns by itself. */
     private boolean hasBatches() throws ResourceException {
         try {
-            return config.nonAsfTimeout().isPresent() && config.nonAsfRollbackEnabled()
-                    && !factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE);
+            return config.delegate().isEmpty() && (factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE)
+                    || (config.nonAsfTimeout().isPresent() && config.nonAsfRollbackEnabled()));
         } catch (NoSuchMethodException e) {
             throw new ResourceException(e);
         }
@@ -245,7 +248,9 @@ final class EndpointActivation implements ActiveBean {
             ConfigurationWarnings.logUnknownExceptions(portName(), settings, this::beanClass);
         }
         if (settings.maximumMessages() > 1 && !batches) {
-            AdapterMessage.MESSAGES_FORCED.log(portName(), settings.maximumMessages());
+            AdapterMessage.MESSAGES_FORCED.log(portName(), settings.maximumMessages(), config.delegate().isPresent()
+                    ? "a wrapped adapter begins the transactions"
+                    : "a bean without a container transaction needs nonASFTimeout and nonASFRollbackEnabled");
         }
         return settings;
     }

@@ -129,7 +129,7 @@ public final class Activation {
     }
 
     /** Returns the lower of the port's and the queue's threshold; 0 for never, empty if unknown. */
-    public OptionalInt backoutThreshold() {
+    OptionalInt backoutThreshold() {
         int own = settings.backoutThreshold();
         int queue = queueThreshold.orElse(0);
         return own <= 0 || (queue > 0 && queue < own) ? queueThreshold : OptionalInt.of(own);

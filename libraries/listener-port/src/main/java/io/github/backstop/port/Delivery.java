@@ -161,11 +161,11 @@ public final class Delivery implements Admission {
 
     /**
      * Whether a word about the message of that id, spoken on this thread, is about this delivery. Subscribers of a
-     * topic may get the same id at the same time: a bean means the message that it has itself.
+     * topic may get the same id at the same time, and so may one batch: a bean means the message that it has itself.
      */
     boolean isMeantBy(String id) {
         Delivery own = (Delivery) CURRENT.get()[0];
-        return id.equals(messageId) && (own == null || !id.equals(own.messageId) || isOnCurrentThread());
+        return id.equals(messageId) && (own == null || !id.equals(own.messageId) || own == this);
     }
 
     boolean hasReachedBean() {

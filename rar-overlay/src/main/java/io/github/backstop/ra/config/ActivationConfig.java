@@ -132,7 +132,15 @@ public final class ActivationConfig {
         return values.get(AdapterProperties.READ_ALL_MEMBERS);
     }
 
+    public boolean localTransaction() {
+        return values.get(AdapterProperties.LOCAL_TRANSACTION);
+    }
+
     private void checkNonAsf() {
+        if (localTransaction() && (delegate().isPresent() || nonAsfTimeout().isPresent())) {
+            throw new InvalidPropertyException(AdapterProperties.LOCAL_TRANSACTION.name(), "true",
+                    "false, as a port with nonASFTimeout or delegateClass keeps one kind of transaction");
+        }
         if (!directReceive() && (delegate().isPresent() || nonAsfTimeout().isPresent())) {
             throw new InvalidPropertyException(AdapterProperties.DIRECT_RECEIVE.name(), "false",
                     "true, as a port with nonASFTimeout or delegateClass does not browse for messages");

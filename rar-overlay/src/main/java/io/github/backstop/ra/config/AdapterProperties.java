@@ -164,6 +164,11 @@ public final class AdapterProperties {
                     + "per network round trip but respects the marks of other servers.")
             .withInteraction("false is refused with nonASFTimeout or delegateClass.");
 
+    public static final PropertyDefinition<Boolean> LOCAL_TRANSACTION = PropertyDefinition
+            .of("localTransaction", Boolean.class, false, "Whether a backlog is delivered in local MQ transactions, "
+                    + "for a bean whose container transaction has no other resource (WebSphere: XAEnabled=false). If "
+                    + "another joins, the port returns to XA.")
+            .withInteraction("Refused with nonASFTimeout or delegateClass.");
     public static final PropertyDefinition<Boolean> READ_ALL_MEMBERS = PropertyDefinition
             .of("readAllMembers", Boolean.class, false, "Whether the port reads its queue on every queue manager of a "
                     + "group or uniform cluster, each with maximumSessions. It looks for members after each "
@@ -180,8 +185,8 @@ public final class AdapterProperties {
     public static final PropertyTable INBOUND = PropertyTable.of(DESTINATION, USE_JNDI, QUEUE_NAME, TOPIC_NAME,
             DESTINATION_LOOKUP, CONNECTION_FACTORY_LOOKUP, DESTINATION_TYPE, SUBSCRIPTION_DURABILITY, SUBSCRIPTION_NAME,
             SHARED_SUBSCRIPTION, MESSAGE_SELECTOR, ACKNOWLEDGE_MODE, MAX_POOL_DEPTH, MAX_MESSAGES, START_TIMEOUT,
-            POOL_TIMEOUT, NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, DIRECT_RECEIVE, READ_ALL_MEMBERS,
-            LISTENER_PORT_JNDI)
+            POOL_TIMEOUT, NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, DIRECT_RECEIVE, LOCAL_TRANSACTION,
+            READ_ALL_MEMBERS, LISTENER_PORT_JNDI)
             .and(DestinationProperties.CONVERSION);
 
     public static final PropertyDefinition<String> DELEGATE_CLASS = PropertyDefinition

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.Duration;
@@ -23,13 +25,15 @@ public final class Backlog implements Fetch {
     private final DeliveryLoop loop;
     private final AtomicLong turns = new AtomicLong();
     private final AtomicLong signs = new AtomicLong();
+    private final PortConnection connection;
     private final QueueOrder order;
     private volatile long lastEndNanos = System.nanoTime();
     private volatile boolean exists;
     private volatile boolean used;
 
-    Backlog(DeliveryLoop loop) {
+    Backlog(DeliveryLoop loop, PortConnection connection) {
         this.loop = loop;
+        this.connection = connection;
         order = new QueueOrder(loop);
     }
 
@@ -55,24 +59,37 @@ public final class Backlog implements Fetch {
     /** Delivers waiting messages after the one that began the turn. Returns whether the session can be used again. */
     boolean drain(PooledSession session, Turn turn) throws JMSException {
         try {
-            return !continues(turn) || !isLikely(turn) || !order.allowsDirectReceive() || !loop.direct().open(session)
-                    || receive(session, turn);
+            return !continues(turn) || !isLikely(turn) || !order.allowsDirectReceive() || receive(session, turn);
         } finally {
             lastEndNanos = System.nanoTime();
         }
     }
 
-    private boolean receive(PooledSession session, Turn turn) {
-        PooledSession transacted = session.transacted();
+    private boolean receive(PooledSession session, Turn turn) throws JMSException {
+        PooledSession receiving = loop.units().isLocal() ? localTwin(session) : session;
+        if (!loop.direct().open(receiving)) {
+            return true;
+        }
+        PooledSession transacted = receiving.transacted();
         DeliveryAttempt attempt;
         do {
             attempt = loop.attempt(transacted, this);
             if (!attempt.isSessionReusable()) {
                 return false;
             }
-        } while (attempt.gotMessage() && !attempt.needsFinder() && continues(turn));
+        } while (attempt.gotMessage() && !attempt.needsFinder() && continues(turn)
+                && (transacted.localBranch == null || loop.units().isLocal()));
         session.lastDeliverySucceeded = transacted.lastDeliverySucceeded;
         return true;
+    }
+
+    private PooledSession localTwin(PooledSession session) {
+        try {
+            return ContextLoader.callAsAdapter(() -> connection.localTwin(session));
+        } catch (JMSException e) { // a channel at MAXINST, say; a lost connection shows at the next call
+            loop.units().localSessionRefused(MqFailure.of(e).text());
+            return session;
+        }
     }
 
     private boolean continues(Turn turn) {
@@ -89,11 +106,21 @@ public final class Backlog implements Fetch {
 
     @Override
     public void run(PooledSession session, Bean bean) throws JMSException {
-        used = true;
-        Message message = loop.direct().open(session) ? loop.direct().receive(session) : null;
-        exists = message != null;
+        Message message = next(session);
         if (message != null) {
             bean.deliver(message);
         }
+    }
+
+    /** Returns the next message of a batch, or null at once. */
+    Message nextInOrder(PooledSession session) throws JMSException {
+        return order.allowsDirectReceive() ? next(session) : null;
+    }
+
+    private Message next(PooledSession session) throws JMSException {
+        used = true;
+        Message message = loop.direct().open(session) ? loop.direct().receive(session) : null;
+        exists = message != null;
+        return message;
     }
 }

@@ -26,6 +26,11 @@ public interface ConsumerType {
         return false;
     }
 
+    /** Returns whether a batch may take its further messages from the {@link DirectReceiver}. */
+    default boolean batches() {
+        return receivesDirectly();
+    }
+
     /** Prepares a new session, or the replacement of one. */
     default void prepare(PooledSession session) throws JMSException { }
 

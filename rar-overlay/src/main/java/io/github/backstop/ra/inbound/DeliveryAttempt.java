@@ -6,11 +6,13 @@ import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.QuiesceNotice;
+import io.github.backstop.ra.overlay.EndpointBatch;
 import io.github.backstop.ra.overlay.GateClosedException;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.resource.ResourceException;
+import java.util.Optional;
 
 /**
  * One unit of work on one session: begin the transaction, get the message, call the bean, end the transaction.
@@ -26,6 +28,7 @@ final class DeliveryAttempt {
 
     private GatedEndpoint endpoint;
     private boolean rolledBack; // also if that was excused, or counted at a timeout
+    private Batch batch; // null unless further messages may share the transaction
     private boolean fetched;
     private boolean gotMessage;
     private boolean redelivered;
@@ -81,10 +84,17 @@ final class DeliveryAttempt {
         } finally {
             if (loan != null) {
                 loan.close();
+                spoiled |= !session.leaveTransaction();
+                if (session.lender().wasAskedToPrepare()) {
+                    loop.units().secondResourceJoined();
+                }
             }
-            spoiled |= endpoint.hasResourceFailed() || (session.isXa() && !session.resource().isIdle());
+            spoiled |= endpoint.hasResourceFailed();
             if (endpoint.isConnectionBroken()) {
                 loop.reports.brokeDuringDelivery();
+            }
+            if (batch != null) {
+                batch.end();
             }
             endpoint.release();
             guard.ended(endpoint);
@@ -94,7 +104,12 @@ final class DeliveryAttempt {
     /** The endpoint asks this of each rollback. */
     private boolean isExcused(Throwable thrown) {
         rolledBack = true;
-        return reportOutage(thrown);
+        return reportOutage(thrown) || couldNotPrepare();
+    }
+
+    /** The local transaction was rolled back because a second resource had joined. */
+    private boolean couldNotPrepare() {
+        return session.localBranch != null && session.lender().wasAskedToPrepare();
     }
 
     /** A bean's reply fails when the queue manager goes down. With the default limit that would stop the port. */
@@ -157,7 +172,12 @@ final class DeliveryAttempt {
         fetched = true;
         ClientLog.listen(loop, loop.backlog());
         try {
-            fetch.run(session, this::callBean);
+            fetch.run(session, message -> callBean(message, endpoint, guard));
+            if (gotMessage && !redelivered && !refused && loop.units().batchSize() > 1) {
+                batch = new Batch(loop, new EndpointBatch(loop.factory, endpoint, this::reportOutage));
+                ClientLog.listen(loop, loop.backlog());
+                batch.fill(session, (message, next, itsGuard) -> callBean(message, next, itsGuard) && !redelivered);
+            }
         } catch (JMSException | RuntimeException | Error e) {
             getFailure = e; // an Error too: a damaged length makes the client allocate gigabytes
             if (!loop.heap().note(e) && UnreadableMessages.mayHaveCaused(e)) {
@@ -168,7 +188,7 @@ final class DeliveryAttempt {
         }
     }
 
-    private boolean callBean(Message message) {
+    private boolean callBean(Message message, GatedEndpoint target, PoisonGuard itsGuard) {
         ClientLog.stopListening();
         loop.unreadable().readOne();
         session.usedBuffers();
@@ -176,13 +196,13 @@ final class DeliveryAttempt {
         redelivered = isRedelivered(message);
         acknowledged = loop.type.isAcknowledgedOnReceipt(session, message);
         if (acknowledged) {
-            endpoint.alreadyAcknowledged();
-        } else if (guard.holdsBack(message, endpoint)) {
+            target.alreadyAcknowledged();
+        } else if (itsGuard.holdsBack(message, target)) {
             refused = true;
             return false;
         }
         try {
-            endpoint.onMessage(message);
+            target.onMessage(message);
         } catch (RuntimeException | Error e) {
             // The endpoint has seen it. In a global transaction the server decides by the exception's class.
             refused = true;
@@ -211,13 +231,17 @@ final class DeliveryAttempt {
             session.closeConsumer(); // it would lock the mover out
         }
         guard.requeue();
+        if (batch != null) {
+            batch.requeue();
+        }
         if (unreadable) {
-            loop.unreadable().afterFailedGet(session, getFailure, fetch.messageId());
+            loop.unreadable().afterFailedGet(session, getFailure, batch == null ? fetch.messageId() : Optional.empty());
         }
     }
 
     boolean wentBack() {
-        return !fetched || getFailure != null || guard.hasFailed() || rolledBack;
+        return !fetched || getFailure != null || guard.hasFailed() || rolledBack
+                || (batch != null && batch.wentBack());
     }
 
     boolean gotMessage() {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -45,6 +46,7 @@ public final class DeliveryLoop {
     private final UnreadableMessages unreadable;
     private final DirectReceiver direct;
     private final Backlog backlog;
+    private final UnitsOfWork units;
     private final IdleSessions idle;
     private final AtomicLong backouts = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -53,7 +55,8 @@ public final class DeliveryLoop {
     // guarded by this, so that a close waits for an open that has timed out
     private final List<Finder> started = new ArrayList<>();
 
-    DeliveryLoop(MessageSource source, ConsumerType type, GatedEndpointFactory factory, Activation activation) {
+    DeliveryLoop(MessageSource source, ConsumerType type, GatedEndpointFactory factory, Activation activation,
+                 AtomicBoolean localTransaction) {
         this.source = source;
         this.type = type;
         this.factory = factory;
@@ -66,7 +69,8 @@ public final class DeliveryLoop {
         ClientLog.SHARED.retain();
         unreadable = new UnreadableMessages(this);
         direct = new DirectReceiver(this, connection);
-        backlog = new Backlog(this);
+        backlog = new Backlog(this, connection);
+        units = new UnitsOfWork(this, localTransaction);
         idle = new IdleSessions(this, pool, this::replace);
     }
 
@@ -78,6 +82,7 @@ public final class DeliveryLoop {
         requeue.connectedTo(connection.jms());
         access = source.probe(connection.jms());
         heap().watch(this);
+        units.decide(xa);
         List<Finder> finders = type.finders(this, access);
         for (int i = 0; i < settings().maximumSessions(); i++) {
             pool.add(connection.newSession());
@@ -146,6 +151,10 @@ public final class DeliveryLoop {
 
     public DirectReceiver direct() {
         return direct;
+    }
+
+    UnitsOfWork units() {
+        return units;
     }
 
     public Backlog backlog() {
@@ -387,7 +396,7 @@ public final class DeliveryLoop {
 
     private void replace(PooledSession session) {
         // Closing a consumer waits for the connection consumer's thread, which may be waiting for the replacement.
-        boolean closesLast = type.loadsSessions() && session.transacted().directConsumer != null;
+        boolean closesLast = type.loadsSessions() && session.hasDirectConsumer();
         try {
             if (!closesLast) {
                 connection.discard(session);

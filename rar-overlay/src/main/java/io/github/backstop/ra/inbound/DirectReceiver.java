@@ -31,15 +31,20 @@ public final class DirectReceiver {
         this.connection = connection;
     }
 
-    /** A second consumer of a topic would be a second subscriber, and one of an exclusive queue a lock. */
+    /** Returns whether sessions receive directly in place of the finder. */
     public boolean isEnabled() {
-        return loop.type.receivesDirectly() && loop.source().destination() instanceof PortQueue
+        return loop.type.receivesDirectly() && isPossible();
+    }
+
+    /** A second consumer of a topic would be a second subscriber, and one of an exclusive queue a lock. */
+    boolean isPossible() {
+        return loop.type.batches() && loop.source().destination() instanceof PortQueue
                 && !loop.access().exclusive() && !failed.get();
     }
 
     /** Opens the session's consumer if necessary. Returns false if the session cannot receive directly. */
     public boolean open(PooledSession session) throws JMSException {
-        if (isEnabled() && session.transacted().directConsumer == null) {
+        if (isPossible() && session.transacted().directConsumer == null) {
             try {
                 ContextLoader.callAsAdapter(() -> {
                     connection.addTransactedSession(session);
@@ -57,7 +62,7 @@ public final class DirectReceiver {
                 switchOff(failure.text());
             }
         }
-        return isEnabled();
+        return isPossible();
     }
 
     /** Returns null at once if there is no such message. */

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
@@ -24,6 +25,7 @@ public final class InboundEngine implements Delegate {
     private final MessageSource source;
     private final GatedEndpointFactory factory;
     private final Function<PortSettings, ConsumerType> types;
+    private final AtomicBoolean localTransaction;
 
     // the port calls from one thread at a time, but not always from the same one
     private volatile DeliveryLoop loop;
@@ -32,6 +34,12 @@ public final class InboundEngine implements Delegate {
     /** The consumer type is chosen at each start, as an administrator may have changed the settings. */
     public InboundEngine(MessageSource source, GatedEndpointFactory factory,
                          Function<PortSettings, ConsumerType> types) {
+        this(source, factory, types, false);
+    }
+
+    public InboundEngine(MessageSource source, GatedEndpointFactory factory, Function<PortSettings, ConsumerType> types,
+                         boolean localTransaction) {
+        this.localTransaction = new AtomicBoolean(localTransaction);
         this.source = source;
         this.factory = factory;
         this.types = types;
@@ -46,7 +54,7 @@ public final class InboundEngine implements Delegate {
             source.connections().allowLogin(source.port());
         }
         boolean xa = factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE);
-        DeliveryLoop fresh = new DeliveryLoop(source, type, factory, activation);
+        DeliveryLoop fresh = new DeliveryLoop(source, type, factory, activation, localTransaction);
         FutureTask<Void> opening = new FutureTask<>(() -> {
             fresh.open(xa);
             source.checkPlaces(activation);

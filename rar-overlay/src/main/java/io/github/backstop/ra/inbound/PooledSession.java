@@ -13,7 +13,7 @@ import java.util.Objects;
 public final class PooledSession {
 
     private final Session session;
-    private final CompletingXaResource resource; // null without a global transaction
+    private final CompletingXaResource resource; // null unless it is an XA session
     private final Lender lender; // in front of the resource
     private final boolean local;
     private final MessageSource source;
@@ -24,6 +24,8 @@ public final class PooledSession {
     boolean lastDeliverySucceeded;
     MessageConsumer directConsumer; // null until the first direct receive
     PooledSession companion; // null unless this session acknowledges by itself and has met a backlog
+    PooledSession localTwin; // null unless this XA session has met a backlog with localTransaction=true
+    LocalBranch localBranch; // null unless this is such a twin
 
     PooledSession(Session session, CompletingXaResource resource, Lender lender, boolean local, MessageSource source) {
         this.session = session;
@@ -46,8 +48,9 @@ public final class PooledSession {
         return lender;
     }
 
+    /** Returns whether the server completes its units of work. */
     public boolean isXa() {
-        return resource != null;
+        return lender != null;
     }
 
     public boolean isLocallyTransacted() {
@@ -72,6 +75,15 @@ public final class PooledSession {
     /** Returns the session that receives directly on behalf of this one. */
     PooledSession transacted() {
         return companion == null ? this : companion;
+    }
+
+    boolean hasDirectConsumer() {
+        return transacted().directConsumer != null || (localTwin != null && localTwin.directConsumer != null);
+    }
+
+    /** Call it after each container transaction. Returns whether the session is out of it. */
+    boolean leaveTransaction() {
+        return localBranch == null ? resource.isIdle() : localBranch.finish();
     }
 
     /** Returns the session's own consumer of the port's destination, and opens it if necessary. */

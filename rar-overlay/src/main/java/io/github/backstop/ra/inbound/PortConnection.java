@@ -13,9 +13,11 @@ import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The JMS connection of a delivery loop. Neither it nor a session is closed under a running or prepared branch. */
 final class PortConnection {
@@ -75,15 +77,25 @@ final class PortConnection {
         }
     }
 
-    void discard(PooledSession session) {
-        if (session.companion != null) {
-            discard(session.companion);
+    /** Returns the session that takes an XA session's backlog in local transactions, and opens it if necessary. */
+    PooledSession localTwin(PooledSession session) throws JMSException {
+        if (session.localTwin == null) {
+            Session transacted = connection.createSession(true, Session.SESSION_TRANSACTED);
+            LocalBranch branch = new LocalBranch(transacted);
+            session.localTwin = new PooledSession(transacted, null, new Lender(branch, transacted, lending), false,
+                    source);
+            session.localTwin.localBranch = branch;
         }
+        return session.localTwin;
+    }
+
+    void discard(PooledSession session) {
+        Stream.of(session.companion, session.localTwin).filter(Objects::nonNull).forEach(this::discard);
         Runnable close = () -> reports.closeQuietly("a session", () -> {
             session.jms().close();
             return null;
         });
-        whenIdle(session.isXa() ? session.resource()::closeWhenIdle : Runnable::run, close);
+        whenIdle(session.resource() != null ? session.resource()::closeWhenIdle : Runnable::run, close);
     }
 
     void close(Requeue requeue) {

@@ -37,7 +37,7 @@ final class QueueOrder {
         if (loop.settings().maximumSessions() > 1 || clearAt == backouts) {
             return true;
         }
-        OptionalInt threshold = loop.activation.backoutThreshold();
+        OptionalInt threshold = loop.units().threshold();
         long start = System.nanoTime();
         if (threshold.isEmpty() || start - nextLookNanos < 0) {
             return false;

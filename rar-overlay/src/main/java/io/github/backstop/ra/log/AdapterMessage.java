@@ -19,8 +19,7 @@ public enum AdapterMessage {
     ADAPTER_DEFAULT_REFUSED("BSTP0104E", "resource adapter: %s; whoever inherits the value is refused until it is "
             + "corrected"),
     MESSAGES_FORCED("BSTP0105W", "port %s: maximumMessages=%s has no effect: each message is a transaction of its own, "
-            + "as the Connectors specification wants it; set it to 1 (batches are for beans without a transaction, "
-            + "with nonASFTimeout and nonASFRollbackEnabled)"),
+            + "because %s; set it to 1, or remove that cause"),
     NO_EFFECT("BSTP0106I", "%s: %s=%s is accepted and has no effect. %s"),
     RESTORED("BSTP0107I", "port %s: the server has made the adapter anew and not activated the bean; the port was put "
             + "back as it was"),

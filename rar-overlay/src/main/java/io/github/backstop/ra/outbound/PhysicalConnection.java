@@ -262,8 +262,11 @@ final class PhysicalConnection {
 
     /** Back to the pool: an unfinished local transaction must not leak into the next user's. */
     void cleanup() throws JMSException {
+        DeferredBranch branch = deferred;
         if (mode == Mode.LOCAL) {
             rollbackLocal();
+        } else if (branch != null && branch.loan().isOver()) {
+            leave(false); // a server need not end a resource that has only joined
         }
         aborted = false;
     }

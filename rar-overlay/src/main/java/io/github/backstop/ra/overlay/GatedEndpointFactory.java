@@ -55,6 +55,16 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
         }
     }
 
+    /** For an {@link EndpointBatch}, which simply ends if the server makes none. */
+    ObservedEndpoint endpointWithoutBranch() throws UnavailableException {
+        try {
+            return new ObservedEndpoint(factory.createEndpoint(null), ObservedXaResource.detached(), port.get(), this,
+                    requeue);
+        } catch (RuntimeException e) {
+            throw new UnavailableException("the server made no endpoint: " + e, e);
+        }
+    }
+
     private XAResource forServer(XAResource resource) {
         return ownBranches ? null : resource;
     }
@@ -99,6 +109,11 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     /** Lets endpoints find out why a transaction rolled back. The registry may be null. */
     public void diagnoseWith(TransactionSynchronizationRegistry transactions) {
         registry = transactions;
+    }
+
+    /** Whether endpoints can see the state of their transaction. */
+    public boolean hasRegistry() {
+        return registry != null;
     }
 
     TransactionSynchronizationRegistry registry() {

@@ -104,6 +104,10 @@ final class ObservedEndpoint implements GatedEndpoint {
         }
     }
 
+    ObservedXaResource branch() {
+        return resource;
+    }
+
     /** The next {@link #beginOnce} asks the server for another. */
     void releaseServersEndpoint() {
         MessageEndpoint released = endpoint;

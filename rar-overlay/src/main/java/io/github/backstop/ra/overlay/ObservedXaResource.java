@@ -28,6 +28,11 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         return resource == null ? null : new ObservedXaResource(resource);
     }
 
+    /** Only notes what it is told about another delivery's branch. No server gets it. */
+    static ObservedXaResource detached() {
+        return new ObservedXaResource(null);
+    }
+
     /** The branch must not commit, whatever the transaction manager thinks: it is rolled back in place of the vote. */
     void veto() {
         vetoed = true;

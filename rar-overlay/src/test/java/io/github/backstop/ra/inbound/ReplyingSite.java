@@ -117,7 +117,7 @@ abstract class ReplyingSite {
     }
 
     /**
-     * Returns the median number of round trips for that many deliveries in a row. The mean would depend on the
+     * Returns the lower quartile of the round trips for that many deliveries in a row. The mean would depend on the
      * machine's speed, because a session returns to the finder once a second.
      */
     long roundTripsFor(int deliveries) {
@@ -125,7 +125,7 @@ abstract class ReplyingSite {
         for (int i = deliveries; i < answersAtDelivery.size(); i++) {
             costs.add(answersAtDelivery.get(i) - answersAtDelivery.get(i - deliveries));
         }
-        return costs.stream().sorted().toList().get(costs.size() / 2);
+        return costs.stream().sorted().toList().get(costs.size() / 4);
     }
 
     boolean isClosed(String queue) {

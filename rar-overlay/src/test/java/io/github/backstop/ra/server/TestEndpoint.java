@@ -49,11 +49,13 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
         if (withoutBean) {
             throw new IllegalStateException("the container has no bean");
         }
+        // without beforeDelivery a bean joins the thread's transaction
+        TestTransaction present = transaction == null ? TestTransaction.current().orElse(null) : transaction;
         try {
-            bean.receive(message, transaction);
+            bean.receive(message, present);
         } catch (JMSException | RuntimeException e) {
-            if (transaction != null && !(e instanceof ApplicationException)) {
-                transaction.setRollbackOnly();
+            if (present != null && !(e instanceof ApplicationException)) {
+                present.setRollbackOnly();
             }
             throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
         }

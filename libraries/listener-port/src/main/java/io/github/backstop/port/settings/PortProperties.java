@@ -44,9 +44,9 @@ public final class PortProperties {
             .of("maximumMessages", Integer.class, 1, "Number of messages in one unit of work (WebSphere: Maximum "
                     + "messages).")
             .withAllowed(AllowedValues.range(1, Integer.MAX_VALUE))
-            .withInteraction("Applies only with nonASFTimeout and nonASFRollbackEnabled, to a bean without a "
-                    + "container-managed transaction. A failure backs out the whole batch. Otherwise each message has "
-                    + "its own transaction.");
+            .withInteraction("In a container transaction, only new messages of an IBM MQ queue are batched, and the "
+                    + "threshold must not be 1. Other beans need nonASFTimeout and nonASFRollbackEnabled. A failure "
+                    + "backs out the whole batch.");
 
     public static final PropertyDefinition<InitialState> INITIAL_STATE = PropertyDefinition
             .choice("initialState", InitialState.STARTED, "Whether the port starts with its application or waits for "

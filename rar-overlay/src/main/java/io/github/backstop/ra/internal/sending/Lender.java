@@ -32,6 +32,7 @@ public final class Lender implements XAResource {
     private volatile boolean keeps;
 
     private volatile boolean expired;
+    private volatile boolean askedToPrepare;
 
     public Lender(XAResource resource, Session session, LendingConnection connection) {
         this.resource = resource;
@@ -105,6 +106,11 @@ public final class Lender implements XAResource {
 
     // ---- the branch
 
+    /** Whether any transaction of this session has had a second resource. */
+    public boolean wasAskedToPrepare() {
+        return askedToPrepare;
+    }
+
     @Override
     public void start(Xid xid, int flags) throws XAException {
         exclusively(() -> {
@@ -135,6 +141,7 @@ public final class Lender implements XAResource {
 
     @Override
     public int prepare(Xid xid) throws XAException {
+        askedToPrepare = true;
         Loan ending = deactivate(xid);
         try {
             return resource.prepare(xid);

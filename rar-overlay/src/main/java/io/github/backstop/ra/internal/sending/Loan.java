@@ -118,7 +118,7 @@ public final class Loan implements AutoCloseable {
     /** Lets the pooled connections go before the server returns them to their pool. */
     void completed() {
         over = true;
-        for (Borrower borrower : borrowers) {
+        for (Borrower borrower : List.copyOf(borrowers)) {
             if (borrowers.remove(borrower)) {
                 borrower.ended();
             }

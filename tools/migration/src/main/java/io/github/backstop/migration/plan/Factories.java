@@ -96,7 +96,8 @@ final class Factories {
         boolean xa = !from.takeIf("XAEnabled", "false");
         if (!xa) {
             from.report(Kind.TRANSACTIONS, "has XAEnabled=false. Payara's pool gets local transactions; pools on "
-                    + "WildFly and Liberty, and all ports, use XA within a container transaction");
+                    + "WildFly and Liberty, and all ports, use XA within a container transaction; a bean with no other "
+                    + "resource can set localTransaction=true");
         }
         if (!origin.isIbmAdapter()) {
             properties.put("applicationSessions", "WEBSPHERE");

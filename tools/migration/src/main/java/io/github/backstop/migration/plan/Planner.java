@@ -115,8 +115,8 @@ public final class Planner {
         }
         if (!administered.getOrDefault("maximumMessages", "1").equals("1")) {
             findings.add(Kind.BATCH, port.source(), "listener port " + port.name() + " has maxMessages "
-                    + port.maxMessages() + ": each message is a transaction of its own here, so a failing one takes "
-                    + "no others back with it; nothing is to be done");
+                    + port.maxMessages() + ": only new messages of a queue share a container transaction here, and "
+                    + "after a failure they are delivered one by one; nothing is to be done");
         }
         return new PortPlan(port.name(), administered, activation, beans.stream().filter(bean -> !bean.bean().isEmpty())
                 .toList(), jndiName(port), port.description(), lookups);

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import io.github.backstop.port.policy.RetryPolicy;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.requeue.QueueInquiry;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+
+/**
+ * Decides whether one start of a port may use batches and local transactions. Either can back a good message out once,
+ * so both take only new messages, and only where one backout does no harm. Thread safe.
+ */
+final class UnitsOfWork {
+
+    private final DeliveryLoop loop;
+    private final AtomicBoolean wantsLocal;
+    private volatile int batchSize = 1;
+    private volatile boolean local;
+    private OptionalInt threshold; // guarded by this; null until it is needed
+
+    /** @param wantsLocal outlives the loop, and is cleared when the bean turns out to use a second resource */
+    UnitsOfWork(DeliveryLoop loop, AtomicBoolean wantsLocal) {
+        this.loop = loop;
+        this.wantsLocal = wantsLocal;
+    }
+
+    /** Call it before the first delivery. Warns of each setting that cannot take effect. */
+    void decide(boolean xa) {
+        if (loop.type instanceof TrialConsumer) {
+            return;
+        }
+        String port = loop.source().port();
+        int wanted = loop.settings().maximumMessages();
+        if (xa && wanted > 1) {
+            obstacle().or(() -> Optional.of("the server offers no transaction registry")
+                            .filter(why -> !loop.factory.hasRegistry()))
+                    .ifPresentOrElse(why -> AdapterMessage.MESSAGES_FORCED.log(port, wanted, why),
+                            () -> batchSize = wanted);
+        }
+        if (wantsLocal.get()) {
+            (xa ? obstacle() : Optional.of("the bean has no container transaction"))
+                    .ifPresentOrElse(why -> InboundMessage.NO_LOCAL_TRANSACTION.log(port, why), () -> local = true);
+        }
+    }
+
+    private Optional<String> obstacle() {
+        PortSettings settings = loop.settings();
+        if (!loop.direct().isPossible()) {
+            return Optional.of("sessions cannot receive directly from a topic, from an exclusive queue or with "
+                    + "directReceive=false");
+        } else if (threshold().isEmpty()) {
+            return Optional.of("the queue's BOTHRESH cannot be inquired");
+        } else if (threshold().getAsInt() == 1) {
+            return Optional.of("with a backout threshold of 1, another's rollback would move a good message");
+        } else if (settings.stopBeforeDelivery() && RetryPolicy.of(settings).deliveriesBeforeStop().orElse(2) < 2) {
+            return Optional.of("with stopBeforeDelivery and a limit of one delivery, another's rollback would stop the "
+                    + "port at a good message");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the lower of the port's and the queue's threshold; 0 for never, empty if the queue cannot be asked. */
+    synchronized OptionalInt threshold() {
+        if (threshold == null) {
+            try {
+                int queue = ContextLoader.callAsAdapter(this::inquire);
+                threshold = OptionalInt.of(IntStream.of(queue, loop.settings().backoutThreshold())
+                        .filter(value -> value > 0).min().orElse(0));
+            } catch (MQException e) { // the check of the port's queues warns of it
+                AdapterMessage.INQUIRY_FAILED.debug(loop.source().port(), loop.source().queue().name(),
+                        MqFailure.of(e).text());
+                threshold = OptionalInt.empty();
+            }
+        }
+        return threshold;
+    }
+
+    private int inquire() throws MQException {
+        PortQueue queue = loop.source().queue();
+        MQQueueManager manager = queue.origin().connect(loop.source().connections());
+        try {
+            return QueueInquiry.rule(manager, queue.name()).threshold();
+        } finally {
+            manager.disconnect();
+        }
+    }
+
+    /** Returns the most messages in one container transaction. */
+    int batchSize() {
+        return batchSize;
+    }
+
+    /** Returns whether a backlog is delivered in local transactions. */
+    boolean isLocal() {
+        return local && wantsLocal.get();
+    }
+
+    /** The server has asked a session to prepare. The port uses XA until its bean is activated again. */
+    void secondResourceJoined() {
+        if (local && wantsLocal.compareAndSet(true, false)) {
+            InboundMessage.NO_LOCAL_TRANSACTION.log(loop.source().port(), "the bean uses a second resource");
+        }
+    }
+
+    void localSessionRefused(String why) {
+        local = false;
+        InboundMessage.NO_LOCAL_TRANSACTION.log(loop.source().port(), "a further session was refused: " + why);
+    }
+}

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.overlay;
+
+import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.ra.internal.platform.ServerTransactions;
+import jakarta.resource.ResourceException;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Further deliveries in the transaction that an endpoint has begun. An endpoint takes one message for each
+ * {@code beforeDelivery}, so each further message has its own, without a resource, whose bean joins the thread's
+ * transaction. The server still coordinates, and recovery is unchanged. Used by one thread.
+ *
+ * <p>A rollback counts only against the message after which the transaction could not commit any more. A timeout or a
+ * failed commit names none.
+ */
+public final class EndpointBatch {
+
+    /** A batch takes no message after this, and a later failure may be a timeout that the others have caused. */
+    private static final int LONGEST_SECONDS = 5;
+
+    private final GatedEndpointFactory factory;
+    private final ObservedEndpoint first;
+    private final Predicate<Throwable> outage;
+    private final List<ObservedEndpoint> further = new ArrayList<>();
+    private ObservedEndpoint culprit; // null if there is none
+    private boolean shared;
+
+    /**
+     * @param first  has had its message, and is still in its transaction
+     * @param outage see {@link GatedEndpoint#excuseRollbacks}
+     */
+    public EndpointBatch(GatedEndpointFactory factory, GatedEndpoint first, Predicate<Throwable> outage) {
+        this.factory = factory;
+        this.first = (ObservedEndpoint) first;
+        this.outage = outage;
+    }
+
+    /** Returns an endpoint that the port has admitted, or nothing if the batch must end. Ask before each get. */
+    public Optional<GatedEndpoint> next() {
+        if (factory.registry() == null || !canCommit() || isOld()) {
+            return Optional.empty();
+        }
+        try {
+            ObservedEndpoint endpoint = factory.endpointWithoutBranch();
+            further.add(endpoint);
+            endpoint.enter();
+            endpoint.branch().started();
+            return Optional.of(endpoint);
+        } catch (ResourceException gateClosedOrPoolEmpty) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean canCommit() {
+        return !first.branch().isVetoed() && factory.registry().getTransactionStatus() == Status.STATUS_ACTIVE;
+    }
+
+    private boolean isOld() {
+        return first.branch().secondsSinceStart() >= LONGEST_SECONDS;
+    }
+
+    /** The transaction has got a further message or failed to, so a rollback says nothing about the first. */
+    public void grown() {
+        shared = true;
+        first.excuseRollbacks(this::excuse);
+    }
+
+    private boolean excuse(Throwable thrown) {
+        outage.test(thrown); // it reports one
+        if (thrown != null && ServerTransactions.saysTimedOut(FailureCause.of(thrown).line())) {
+            culprit = null;
+        }
+        return true;
+    }
+
+    /** The endpoint that {@link #next} returned last has had its message. */
+    public void delivered() {
+        ObservedEndpoint last = further.get(further.size() - 1);
+        if (last.branch().isVetoed()) {
+            first.forbidCommit();
+        }
+        if (!canCommit() && !hasTimedOut()) {
+            culprit = last;
+        }
+        last.releaseServersEndpoint(); // Payara's holds an instance of the bean's pool
+    }
+
+    private boolean hasTimedOut() {
+        TransactionSynchronizationRegistry registry = factory.registry();
+        int status = registry.getTransactionStatus();
+        return isOld() || (status != Status.STATUS_ACTIVE && status != Status.STATUS_MARKED_ROLLBACK)
+                || first.branch().isPastTimeout(first.branch().secondsSinceStart())
+                || ServerTransactions.isExpired(registry.getTransactionKey());
+    }
+
+    /** Tells the port how each further delivery has ended. Call it once, after the first endpoint's transaction. */
+    public void end() {
+        ObservedXaResource outcome = first.branch();
+        for (ObservedEndpoint endpoint : further) {
+            if (outcome.wasCommitted()) {
+                endpoint.branch().committed();
+            } else if (outcome.wasBroken() && !outcome.wasRolledBack()) {
+                endpoint.branch().broken();
+            }
+            endpoint.excuseRollbacks(endpoint == culprit ? outage : thrown -> true);
+            endpoint.release();
+        }
+    }
+
+    /** Whether messages went back to their queue together. */
+    public boolean wasUndone() {
+        return shared && !first.branch().wasCommitted();
+    }
+
+    /** Whether it was undone on a working connection, and no message accounts for that. */
+    public boolean isUnexplained() {
+        return wasUndone() && culprit == null && !first.branch().wasBroken();
+    }
+}
