@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChaosIT {
     private static final long SEED = Long.getLong("chaos.seed", 1);
     private static final Map<String, String> FORMS = Map.of(
-            "short", "payara:21",
+            "short", "payara:21,payara7:21",
             "long", "payara:200,wildfly:50,liberty:50");
 
     static Stream<Arguments> runs() {
