@@ -20,6 +20,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What WebSphere accepts in annotations and descriptors, and Payara refuses at deployment. */
 class PayaraRepairsTest {
@@ -98,6 +100,38 @@ class PayaraRepairsTest {
             assertThat(input.converted("beans.jar", "META-INF/" + file + ".xml")).contains("jms/cf")
                     .doesNotContain("java:comp/env");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "resource-ref | res-ref-name | <res-type>javax.jms.Queue</res-type> | false",
+        "resource-ref | res-ref-name | '' | false",
+        "resource-env-ref | resource-env-ref-name | '' | false",
+        "resource-env-ref | resource-env-ref-name | <resource-env-ref-type>a.B</resource-env-ref-type> | true",
+        "message-destination-ref | message-destination-ref-name | '' | true"})
+    void anInjectedQueueIsBoundHoweverTheDescriptorDeclaresIt(String kind, String name, String type, boolean stays)
+            throws Exception {
+        String declaration = "<%1$s><%2$s>jms/out</%2$s>%3$s</%1$s>".formatted(kind, name, type);
+        input.migrate(input.write("beans.jar", zip(Sender.class, "META-INF/ejb-jar.xml", """
+                <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><enterprise-beans>
+                <session><ejb-name>Sender</ejb-name>%1$s</session><session><ejb-name>LooksUp</ejb-name>%1$s</session>
+                </enterprise-beans></ejb-jar>""".formatted(declaration))));
+
+        assertThat(input.converted("beans.jar", "META-INF/ejb-jar.xml")).contains("LooksUp</ejb-name><" + kind,
+                "Sender</ejb-name><" + (stays ? kind : "/session"));
+        assertThat(input.converted("beans.jar", "META-INF/glassfish-ejb-jar.xml").replaceFirst("(?s).*>Sender<", ""))
+                .contains("<resource-env-ref-name>jms/out<", "<message-destination-ref-name>jms/out<");
+    }
+
+    @Test
+    void theBindingsOfABeanThatIsGoneAreLeftOut() throws Exception {
+        String report = input.migrate(input.write("beans.jar", zip(Sender.class, "META-INF/ibm-ejb-jar-bnd.xml", """
+                <ejb-jar-bnd xmlns='http://websphere.ibm.com/xml/ns/javaee'><session name='Gone'>
+                <resource-ref name='jms/cf' binding-name='jms/QCF'/></session></ejb-jar-bnd>""")));
+
+        assertThat(report).contains("of bean Gone, which it does not have", "runs on Payara, WildFly, Liberty");
+        assertThat(input.converted("beans.jar", "META-INF/glassfish-ejb-jar.xml")
+                + input.converted("beans.jar", "META-INF/jboss-ejb3.xml")).contains("Sender").doesNotContain("Gone");
     }
 
     @Test

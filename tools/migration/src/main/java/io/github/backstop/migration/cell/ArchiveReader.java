@@ -41,6 +41,7 @@ final class ArchiveReader {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Limits.checkSize(shown, Files.size(file), Limits.ARCHIVE_BYTES);
             reader.scan(shown, "", in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
+            reader.contents.repairDescriptors();
         } catch (IOException | InvalidPathException e) {
             throw new UnreadableCellException(shown + ": cannot be read as an archive: " + e.getMessage());
         }
@@ -99,8 +100,11 @@ final class ArchiveReader {
             files(depth == 0 ? descriptor.group(1) : module, archive).descriptors
                     .put(descriptor.group(2), new Descriptor(file, bytes));
         } else if (isClass) {
-            ClassFile.read(file, bytes).filter(type -> scanned || !type.beanType().isEmpty())
-                    .ifPresent(files(module, archive).classes::add);
+            ModuleFiles files = files(module, archive);
+            ClassFile.read(file, bytes).filter(type -> scanned || !type.beanType().isEmpty()).ifPresent(type -> {
+                files.classes.add(type);
+                contents.add(prefix, type);
+            });
         }
     }
 

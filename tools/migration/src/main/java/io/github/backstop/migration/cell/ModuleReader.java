@@ -75,6 +75,9 @@ final class ModuleReader {
         beans.forEach(bean -> unbound.remove(bean.bean()));
         unbound.forEach(bean -> add(bean, "", "", "", "", files.source));
         Components found = components.read(files, modern);
+        if (!files.classes.isEmpty()) {
+            references.keepOnly(found.beans().keySet());
+        }
         return new ModuleConfig(path, beans, references.list(), bindings, beanIds,
                 Set.copyOf(files.descriptors.keySet()), notes, targets, files.source, found);
     }

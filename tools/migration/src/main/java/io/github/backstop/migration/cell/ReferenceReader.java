@@ -81,7 +81,7 @@ final class ReferenceReader {
             type(references.get(bound).jndiName(), injection.type());
         } else if (target.isEmpty() || JndiNames.isGlobal(target)) {
             withoutBinding.remove(key);
-            add(new Reference(bean, beanType, injection.type().matches(".*(Queue|Topic|Destination)")
+            add(new Reference(bean, beanType, injection.isDestination()
                     ? Reference.Type.RESOURCE_ENV : Reference.Type.RESOURCE, injection.name(), false,
                     JndiNames.plain(target.isEmpty() ? key.get(1) : target), "", source), injection.type());
         }
@@ -95,6 +95,15 @@ final class ReferenceReader {
 
     private static List<String> key(String bean, String name) {
         return List.of(bean, JndiNames.inEnvironment(name));
+    }
+
+    /** WebSphere ignores the bindings of a bean that the module no longer has, but Payara and WildFly refuse them. */
+    void keepOnly(Set<String> beans) {
+        List<Reference> stale = references.stream()
+                .filter(reference -> !reference.bean().isEmpty() && !beans.contains(reference.bean())).toList();
+        stale.forEach(reference -> notes.add(new Note(reference.source(), "binds reference " + reference.name()
+                + " of bean " + reference.bean() + ", which it does not have; the binding is left out")));
+        references.removeAll(stale);
     }
 
     List<Reference> list() {

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,11 @@ public final class ArchiveContents {
         }
     }
 
+    /** A descriptor, whose repairs depend on classes that may come later in the archive. */
+    private record Descriptor(String prefix, String path, Path file, Element root, List<String> repairs) { }
+
+    private final List<Descriptor> descriptors = new ArrayList<>();
+    private final Map<String, InjectedDestinations> injected = new HashMap<>();
     private final ApiUsage apis = new ApiUsage();
     private final Libraries libraries = new Libraries();
     private final List<Repair> repairs = new ArrayList<>();
@@ -96,10 +102,7 @@ public final class ArchiveContents {
         if (DESCRIPTOR.matcher(entry).matches()) {
             Element root = XmlDocuments.parse(new ByteArrayInputStream(bytes));
             libraries.add(file, prefix, root);
-            List<String> done = DescriptorRepair.apply(root);
-            if (!done.isEmpty()) {
-                repairs.add(new Repair(path, file, XmlDocuments.text(root), String.join("; ", done)));
-            }
+            descriptors.add(new Descriptor(prefix, path, file, root, new ArrayList<>(DescriptorRepair.apply(root))));
         } else if (entry.matches("(META|WEB)-INF/beans\\.xml")) {
             discoveryMode(file, path, bytes);
         } else if (entry.endsWith("META-INF/persistence.xml")) {
@@ -127,6 +130,23 @@ public final class ArchiveContents {
             cdiRepairs.add(new Repair(path, file, XmlDocuments.text(root),
                     "set bean-discovery-mode=all, which was the default before CDI 4"));
         }
+    }
+
+    /** Notes what a class of a module declares. */
+    public void add(String prefix, ClassFile.Declarations type) {
+        injected.computeIfAbsent(prefix, key -> new InjectedDestinations()).add(type);
+    }
+
+    /** Call it when the whole archive has been read. */
+    public void repairDescriptors() throws IOException {
+        for (Descriptor one : descriptors) {
+            one.repairs().addAll(injected.getOrDefault(one.prefix(), new InjectedDestinations()).repair(one.root()));
+            if (!one.repairs().isEmpty()) {
+                repairs.add(new Repair(one.path(), one.file(), XmlDocuments.text(one.root()),
+                        String.join("; ", one.repairs())));
+            }
+        }
+        descriptors.clear();
     }
 
     public ApiUsage apis() {

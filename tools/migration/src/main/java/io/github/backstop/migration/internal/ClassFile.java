@@ -46,7 +46,11 @@ public final class ClassFile {
      * @param name   of the reference; empty if the code looks the resource up itself
      * @param target its {@code lookup} or {@code mappedName}, or empty
      */
-    public record Injection(String name, String type, String target) { }
+    public record Injection(String name, String type, String target) {
+        public boolean isDestination() {
+            return type.matches(".*(Queue|Topic|Destination)");
+        }
+    }
 
     private final JavaClass type;
     private final Path shown;

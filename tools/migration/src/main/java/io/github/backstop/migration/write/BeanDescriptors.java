@@ -165,11 +165,12 @@ final class BeanDescriptors {
 
     /**
      * Payara files an annotated destination by the field's type, Queue or Destination, whichever element WebSphere's
-     * binding used. It gets both, and skips the one that does not match.
+     * binding or the descriptor used. It gets both, and skips the one that does not match.
      */
     private static boolean isWrittenAs(Reference.Type type, BoundReference bound, Dialect dialect) {
+        boolean ownType = type == bound.reference().type();
         return dialect == Dialect.PAYARA && bound.target() == ApplicationPlan.Target.DESTINATION
-                && !bound.reference().declared() ? type != Reference.Type.RESOURCE : type == bound.reference().type();
+                ? type != Reference.Type.RESOURCE || (ownType && bound.reference().declared()) : ownType;
     }
 
     private static void activation(XmlWriter xml, Map<String, String> properties) {
