@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.faces.context.ExternalContext;
+import jakarta.faces.context.FacesContext;
 import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +33,14 @@ class VerdictsTest {
     static class Sender {
         @Resource(mappedName = "ConnectionFactory")
         ConnectionFactory factory;
+    }
+
+    static class FacesProducer {
+        @Produces
+        @RequestScoped
+        ExternalContext context() {
+            return FacesContext.getCurrentInstance().getExternalContext();
+        }
     }
 
     @TempDir
@@ -93,6 +105,17 @@ class VerdictsTest {
         input.migrate(input.write("shop.ear", zip("prices.jar", prices, "shop.war",
                 zip("WEB-INF/classes/shop/Any.class", classUsing("com.acme.shared.Prices")))));
         assertThat(input.runsOn()).isEqualTo(ALL);
+    }
+
+    @Test
+    void aProducerOfWhatFacesNowProducesNeedsAChangeOnlyForJakarta() throws Exception {
+        Path war = input.write("shop.war", zip("WEB-INF/classes/" + TestInput.entry(FacesProducer.class),
+                TestInput.javax(FacesProducer.class)));
+
+        assertThat(input.migrate(war)).contains("ExternalContext, which is ambiguous");
+        assertThat(input.runsOn()).isEmpty();
+        input.migrate(war, "--target=javax");
+        assertThat(input.runsOn()).containsExactly("WildFly", "Liberty");
     }
 
     @Test

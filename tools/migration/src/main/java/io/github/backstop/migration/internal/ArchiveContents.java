@@ -54,6 +54,7 @@ public final class ArchiveContents {
     private final List<Repair> cdiRepairs = new ArrayList<>();
     private final List<Repair> classRepairs = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
+    private final List<Change> jakartaChanges = new ArrayList<>();
     private final Map<String, Path> dataSources = new TreeMap<>();
     private final Map<String, Path> mqClients = new TreeMap<>();
     private final Set<String> withOtherClasses = new HashSet<>();
@@ -135,6 +136,7 @@ public final class ArchiveContents {
     /** Notes what a class of a module declares. */
     public void add(String prefix, ClassFile.Declarations type) {
         injected.computeIfAbsent(prefix, key -> new InjectedDestinations()).add(type);
+        jakartaChanges.addAll(type.jakartaChanges());
     }
 
     /** Call it when the whole archive has been read. */
@@ -223,6 +225,8 @@ public final class ArchiveContents {
         if (namespace == Namespace.JAVAX) {
             apis.uses(Namespace.JAKARTA).ifPresent(file -> all.add(new Change(file, "uses jakarta.*; migrate with "
                     + "--target jakarta")));
+        } else {
+            all.addAll(jakartaChanges);
         }
         return all;
     }

@@ -36,7 +36,10 @@ import org.apache.bcel.generic.LDC;
 /** What a class declares to its container, read without loading it. */
 public final class ClassFile {
     private static final Pattern DECLARES = Pattern.compile("/ejb/(MessageDriven|Stateless|Stateful|Singleton|EJB"
-            + "|Schedules?);|/annotation/Resources?;|/jms/JMS(Context|\\w+Definitions?);|javax/naming/");
+            + "|Schedules?);|/annotation/Resources?;|/jms/JMS(Context|\\w+Definitions?);|javax/naming/"
+            + "|/inject/Produces;");
+    private static final Pattern BUILT_IN = Pattern.compile("(javax|jakarta)\\.faces\\.(context\\.(FacesContext"
+            + "|ExternalContext|Flash)|application\\.ResourceHandler|component\\.UIViewRoot)");
     private static final Pattern RESOURCE_TYPE = Pattern.compile("(javax|jakarta)\\.(jms\\.\\w+|sql\\.DataSource"
             + "|mail\\.Session)|java\\.net\\.URL|com\\.ibm\\..*jms\\.\\w+");
 
@@ -56,6 +59,7 @@ public final class ClassFile {
     private final Path shown;
     private final List<Injection> injections = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
+    private final List<Change> jakartaChanges = new ArrayList<>();
     private final Map<String, String> activation = new LinkedHashMap<>();
     private final Set<String> usingEnvironment = new HashSet<>();
     private final Map<String, Set<String>> calls = new HashMap<>();
@@ -69,7 +73,7 @@ public final class ClassFile {
     public record Declarations(Path file, String name, String superclass, String beanType, String beanName,
                                String mappedName, String adapter, Map<String, String> activation,
                                List<Injection> injections, boolean constructorUsesEnvironment,
-                               List<Change> changes) { }
+                               List<Change> changes, List<Change> jakartaChanges) { }
 
     /** Returns nothing for a class that declares nothing. */
     public static Optional<Declarations> read(Path shown, byte[] bytes) throws IOException {
@@ -88,12 +92,14 @@ public final class ClassFile {
         annotations(type.getAnnotationEntries(), "", "");
         for (Field field : type.getFields()) {
             annotations(field.getAnnotationEntries(), field.getName(), field.getType().toString());
+            producer(field.getAnnotationEntries(), field.getType().toString());
         }
         ConstantPoolGen constants = new ConstantPoolGen(type.getConstantPool());
         for (Method method : type.getMethods()) {
             annotations(method.getAnnotationEntries(),
                     PropertyNames.canonical(method.getName().replaceFirst("^set", "")),
                     method.getArgumentTypes().length == 1 ? method.getArgumentTypes()[0].toString() : "");
+            producer(method.getAnnotationEntries(), method.getReturnType().toString());
             if (method.getCode() != null) {
                 code(method, constants);
             }
@@ -117,7 +123,17 @@ public final class ClassFile {
                         ? type.getClassName().replaceFirst(".*\\.", "") : name).orElse(""),
                 listener.map(one -> text(one, "mappedName")).orElse(""),
                 find(type.getAnnotationEntries(), "ejb3/annotation/ResourceAdapter").map(one -> text(one, "value"))
-                        .orElse(""), activation, injections, usesEnvironment("<init>", new HashSet<>()), changes);
+                        .orElse(""), activation, injections, usesEnvironment("<init>", new HashSet<>()), changes,
+                jakartaChanges);
+    }
+
+    /** Before Faces 2.3, applications produced these objects themselves. A qualifier keeps a producer apart. */
+    private void producer(AnnotationEntry[] annotations, String product) {
+        if (BUILT_IN.matcher(product).matches() && find(annotations, "enterprise/inject/Produces").isPresent()
+                && Stream.of(annotations).allMatch(one -> one.getAnnotationType().matches("L(javax?|jakarta)/.*"))) {
+            jakartaChanges.add(new Change(shown, "produces the " + product.replaceFirst(".*\\.", "") + ", which is "
+                    + "ambiguous beside that of Jakarta Faces 4; remove the producer"));
+        }
     }
 
     private void annotations(AnnotationEntry[] annotations, String member, String memberType) {
