@@ -135,6 +135,21 @@ class PayaraRepairsTest {
     }
 
     @Test
+    void soAreItsPermissionsWhileThoseOfAnAnnotatedBeanStay() throws Exception {
+        input.migrate(input.write("beans.jar", zip(Sender.class, "META-INF/ejb-jar.xml", """
+                <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><assembly-descriptor>
+                <security-role><role-name>clerk</role-name></security-role>
+                <method-permission><role-name>clerk</role-name><method><ejb-name>Gone</ejb-name></method>
+                <method><ejb-name>Sender</ejb-name></method></method-permission>
+                <exclude-list><method><ejb-name>Gone</ejb-name></method></exclude-list>
+                </assembly-descriptor></ejb-jar>""")));
+
+        assertThat(input.converted("beans.jar", "META-INF/ejb-jar.xml"))
+                .contains("<security-role>", "clerk</role-name><method><ejb-name>Sender<")
+                .doesNotContain("Gone", "exclude-list");
+    }
+
+    @Test
     void forJavaxTheClassStaysAsItIs() throws Exception {
         input.migrate(input.write("beans.jar", zip(Sender.class)), "--target", "javax");
 

@@ -97,7 +97,7 @@ final class ReferenceReader {
         return List.of(bean, JndiNames.inEnvironment(name));
     }
 
-    /** WebSphere ignores the bindings of a bean that the module no longer has, but Payara and WildFly refuse them. */
+    /** In Payara's and WildFly's descriptors, the bindings of a bean that is gone would declare that bean. */
     void keepOnly(Set<String> beans) {
         List<Reference> stale = references.stream()
                 .filter(reference -> !reference.bean().isEmpty() && !beans.contains(reference.bean())).toList();

@@ -47,7 +47,7 @@ public final class ArchiveContents {
     private record Descriptor(String prefix, String path, Path file, Element root, List<String> repairs) { }
 
     private final List<Descriptor> descriptors = new ArrayList<>();
-    private final Map<String, InjectedDestinations> injected = new HashMap<>();
+    private final Map<String, ModuleClasses> classes = new HashMap<>();
     private final ApiUsage apis = new ApiUsage();
     private final Libraries libraries = new Libraries();
     private final List<Repair> repairs = new ArrayList<>();
@@ -135,14 +135,18 @@ public final class ArchiveContents {
 
     /** Notes what a class of a module declares. */
     public void add(String prefix, ClassFile.Declarations type) {
-        injected.computeIfAbsent(prefix, key -> new InjectedDestinations()).add(type);
+        classes.computeIfAbsent(prefix, key -> new ModuleClasses()).add(type);
         jakartaChanges.addAll(type.jakartaChanges());
     }
 
     /** Call it when the whole archive has been read. */
     public void repairDescriptors() throws IOException {
         for (Descriptor one : descriptors) {
-            one.repairs().addAll(injected.getOrDefault(one.prefix(), new InjectedDestinations()).repair(one.root()));
+            ModuleClasses own = classes.getOrDefault(one.prefix(), new ModuleClasses());
+            one.repairs().addAll(own.removeInjectedDestinations(one.root()));
+            if (one.path().endsWith("META-INF/ejb-jar.xml")) { // a WAR's beans may be in its libraries
+                one.repairs().addAll(own.removeAbsentBeans(one.root()));
+            }
             if (!one.repairs().isEmpty()) {
                 repairs.add(new Repair(one.path(), one.file(), XmlDocuments.text(one.root()),
                         String.join("; ", one.repairs())));

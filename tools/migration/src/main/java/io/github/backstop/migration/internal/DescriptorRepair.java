@@ -6,6 +6,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,20 +77,21 @@ public final class DescriptorRepair {
         }
     }
 
-    private void transactionAttributes(String bean) {
+    /** Removes some beans' methods from these rules of the assembly descriptor, and returns the beans that had any. */
+    static Set<String> removeMethods(Element root, String rules, Predicate<String> ofBean) {
+        Set<String> beans = new TreeSet<>();
         for (Element assembly : XmlDocuments.children(root, "assembly-descriptor")) {
-            for (Element attribute : XmlDocuments.children(assembly, "container-transaction")) {
-                List<Element> methods = XmlDocuments.children(attribute, "method");
-                List<Element> own = methods.stream().filter(method -> text(method, "ejb-name").equals(bean)).toList();
-                own.forEach(attribute::removeChild);
-                if (own.size() == methods.size()) {
-                    assembly.removeChild(attribute);
-                }
-                if (!own.isEmpty()) {
-                    repairs.add("removed a transaction attribute of " + bean + ", which manages its own transactions");
+            for (Element rule : XmlDocuments.children(assembly, rules)) {
+                List<Element> methods = XmlDocuments.children(rule, "method");
+                List<Element> removed = methods.stream().filter(one -> ofBean.test(text(one, "ejb-name"))).toList();
+                removed.forEach(method -> beans.add(text(method, "ejb-name")));
+                removed.forEach(rule::removeChild);
+                if (!removed.isEmpty() && removed.size() == methods.size()) {
+                    assembly.removeChild(rule);
                 }
             }
         }
+        return beans;
     }
 
     private static String text(Element parent, String child) {
@@ -97,8 +101,9 @@ public final class DescriptorRepair {
 
     private void bean(Element bean) {
         String name = text(bean, "ejb-name");
-        if (text(bean, "transaction-type").equals("Bean")) {
-            transactionAttributes(name);
+        if (text(bean, "transaction-type").equals("Bean")
+                && !removeMethods(root, "container-transaction", name::equals).isEmpty()) {
+            repairs.add("removed the transaction attributes of " + name + ", which manages its own transactions");
         }
         boolean added = root.getAttribute("version").compareTo("3") < 0
                 && XmlDocuments.children(bean, "transaction-type").isEmpty();

@@ -8,25 +8,35 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/**
- * The queues and topics that the classes of one module have injected. WebSphere lets a descriptor declare such a
- * reference again as any kind. Payara takes the kind from the field's type, and refuses a second declaration as a
- * resource-ref or without a type.
- */
-final class InjectedDestinations {
+/** What the classes of one module declare, and the repairs of its descriptors that depend on it. */
+final class ModuleClasses {
     /** @param owner a class or a bean; empty for the module as a whole */
     private record Use(String owner, String reference) { }
 
     private final Set<Use> uses = new HashSet<>();
+    private final Set<String> beans = new HashSet<>();
 
     void add(ClassFile.Declarations type) {
+        beans.add(type.beanName());
         type.injections().stream().filter(ClassFile.Injection::isDestination).forEach(injection ->
                 Stream.of("", type.name(), type.beanName())
                         .forEach(owner -> uses.add(new Use(owner, JndiNames.inEnvironment(injection.name())))));
     }
 
-    /** Removes the declarations that the annotations make redundant, and returns what was done. */
-    List<String> repair(Element root) {
+    /** Payara refuses a permission or a transaction attribute of a bean that is gone. Returns what was done. */
+    List<String> removeAbsentBeans(Element ejbJar) {
+        Set<String> known = new HashSet<>(beans);
+        XmlDocuments.children(ejbJar, "enterprise-beans").forEach(all -> XmlDocuments.children(all, ".*")
+                .forEach(bean -> known.addAll(texts(bean, "ejb-name"))));
+        return DescriptorRepair.removeMethods(ejbJar, ".*", bean -> !known.contains(bean)).stream()
+                .map(bean -> "removed the methods of " + bean + ", a bean that the module does not have").toList();
+    }
+
+    /**
+     * WebSphere lets a descriptor declare an injected queue again as any kind of reference. Payara takes the kind from
+     * the field's type, and refuses a second declaration as a resource-ref or without a type. Returns what was done.
+     */
+    List<String> removeInjectedDestinations(Element root) {
         List<String> repairs = new ArrayList<>();
         boolean web = root.getLocalName().equals("web-app");
         if (root.getAttribute("metadata-complete").equals("true")
