@@ -52,7 +52,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- New for each version: Liberty keeps its copy of an EAR's module while the entry's time stays the same. -->
-    <!-- Change it with the version: Liberty keeps its unpacked copy of a module whose date is the same. -->
     <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Test JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves. -->
