@@ -33,8 +33,8 @@ final class Testbed implements AutoCloseable {
             create-resource-adapter-config --property ServerUrl=tcp\\://127.0.0.1\\:%d activemq
             deploy "%s"
             create-connector-connection-pool --raname activemq --connectiondefinition jakarta.jms.ConnectionFactory \
-            --transactionsupport XATransaction --steadypoolsize 0 activemq
-            create-connector-resource --poolname activemq jms/activemq
+            --transactionsupport XATransaction --steadypoolsize 0 activemq-replies
+            create-connector-resource --poolname activemq-replies jms/activemq
             """;
 
     final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
