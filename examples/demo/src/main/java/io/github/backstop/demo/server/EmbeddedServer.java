@@ -44,6 +44,8 @@ public final class EmbeddedServer implements AutoCloseable {
         Path domain = copy(PAYARA ? "domain.xml" : "glassfish-domain.xml", workDirectory);
         properties.setConfigFileURI(domain.toUri().toString());
         System.setProperty("java.security.auth.login.config", copy("login.conf", workDirectory).toString());
+        // GlassFish keeps its timers in Derby, which would log to the current directory
+        System.setProperty("derby.stream.error.file", workDirectory.resolve("derby.log").toString());
         GlassFishRuntime runtime = GlassFishRuntime.bootstrap();
         GlassFish server = runtime.newGlassFish(properties);
         server.start();
