@@ -71,6 +71,7 @@ public final class EndpointBatch {
         first.excuseRollbacks(this::excuse);
     }
 
+    @SuppressWarnings("ReturnValueIgnored") // the rollback is excused either way
     private boolean excuse(Throwable thrown) {
         outage.test(thrown); // it reports one
         if (thrown != null && ServerTransactions.saysTimedOut(FailureCause.of(thrown).line())) {

@@ -54,6 +54,7 @@ public class ControlServlet extends HttpServlet {
         return "";
     }
 
+    @SuppressWarnings("BanJNDI") // the name is a constant
     private static void createTable() throws SQLException, NamingException {
         DataSource rows = InitialContext.doLookup("jdbc/rows");
         try (Connection database = rows.getConnection(); Statement create = database.createStatement()) {

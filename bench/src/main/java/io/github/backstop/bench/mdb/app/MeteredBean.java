@@ -65,6 +65,7 @@ public class MeteredBean implements MessageListener {
         }
     }
 
+    @SuppressWarnings("BanJNDI") // only the benchmark sends to this bean
     private ConnectionFactory factory(String name) throws NamingException {
         if (!factories.containsKey(name)) {
             factories.put(name, InitialContext.doLookup(name));

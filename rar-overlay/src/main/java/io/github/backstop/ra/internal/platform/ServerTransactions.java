@@ -59,6 +59,7 @@ public final class ServerTransactions {
     private static final class WildFly {
         static final Optional<TransactionManager> MANAGER = lookUp();
 
+        @SuppressWarnings("BanJNDI") // the name is a constant of the server
         private static Optional<TransactionManager> lookUp() {
             try {
                 return InitialContext.doLookup("java:jboss/TransactionManager") instanceof TransactionManager manager
