@@ -11,7 +11,11 @@ import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.TestBean;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +49,8 @@ class RoundTripsTest {
     @ParameterizedTest
     @CsvSource({"ASF, true", "MARKING, true", "SELECTING, true", "ASF, false", "MARKING, false"})
     void aBacklogDoesNotPassThroughTheFinder(Consumers consumer, boolean xa) throws Exception {
-        bean = xa ? bean : TestBean.withoutTransaction("bean", (message, transaction) -> { });
+        TestBean.Handler overlapping = overlapAtFirst();
+        bean = xa ? TestBean.transacted("bean", overlapping) : TestBean.withoutTransaction("bean", overlapping);
         ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> spec.setMaximumSessions("4")));
 
         deliver(port, 600);
@@ -126,6 +131,19 @@ class RoundTripsTest {
 
         assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
                 .filteredOn(name -> name.startsWith("backstop-watch-")).hasSize(1);
+    }
+
+    /** A port notices a backlog by deliveries that overlap. With an empty bean that would be up to the scheduler. */
+    private static TestBean.Handler overlapAtFirst() {
+        List<CompletableFuture<Void>> begun = Stream.generate(CompletableFuture<Void>::new).limit(24).toList();
+        AtomicInteger deliveries = new AtomicInteger();
+        return (message, transaction) -> {
+            int number = deliveries.getAndIncrement();
+            if (number < begun.size()) {
+                begun.get(number).complete(null);
+                begun.get(Math.min(number + 1, begun.size() - 1)).orTimeout(1, TimeUnit.MINUTES).join();
+            }
+        };
     }
 
     private static boolean marks(RecordedCall call) {
