@@ -23,6 +23,8 @@ final class OrderDatabase implements AutoCloseable {
         connection = DriverManager.getConnection("jdbc:h2:" + directory.resolve("orders"), "orders", "db-secret");
         try (Statement statement = connection.createStatement()) {
             statement.execute(Files.readString(schema));
+            // H2 would repeat its last answer after a recovery has committed a prepared transaction
+            statement.execute("SET OPTIMIZE_REUSE_RESULTS 0");
         }
         server = org.h2.tools.Server.createTcpServer("-tcpPort", String.valueOf(port), "-tcpDaemon", "-baseDir",
                 directory.toString()).start();
