@@ -338,7 +338,8 @@ public final class PortOutages {
     private void blame(Trial trial) {
         FailedDelivery first = pause.first;
         boolean checked = pause.attempt == 0;
-        boolean stops = checked && policy().stops(first.deliveryCount());
+        boolean stops = checked && policy().stops(new PoisonPolicy.Failure(first.deliveryCount(), Blame.MESSAGE,
+                counts.of(pause.firstSuspect.message()).own()));
         if (checked) {
             counts.record(pause.firstSuspect.message(), count -> count.recounted(first.deliveryCount()));
         }

@@ -205,6 +205,9 @@ final class PutBacks {
     }
 
     private MoveResult move(MQQueueManager manager, QueueCursor from, FailureCounts.PutBack due) throws MQException {
+        if (!counts.isDueForPutBack(due.message())) {
+            return new MoveResult.Gone(); // it has failed again meanwhile, and is to be moved
+        }
         MoveResult result = null;
         counts.putBack(due.message());
         try (Mover mover = new Mover(manager, from)) {

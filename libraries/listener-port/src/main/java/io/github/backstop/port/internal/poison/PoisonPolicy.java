@@ -83,7 +83,7 @@ public record PoisonPolicy(RetryPolicy retries, RequeueRule rule, Detection dete
     }
 
     private Verdict counted(Failure failure) {
-        if (stops(failure.count())) {
+        if (stops(failure)) {
             return Verdict.STOP;
         }
         return failure.putBack() ? beforeDelivery(failure.count() + 1, Optional.empty()) : Verdict.DELIVER;
@@ -92,7 +92,7 @@ public record PoisonPolicy(RetryPolicy retries, RequeueRule rule, Detection dete
     private Verdict undecided(Failure failure, Evidence evidence) {
         int count = failure.count();
         boolean lastChance = rule.isPoison(count) && evidence.suspects() > 1 && !evidence.othersRunning();
-        if (lastChance || evidence.suspects() >= evidence.maxSuspects() || stops(count)
+        if (lastChance || evidence.suspects() >= evidence.maxSuspects() || stops(failure)
                 || (rule.threshold() == 0 && count >= MAX_RETRIES_WITHOUT_EVIDENCE)) {
             return new Verdict.Pause(true);
         } else if (!delays && givesWay(failure)) {
@@ -105,6 +105,14 @@ public record PoisonPolicy(RetryPolicy retries, RequeueRule rule, Detection dete
     private boolean givesWay(Failure failure) {
         int due = Math.min(rule.threshold() - 1, MAX_RETRIES_WITHOUT_EVIDENCE);
         return rule.threshold() > 0 && (failure.count() == due || (failure.count() > due && !failure.putBack()));
+    }
+
+    /**
+     * After a put-back only the port knows that a message is due to be moved, and another session can get it first.
+     * Such an extra delivery must not stop the port.
+     */
+    public boolean stops(Failure failure) {
+        return stops(failure.count()) && !(failure.putBack() && rule.isPoison(failure.count() - 1));
     }
 
     public boolean stops(int count) {

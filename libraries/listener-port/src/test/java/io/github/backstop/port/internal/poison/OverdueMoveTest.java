@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.poison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.policy.RetryPolicy;
+import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.port.settings.RetryCounting;
+import org.junit.jupiter.api.Test;
+
+/** With BOTHRESH(3) and maximumRetries=5, waiting sessions can take a message twice before the mover gets it. */
+class OverdueMoveTest {
+
+    private static Verdict afterFailure(int maximumRetries, int count, boolean putBack) {
+        return new PoisonPolicy(new RetryPolicy(maximumRetries, RetryCounting.DELIVERIES), new RequeueRule(3, ""),
+                PoisonPolicy.Detection.BY_CAUSE_AND_EVIDENCE, false)
+                .afterFailure(new PoisonPolicy.Failure(count, Blame.MESSAGE, putBack), Evidence.NONE);
+    }
+
+    @Test
+    void deliveriesPastTheThresholdOfAMessageThatWasPutBackDoNotStopThePort() {
+        assertThat(afterFailure(5, 5, true)).isInstanceOf(Verdict.Move.class);
+    }
+
+    @Test
+    void aTieStillStopsItAndSoDoesAThresholdThatTheClientHasNotApplied() {
+        assertThat(afterFailure(3, 3, true)).isEqualTo(Verdict.STOP);
+        assertThat(afterFailure(5, 5, false)).isEqualTo(Verdict.STOP);
+    }
+}
