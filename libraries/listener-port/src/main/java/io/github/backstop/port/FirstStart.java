@@ -13,8 +13,10 @@ import io.github.backstop.port.state.StoppedBy;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import javax.management.JMException;
@@ -24,20 +26,21 @@ import javax.management.ObjectName;
 /**
  * Decides as what a port begins. A stop of all servers comes first, then what was kept, then initialState.
  *
- * <p>Only the console knows of such a stop, and a server may deploy it after the application. Where servers share a
- * journal, a port therefore waits a little for the console, and starts anyway if it does not come.
+ * <p>A server may deploy the console after the application, or not at all. Where servers share a journal, a port
+ * therefore looks for such a stop in the database itself, and starts anyway if that fails or stays silent.
  */
 final class FirstStart {
     private static final String SHARED_JOURNAL = "backstop.journal.dataSource";
     private static final String WAIT = "backstop.fleet.waitSeconds";
-    private static final String DEFAULT_WAIT = "30";
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final String DEFAULT_WAIT = "10";
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final GuardedState guarded;
     private final StateMemory memory;
     private final PortScheduler scheduler;
     private final PortLog log = new PortLog();
     private boolean waited; // guarded by the port's lock
+    private volatile String stoppedInDatabaseBy = "";
 
     FirstStart(GuardedState guarded, StateMemory memory, PortScheduler scheduler) {
         this.guarded = guarded;
@@ -48,6 +51,7 @@ final class FirstStart {
     LeftState state(PortSettings settings) {
         String operator = stoppedEverywhereBy();
         if (!operator.isEmpty()) {
+            // By these words the console knows the port when the stop is lifted.
             return new LeftState(StoppedBy.OPERATOR, guarded.now(), operator + " stopped it on all servers");
         }
         Optional<LeftState> kept = settings.stateRetention() == StateRetention.NONE ? Optional.empty()
@@ -58,34 +62,39 @@ final class FirstStart {
     }
 
     /**
-     * Runs a start under the port's lock: at once, unless it is the port's first and the console is still to come.
+     * Runs a start under the port's lock: at once, unless it is the port's first and the database must be asked.
      *
      * @param overtaken whether the port has been stopped meanwhile; the promise is then kept without a start
      */
     void whenReady(Runnable start, BooleanSupplier overtaken, CompletableFuture<PortState> promise) {
-        boolean waits = !waited && System.getProperty(SHARED_JOURNAL) != null;
+        String dataSource = System.getProperty(SHARED_JOURNAL, "").strip();
+        boolean waits = !waited && !dataSource.isEmpty()
+                && !ManagementFactory.getPlatformMBeanServer().isRegistered(console());
         waited = true;
         if (waits) {
-            poll(guarded.now().plusSeconds(waitSeconds()), true, start, overtaken, promise);
+            poll(FleetStops.read(dataSource), guarded.now().plusSeconds(waitSeconds()), start, overtaken, promise);
         } else {
             start.run();
         }
     }
 
-    private void poll(Instant deadline, boolean first, Runnable start, BooleanSupplier overtaken,
-            CompletableFuture<PortState> promise) {
+    private void poll(CompletableFuture<Map<String, String>> stops, Instant deadline, Runnable start,
+            BooleanSupplier overtaken, CompletableFuture<PortState> promise) {
         if (overtaken.getAsBoolean()) {
             guarded.work.add(() -> promise.complete(guarded.read(guarded::state)));
-        } else if (ManagementFactory.getPlatformMBeanServer().isRegistered(console())) {
+        } else if (stops.isDone()) {
+            try {
+                stoppedInDatabaseBy = stops.join().getOrDefault(guarded.identity.name(), "");
+            } catch (CompletionException unreadable) {
+                log.write(PortMessage.STOPS_UNKNOWN, guarded.identity.name(), unreadable.getCause().getMessage());
+            }
             start.run();
         } else if (!guarded.now().isBefore(deadline)) {
-            if (!first) {
-                log.write(PortMessage.NO_CONSOLE, guarded.identity.name(), WAIT);
-            }
+            log.write(PortMessage.STOPS_UNKNOWN, guarded.identity.name(), "no answer within " + WAIT);
             start.run();
         } else {
             try {
-                scheduler.schedule(POLL, () -> guarded.change(() -> poll(deadline, false, start, overtaken, promise)));
+                scheduler.schedule(POLL, () -> guarded.change(() -> poll(stops, deadline, start, overtaken, promise)));
             } catch (RejectedExecutionException noTimer) {
                 start.run();
             }
@@ -103,7 +112,7 @@ final class FirstStart {
 
     private String stoppedEverywhereBy() {
         try {
-            return System.getProperty(SHARED_JOURNAL) == null ? ""
+            return System.getProperty(SHARED_JOURNAL) == null || !stoppedInDatabaseBy.isEmpty() ? stoppedInDatabaseBy
                     : (String) ManagementFactory.getPlatformMBeanServer().invoke(console(), "stoppedEverywhereBy",
                             new Object[] {guarded.identity.name()}, new String[] {String.class.getName()});
         } catch (JMException | JMRuntimeException noConsole) {

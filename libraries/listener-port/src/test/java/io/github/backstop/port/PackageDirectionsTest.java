@@ -14,7 +14,8 @@ class PackageDirectionsTest {
 
     @ArchTest
     static final ArchRule theDomainIsPlainJava = classes().should().onlyDependOnClassesThat()
-            .resideInAnyPackage("io.github.backstop.port..", "java..", "javax.management..");
+            .resideInAnyPackage("io.github.backstop.port..", "java..", "javax.management..", "javax.naming",
+                    "javax.sql");
 
     @ArchTest
     static final ArchRule packagesDependOnEachOtherInOneDirection = slices()

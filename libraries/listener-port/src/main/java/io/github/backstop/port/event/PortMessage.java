@@ -81,8 +81,8 @@ public enum PortMessage {
     BROKER_UNREACHABLE("BSTP0366W", "%s; the wrapped adapter reconnects by itself; check the broker, the network and "
             + "that factory's pool"),
     BROKER_REACHABLE("BSTP0367I", "the broker can be reached again"),
-    NO_CONSOLE("BSTP2613W", "starts without knowing whether it was stopped on all servers, because the console did "
-            + "not answer in time; deploy the console first, or set the system property %s"),
+    STOPS_UNKNOWN("BSTP2613W", "starts without knowing whether it was stopped on all servers, because the shared "
+            + "journal cannot be read: %s"),
     INVALID_WAIT("BSTP2614W", "the system property %s must be a number from 0 to 9999, but is '%s'; using %s");
 
     private final String id;
