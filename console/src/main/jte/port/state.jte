@@ -81,11 +81,7 @@
       <div class="stack">@template.port.failure(row)</div>
     </details>
   @endif
-  @if(!row.here())
-    <p class="notice info">This server, <bdi>${page.servers().self()}</bdi>, does not have the port. For its messages,
-      events and settings, open the console of a server that does.</p>
-  @endif
-  <nav class="tabs" hidden="${!row.here()}" aria-label="Port">
+  <nav class="tabs" aria-label="Port">
     @template.part.tab(self.href(), "Waiting", page.tab().equals("INPUT"))
     @template.part.tab(self.with("tab", "BACKOUT").href(), "Backed out", page.tab().equals("BACKOUT"))
     @template.part.tab(self.with("tab", "DEAD_LETTER").href(), "Dead letters", page.tab().equals("DEAD_LETTER"))

@@ -10,8 +10,15 @@ import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.deadletters.RedriveWish;
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.Redrives;
+import io.github.backstop.console.journal.Announcement;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.text.ShortText;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,6 +48,10 @@ public class DeadLetterResource {
 
     @Inject
     private DeadLetters letters;
+    @Inject
+    private BulkJobs jobs;
+    @Inject
+    private Journal journal;
     @Inject
     private HttpServletRequest request;
 
@@ -79,29 +90,40 @@ public class DeadLetterResource {
     public Message redriveDeadLetter(@PathParam("port") String port, @PathParam("messageId") String id,
             @BeanParam RedriveParameters parameters) {
         String messageId = MessageIds.of(id);
-        return new PortAudit(request, port, "redrive of message " + messageId)
-                .run(operator -> letters.redrive(port, parameters.forMessage(messageId), operator));
+        return new PortAudit(request, port, "redrive of message " + messageId).run(operator -> {
+            RedriveWish wish = parameters.forMessage(messageId);
+            return new Announcement(journal, new OperatorAction(operator, port, "", "redriven",
+                    wish.dryRun() ? List.of() : List.of(MessageIds.withoutQualifier(messageId))))
+                    .around(() -> letters.redrive(port, wish, operator));
+        });
     }
 
     @POST
     @Path(ConsoleApi.PORT + "/redrive")
-    @Operation(summary = "Start redriving the matching dead letters, each in its own unit of work.")
+    @Operation(summary = "Start a job that redrives the matching dead letters, each in its own unit of work.")
     public Message startRedrive(@PathParam("port") String port, @BeanParam RedriveParameters parameters) {
         return new PortAudit(request, port, "redrive all")
-                .run(operator -> letters.redrive(port, parameters.forMessage(""), operator));
+                .run(operator -> redrives().start(port, parameters.forMessage(""), ConsoleApi.requester(request)));
     }
 
     @GET
     @Path(ConsoleApi.PORT + "/redrive")
     @Operation(summary = "Get the progress of the current or last redrive.")
     public RedriveStatus getRedrive(@PathParam("port") String port) {
-        return OpenRecords.read(RedriveStatus.class, letters.progress(port));
+        Redrives.Progress now = redrives().progress(port);
+        return new RedriveStatus(ShortText.cut(now.lastRefusal()), now.matched(), now.redriven(), now.refused(),
+                now.seen(), now.state());
     }
 
     @POST
     @Path(ConsoleApi.PORT + "/redrive/cancel")
     @Operation(summary = "End the redrive after its current message.")
     public Message cancelRedrive(@PathParam("port") String port) {
-        return new PortAudit(request, port, "cancel redrive").run(operator -> letters.cancel(port, operator));
+        return new PortAudit(request, port, "cancel redrive")
+                .run(operator -> redrives().cancel(port, ConsoleApi.requester(request)));
+    }
+
+    private Redrives redrives() {
+        return new Redrives(letters, jobs);
     }
 }

@@ -9,6 +9,8 @@ import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.fleet.CommandOutcome;
 import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.fleet.FleetPort;
+import io.github.backstop.console.fleet.FleetServer;
+import io.github.backstop.console.fleet.ServerPort;
 import io.github.backstop.console.jmx.NoSuchPortException;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.ports.PortCommand;
@@ -147,8 +149,18 @@ public class PortControlResource {
     /** @param server null for this one */
     private Message onServer(PortCommand verb, String port, String server) {
         return new PortAudit(request, port, word(verb) + (server == null ? "" : " on " + server)).run(operator ->
-                server == null ? port + " is now " + verb.run(ports, port, operator)
-                        : fleet.on(server.strip(), verb, port, operator).require());
+                server == null ? here(verb, port, operator) : fleet.on(server.strip(), verb, port, operator).require());
+    }
+
+    private String here(PortCommand verb, String port, String operator) {
+        try {
+            return port + " is now " + verb.run(ports, port, operator);
+        } catch (NoSuchPortException notHere) {
+            throw !fleet.portsElsewhere().contains(port) ? notHere : new NoSuchPortException(port + "; it is on "
+                    + fleet.servers(port).stream().map(ServerPort::server).filter(FleetServer::answers)
+                            .map(FleetServer::name).collect(Collectors.joining(", "))
+                    + ". Name a server, or use " + word(verb) + "-everywhere");
+        }
     }
 
     /** Returns the action for each port. The first that needs the fleet sends the command for all, in one wait. */

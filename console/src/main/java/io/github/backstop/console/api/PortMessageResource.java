@@ -10,9 +10,11 @@ import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.PortMessage;
 import io.github.backstop.console.api.model.QueuedMessage;
+import io.github.backstop.console.journal.Announcement;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.MessageKey;
+import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.ports.PortResend;
 import io.github.backstop.console.ports.Ports;
@@ -30,8 +32,10 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javax.management.MBeanServer;
 import javax.management.openmbean.CompositeData;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -46,6 +50,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class PortMessageResource {
 
     private static final String MESSAGE = ConsoleApi.PORT + "/messages/" + ConsoleApi.MESSAGE_ID;
+    private static final Map<String, String> PARTICIPLES =
+            Map.of("move", "moved", "skip", "skipped", "delete", "deleted", "resend", "resent");
 
     @Inject
     private Ports ports;
@@ -130,19 +136,20 @@ public class PortMessageResource {
     public Message resendMessage(@PathParam("port") String port, @PathParam("messageId") String id,
             @QueryParam("place") @Accepts(ValueRule.PLACE) @DefaultValue("") String place) {
         String messageId = MessageIds.of(id);
-        return audit("resend", port, messageId, place)
-                .run(operator -> new PortResend(server, journal).resend(port, place, messageId, operator));
+        return act("resend", port, messageId, place,
+                operator -> new PortResend(server, journal).resend(port, place, messageId, operator));
     }
 
     private Message handle(String verb, String port, String id, String place) {
         String messageId = MessageIds.of(id);
-        return audit(verb, port, messageId, place)
-                .run(operator -> ports.handle(port, verb, place, messageId, operator));
+        return act(verb, port, messageId, place, operator -> ports.handle(port, verb, place, messageId, operator));
     }
 
-    private PortAudit audit(String verb, String port, String messageId, String place) {
-        String action = verb + " of message " + messageId + (place.isBlank() ? "" : " (" + place + ")");
-        return new PortAudit(request, port, action);
+    private Message act(String verb, String port, String messageId, String place, UnaryOperator<String> action) {
+        String where = place.isBlank() ? "" : " (" + place + ")";
+        return new PortAudit(request, port, verb + " of message " + messageId + where).run(operator ->
+                new Announcement(journal, new OperatorAction(operator, port, "", PARTICIPLES.get(verb) + where,
+                        List.of(MessageIds.withoutQualifier(messageId)))).around(() -> action.apply(operator)));
     }
 
     private Optional<LastFailure> failure(String port, String messageId) {

@@ -15,8 +15,15 @@ import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.QueueWorkWish;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.QueueRange;
+import io.github.backstop.console.failures.queues.ContentFilter;
+import io.github.backstop.console.failures.queues.PortDirectory;
+import io.github.backstop.console.failures.queues.QueueSession;
+import io.github.backstop.console.failures.queues.ScannedMessage;
 import io.github.backstop.console.jmx.NoSuchPortException;
 import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.journal.Announcement;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.web.ApiAnswer;
 import io.github.backstop.port.text.SafeText;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,6 +41,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import javax.management.MBeanServer;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -56,6 +66,10 @@ public class QueueWorkResource {
     @Inject
     private MessageContents contents;
     @Inject
+    private Journal journal;
+    @Inject
+    private MBeanServer server;
+    @Inject
     private HttpServletRequest request;
 
     @POST
@@ -72,12 +86,45 @@ public class QueueWorkResource {
         String input = input(parameters, body);
         PortAudit audit = new PortAudit(request, port, parameters.forLog());
         if (!parameters.isStreamed()) {
-            return Response.ok(audit.runConfidential(
-                    operator -> letters.workOn(port, parameters.withInput(input), operator))).build();
+            return Response.ok(audit.runConfidential(operator -> work(port, parameters.withInput(input), operator)))
+                    .build();
         }
         StreamingOutput answer = out -> audit.run(operator -> stream(port, parameters, operator, out) + " messages");
         return Response.ok(new MarkedStream(answer),
                 parameters.verb().equals("export") ? AnswerWriter.type(request) : AnswerWriter.JSON).build();
+    }
+
+    private String work(String port, QueueWorkWish work, String operator) {
+        String fate = work.verb().equals("move") ? "moved from " + work.queue() + " to " + work.target()
+                : "deleted from " + work.queue();
+        return new Announcement(journal, new OperatorAction(operator, port, "", fate, leaving(port, work)))
+                .around(() -> letters.workOn(port, work, operator));
+    }
+
+    /** Returns the ids of the messages that the work will take off their queue. */
+    private List<String> leaving(String port, QueueWorkWish work) {
+        boolean move = work.verb().equals("move");
+        if (!move && !work.verb().equals("delete")) {
+            return List.of();
+        } else if (!work.messageId().isEmpty()) {
+            return List.of(MessageIds.withoutQualifier(work.messageId()));
+        } else if (move ? work.target().isEmpty() : work.most() == 0) {
+            return List.of(); // the port refuses it
+        }
+        PortDirectory ports = new PortDirectory(server);
+        List<String> ids = new ArrayList<>();
+        try (QueueSession session = ports.open(ports.route(port), 0)) {
+            int most = Math.min(session.depth(work.queue()), work.most() == 0 ? Integer.MAX_VALUE : work.most());
+            List<ScannedMessage> batch;
+            do {
+                batch = session.scan(work.queue(), ContentFilter.NONE);
+                batch.stream().limit(most - ids.size())
+                        .forEach(message -> ids.add(MessageIds.withoutQualifier(message.name())));
+            } while (!batch.isEmpty() && ids.size() < most);
+        } catch (PortRefusedException | IllegalArgumentException unreadable) {
+            // The work meets the same obstacle, and its refusal is the one that scripts know.
+        }
+        return ids;
     }
 
     private String input(QueueWorkParameters parameters, InputStream body) throws IOException {

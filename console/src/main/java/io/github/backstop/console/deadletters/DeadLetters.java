@@ -5,10 +5,12 @@ import io.github.backstop.console.jmx.PortCall;
 import io.github.backstop.console.log.ConsoleMessage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.Optional;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.management.ReflectionException;
 import javax.management.openmbean.CompositeData;
 
 /**
@@ -51,6 +53,18 @@ public final class DeadLetters {
         return (String) PortCall.on(TYPE, portName, name -> server.invoke(name, "redrive", new Object[] {
                 wish.filter(), wish.messageId(), wish.most(), wish.perSecond(), wish.dryRun(), operator},
                 new String[] {TEXT, TEXT, "int", "double", "boolean", TEXT}));
+    }
+
+    /** Returns what a redrive of many would take; empty if only the port itself can carry it out. */
+    public Optional<RedriveSelection> select(String portName, RedriveWish wish) {
+        return Optional.ofNullable((CompositeData) PortCall.on(TYPE, portName, name -> {
+            try {
+                return server.invoke(name, "selectForRedrive", new Object[] {wish.filter(), wish.most()},
+                        new String[] {TEXT, "int"});
+            } catch (ReflectionException olderAdapter) {
+                return null;
+            }
+        })).flatMap(RedriveSelection::of);
     }
 
     /** What it shows, or what was done. */

@@ -14,8 +14,8 @@ public record JobRequest(Action action, Selection selection, String target, int 
         boolean confirmed) {
     private static final int MAX_PER_SECOND = 1_000_000;
 
-    /** A resend removes the dead-letter header; a move keeps it. */
-    public enum Action { RESEND, MOVE, DELETE }
+    /** A resend removes the dead-letter header; a move keeps it. A redrive goes by it, and has no request. */
+    public enum Action { RESEND, MOVE, DELETE, REDRIVE }
 
     public JobRequest {
         target = target == null ? "" : target.strip();

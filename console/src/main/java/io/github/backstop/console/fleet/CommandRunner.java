@@ -5,8 +5,10 @@ import io.github.backstop.console.fleet.CommandRows.Command;
 import io.github.backstop.console.fleet.CommandRows.Result;
 import io.github.backstop.console.jmx.NoSuchPortException;
 import io.github.backstop.console.ports.PortCommand;
+import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +29,7 @@ final class CommandRunner {
     private final Map<Command, Result> results = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<Void>> busy = new HashMap<>();
     private final Map<String, String> obeyedStops = new HashMap<>();
+    private final Set<String> released = new HashSet<>();
     private Set<Command> begun = Set.of();
 
     CommandRunner(Ports ports, Executor threads, Runnable onResult) {
@@ -35,8 +38,13 @@ final class CommandRunner {
         this.onResult = onResult;
     }
 
-    /** A fleet-wide stop acts once on each port, so that an operator can start the port on one server afterwards. */
-    void obey(List<Command> open, Map<String, FleetStop> stops, Map<String, PortReport> deployed) {
+    /**
+     * A fleet-wide stop acts once on each port, so that an operator can start the port on one server afterwards.
+     *
+     * @param views read before the stops
+     */
+    void obey(List<Command> open, Map<String, FleetStop> stops, Map<String, PortReport> deployed,
+            List<PortView> views) {
         busy.values().removeIf(CompletableFuture::isDone);
         obeyedStops.keySet().retainAll(deployed.keySet());
         Set<String> commanded = open.stream().map(Command::port).collect(Collectors.toSet());
@@ -47,8 +55,24 @@ final class CommandRunner {
                 begin(new Command(stop.id(), port, PortCommand.STOP, stop.operator()));
             }
         });
+        releaseHeld(views.stream().filter(CommandRunner::foundAStopBeforeItsStart).map(PortView::name)
+                .filter(port -> !stops.containsKey(port)).toList(), commanded);
         open.stream().filter(command -> !begun.contains(command)).forEach(this::begin);
         begun = Set.copyOf(open);
+    }
+
+    private static boolean foundAStopBeforeItsStart(PortView port) {
+        return port.stoppedBy().equals("OPERATOR") && port.reason().endsWith(" stopped it on all servers");
+    }
+
+    /** A start of all servers sends no command to one whose console has not joined yet. */
+    private void releaseHeld(List<String> lifted, Set<String> commanded) {
+        released.retainAll(lifted);
+        for (String port : lifted) {
+            if (released.add(port) && !commanded.contains(port)) {
+                begin(new Command("", port, PortCommand.START, "Backstop (the stop of all servers was lifted)"));
+            }
+        }
     }
 
     private void begin(Command command) {

@@ -42,12 +42,24 @@ public final class Fleet implements AutoCloseable {
     private final Ports ports;
     private final SharedDatabase database;
     private final Optional<FleetMember> member;
+    private final MBeanServer mbeans;
 
     public Fleet(MBeanServer jmx, SharedDatabase database) {
         this.database = database;
         ports = new Ports(jmx);
         member = database.isShared() ? Optional.of(new FleetMember(id, ports, database, jmx)) : Optional.empty();
+        mbeans = member.map(self -> RelayedMBeans.of(id, jmx, database, self)).orElse(jmx);
         member.ifPresent(FleetMember::start);
+    }
+
+    /** Returns this server's MBeans, in which an exact name also reaches a port that only other servers have. */
+    public MBeanServer mbeans() {
+        return mbeans;
+    }
+
+    /** Returns the ports of the other servers that answer. */
+    public List<String> portsElsewhere() {
+        return view(List.of()).ports().stream().map(FleetPort::name).toList();
     }
 
     /** Returns whether other servers can be known at all. */

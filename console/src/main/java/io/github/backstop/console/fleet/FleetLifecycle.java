@@ -12,6 +12,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletContext;
 import java.lang.management.ManagementFactory;
+import javax.management.MBeanServer;
 
 /** Keeps this server in the fleet for as long as the console is deployed, and makes the fleet injectable. */
 @ApplicationScoped
@@ -32,6 +33,11 @@ public class FleetLifecycle {
     @Produces
     Fleet fleet() {
         return fleet;
+    }
+
+    @Produces
+    MBeanServer mbeans() {
+        return fleet.mbeans();
     }
 
     /** Beans are destroyed in any order, and leaving needs the journal. */

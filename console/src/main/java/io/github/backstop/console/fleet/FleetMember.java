@@ -5,6 +5,7 @@ import io.github.backstop.console.fleet.CommandRows.Command;
 import io.github.backstop.console.fleet.CommandRows.Result;
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.SharedDatabase;
+import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,7 +47,9 @@ final class FleetMember implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool(FleetMember::daemon);
     private final Semaphore wakeUp = new Semaphore(0);
     private final AtomicReference<CountDownLatch> nextPass = new AtomicReference<>(new CountDownLatch(1));
+    private final Envelopes envelopes = new Envelopes();
     private final CommandRunner commands;
+    private final CallRunner calls;
     private final Thread thread = daemon(this::run);
     private volatile Map<String, FleetStop> stops = Map.of();
     private volatile Optional<Others> others = Optional.empty();
@@ -66,6 +69,11 @@ final class FleetMember implements AutoCloseable {
         this.database = database;
         this.jmx = jmx;
         commands = new CommandRunner(ports, threads, wakeUp::release);
+        calls = new CallRunner(id, database, jmx, envelopes, threads);
+    }
+
+    Envelopes envelopes() {
+        return envelopes;
     }
 
     /** The threads must not inherit the identity of the request or deployment that starts them. */
@@ -158,12 +166,14 @@ final class FleetMember implements AutoCloseable {
 
     private void exchange() {
         Map<Command, Result> results = commands.results(); // first, so that no result is ahead of its port's row
-        Map<String, PortReport> current = ports.list().stream().map(PortReport::of)
+        List<PortView> views = ports.list();
+        Map<String, PortReport> current = views.stream().map(PortReport::of)
                 .collect(Collectors.toMap(PortReport::port, report -> report, (first, second) -> first));
         boolean sure = publishedIsSure;
         publishedIsSure = false; // a commit can succeed and its answer get lost
         database.transaction(connection -> {
-            publish(connection, FleetRows.heartbeat(connection, id, database.serverName()) && sure, current);
+            boolean known = FleetRows.heartbeat(connection, id, database.serverName(), envelopes.publicKey());
+            publish(connection, known && sure, current);
             CommandRows.answer(connection, id, results);
             FleetRows.forgetGone(connection, database.serverName());
             return null;
@@ -174,9 +184,12 @@ final class FleetMember implements AutoCloseable {
         // The rows are committed by now, so a stop is either among those read here, or sends this server a command.
         List<Command> open = database.transaction(connection -> {
             stops = CommandRows.stops(connection);
+            if (!CallRows.open(connection, id).isEmpty()) {
+                calls.wake();
+            }
             return CommandRows.open(connection, id);
         });
-        commands.obey(open, stops, current);
+        commands.obey(open, stops, current, views);
     }
 
     private void publish(Connection connection, boolean changesOnly, Map<String, PortReport> current)

@@ -26,12 +26,12 @@ final class FleetRows {
     }
 
     /** Returns false if the server had no row, so that it has none for its ports either. */
-    static boolean heartbeat(Connection connection, String id, String name) throws SQLException {
+    static boolean heartbeat(Connection connection, String id, String name, String publicKey) throws SQLException {
         if (Sql.update(connection, "update backstop_server set seen_at = current_timestamp where id = ?", id) > 0) {
             return true;
         }
-        Sql.update(connection, "insert into backstop_server (id, name, seen_at) values (?, ?, current_timestamp)", id,
-                name);
+        Sql.update(connection, "insert into backstop_server (id, name, seen_at, public_key) "
+                + "values (?, ?, current_timestamp, ?)", id, name, publicKey);
         return false;
     }
 

@@ -78,6 +78,14 @@ public final class SharedDatabase {
                 job, mark, JournalMessage.ANNOUNCED.id());
     }
 
+    /** The same for an action that is no job, and so shares its empty job with others. */
+    void retract(Connection connection, OperatorAction action, long mark) throws SQLException {
+        Sql.update(connection, "delete from backstop_entry where job = '' and kind = 'ACTION' and id > ? and code = ? "
+                + "and operator_name = ? and port = ? and summary = ? and (? or message_id = ?)", mark,
+                JournalMessage.ANNOUNCED.id(), action.operator(), action.port(), action.text(),
+                action.messageIds().size() != 1, action.messageIds().stream().findFirst().orElse(""));
+    }
+
     /** Writes the server log's copy of the audit. */
     public void log(OperatorAction action) {
         log(JournalMessage.AUDIT, action);

@@ -56,12 +56,16 @@ public final class Ports {
 
     /** Every port: those that need an operator first, then by name. */
     public List<PortView> list() {
-        return read(PortAttributes::view, Function.identity());
+        return read(server.queryNames(name("*"), null), PortAttributes::view, Function.identity());
     }
 
     /** The same, for who watches them. */
     public List<PortSignals> signals() {
-        return read(attributes -> {
+        return signals(server.queryNames(name("*"), null));
+    }
+
+    private List<PortSignals> signals(Set<ObjectName> names) {
+        return read(names, attributes -> {
             PortView view = attributes.view();
             Instant since = view.hasMessageInItsWay() ? failingSince(view) : null;
             return new PortSignals(view, attributes.counts("Stops"), attributes.counts("Dispositions"), since,
@@ -77,9 +81,9 @@ public final class Ports {
 
     /** The same for one port. */
     public PortSignals withQueues(String portName) {
-        DepthRefresh.run(server, Set.of(name("name=" + ObjectName.quote(portName))));
-        return signals().stream().filter(port -> port.view().name().equals(portName)).findFirst()
-                .orElseThrow(() -> new NoSuchPortException(portName));
+        Set<ObjectName> port = Set.of(name("name=" + ObjectName.quote(portName)));
+        DepthRefresh.run(server, port);
+        return signals(port).stream().findFirst().orElseThrow(() -> new NoSuchPortException(portName));
     }
 
     private Instant failingSince(PortView view) {
@@ -87,9 +91,9 @@ public final class Ports {
         return times instanceof String[] all && all.length > 0 ? Instant.parse(all[0]) : null;
     }
 
-    private <T> List<T> read(Function<PortAttributes, T> reading, Function<T, PortView> view) {
+    private <T> List<T> read(Set<ObjectName> names, Function<PortAttributes, T> reading, Function<T, PortView> view) {
         List<T> views = new ArrayList<>();
-        for (ObjectName name : server.queryNames(name("*"), null)) {
+        for (ObjectName name : names) {
             try {
                 AttributeList attributes = server.getAttributes(name, PortAttributes.NAMES);
                 views.add(reading.apply(new PortAttributes(attributes)));

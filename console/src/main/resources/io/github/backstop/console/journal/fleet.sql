@@ -1,10 +1,11 @@
 -- SPDX-License-Identifier: Apache-2.0
 -- One row for each run of a console.
 create table if not exists backstop_server (
-    id       varchar primary key,
-    name     varchar not null,
-    seen_at  timestamp with time zone not null,
-    has_left boolean not null default false
+    id         varchar primary key,
+    name       varchar not null,
+    seen_at    timestamp with time zone not null,
+    has_left   boolean not null default false,
+    public_key varchar not null default ''
 );
 
 create table if not exists backstop_port (
@@ -41,10 +42,20 @@ create table if not exists backstop_command (
     primary key (server, port)
 );
 
--- Ports that were stopped everywhere, and stay stopped on a server that starts later.
+-- Ports that were stopped everywhere, and stay stopped on a server that starts later. The adapter reads it too.
 create table if not exists backstop_fleet_stop (
     port          varchar primary key,
     id            varchar not null,
     operator_name varchar not null,
     stopped_at    timestamp with time zone not null default current_timestamp
+);
+
+-- A call of a port by a server that lacks it. Request and reply may hold a body, so each is encrypted for its reader.
+create table if not exists backstop_call (
+    id        varchar primary key,
+    server    varchar not null,
+    request   varchar not null,
+    reply_key varchar not null,
+    reply     varchar,
+    made_at   timestamp with time zone not null default current_timestamp
 );

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Records what the API asks of the failed-message services. The server contract tests use the real ones. */
-final class FakeFailures {
+public final class FakeFailures {
 
     static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
     private static final Cause CAUSE = new Cause("shop.NoStock", "shop.Work.on(Work.java:11)", 0, "", "");
@@ -48,7 +48,7 @@ final class FakeFailures {
     String streamed = "Hi";
     RuntimeException afterStreaming;
 
-    <T> T as(Class<T> service) {
+    public <T> T as(Class<T> service) {
         return service.cast(Proxy.newProxyInstance(service.getClassLoader(), new Class<?>[] {service},
                 (self, method, arguments) -> answer(method.getName(), arguments == null ? new Object[0] : arguments)));
     }
@@ -69,6 +69,7 @@ final class FakeFailures {
             case "browseQueue" -> browse(arguments[2]);
             case "plan" -> new JobPlan(3, Map.of(), 0, List.of(), TIME);
             case "start", "status", "cancel", "resume", "undo" -> job;
+            case "lastRedrive" -> Optional.empty();
             case "list" -> List.of(job);
             case "editAndResend" -> "ORDERS";
             default -> null;

@@ -4,84 +4,92 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.fleet.Fleet;
-import io.github.backstop.console.journal.Journal;
-import io.github.backstop.console.journal.SharedPostgres;
+import io.github.backstop.console.fleet.TestServer;
 import io.github.backstop.console.ports.PortCommand;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.testing.FakePort;
-import java.nio.file.Path;
+import java.lang.reflect.Proxy;
+import java.util.Hashtable;
 import java.util.List;
+import java.util.Map;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
-import org.junit.jupiter.api.AfterAll;
+import javax.naming.Context;
+import javax.naming.spi.InitialContextFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real adapter in a fleet. Needs PostgreSQL's programs. */
-@Tag("external")
-class FleetDeliveriesTest extends Incident {
-    private static final String SHARED_JOURNAL = "backstop.journal.dataSource";
-    private static final String WAIT = "backstop.fleet.waitSeconds";
-    private static SharedPostgres postgres;
+/** The real adapter in a fleet. A port that waited for anything would wait longer than these tests. */
+class FleetDeliveriesTest extends FleetIncident {
+    private static final Map<String, String> PROPERTIES = Map.of("backstop.journal.dataSource", "jdbc/journal",
+            "backstop.fleet.waitSeconds", "600", Context.INITIAL_CONTEXT_FACTORY, Naming.class.getName());
 
     private final Ports ports = new Ports(MBEANS);
 
-    @BeforeAll
-    static void startDatabase(@TempDir Path home) throws Exception {
-        postgres = new SharedPostgres(home);
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        postgres.stop();
-    }
-
-    @Override
-    Journal openJournal(Path journalDirectory) {
-        postgres.empty();
-        return postgres.journal("one", MBEANS, journalDirectory);
+    /** Has the data source under every name. */
+    public static final class Naming implements InitialContextFactory {
+        @Override
+        public Context getInitialContext(Hashtable<?, ?> environment) {
+            return (Context) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Context.class},
+                    (self, method, arguments) -> method.getName().equals("lookup") ? POSTGRES.dataSource() : null);
+        }
     }
 
     @BeforeEach
     void shareTheJournal() {
         fixed = true;
-        System.setProperty(SHARED_JOURNAL, "jdbc/journal");
-        System.setProperty(WAIT, "600");
+        PROPERTIES.forEach(System::setProperty);
     }
 
     @AfterEach
     void forgetProperties() {
-        System.clearProperty(SHARED_JOURNAL);
-        System.clearProperty(WAIT);
+        PROPERTIES.keySet().forEach(System::clearProperty);
     }
 
     @Test
-    void aServerThatStartsAfterAFleetWideStopTakesNoMessageThoughItsConsoleComesLast() throws Exception {
+    void withoutAConsoleAPortStartsAtOnceAlsoOnAJournalOfTheFirstRelease() throws Exception {
+        startedPort("ORDERS", 5);
+        POSTGRES.sql("drop table backstop_fleet_stop");
+        startedPort("REFUNDS", 5);
+
+        sender.put("ORDERS", Sender.text("order"));
+        sender.put("REFUNDS", Sender.text("refund"));
+
+        eventually().untilAsserted(() -> assertThat(processed).containsExactlyInAnyOrder("order", "refund"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatStartsAfterAFleetWideStopTakesNoMessageUntilItIsLifted(boolean beforeItsConsole) throws Exception {
         MBeanServer elsewhere = MBeanServerFactory.newMBeanServer();
         new FakePort("LP.ORDERS", "STARTED").obeying().in(elsewhere);
-        try (Journal other = postgres.journal("two", elsewhere, directory);
-                Fleet earlier = new Fleet(elsewhere, other.database())) {
-            earlier.everywhere(PortCommand.STOP, List.of("LP.ORDERS"), "olga");
-        }
-        sender.put("ORDERS", Sender.text("order"));
+        try (TestServer earlier = server("two", elsewhere)) {
+            earlier.fleet.everywhere(PortCommand.STOP, List.of("LP.ORDERS"), "olga");
+            sender.put("ORDERS", Sender.text("order"));
 
-        activate("ORDERS", spec -> { });
-        try (Fleet fleet = new Fleet(MBEANS, journal.database())) {
+            activate("ORDERS", spec -> { });
+
             eventually().until(() -> ports.view("LP.ORDERS").stoppedBy().equals("OPERATOR"));
             assertThat(ports.view("LP.ORDERS").delivered()).isZero();
-
-            fleet.everywhere(PortCommand.START, List.of("LP.ORDERS"), "olga").get("LP.ORDERS").require();
-            eventually().until(() -> processed.contains("order"));
+            if (beforeItsConsole) {
+                earlier.fleet.everywhere(PortCommand.START, List.of("LP.ORDERS"), "olga");
+            }
+            try (Fleet fleet = join()) {
+                if (!beforeItsConsole) {
+                    assertThat(fleet.view().ports().get(0).started()).isZero();
+                    earlier.fleet.everywhere(PortCommand.START, List.of("LP.ORDERS"), "olga");
+                }
+                eventually().until(() -> processed.contains("order"));
+            }
         }
     }
 
     @Test
     void withTheDatabaseDownAPortStartsDeliversAndStops() throws Exception {
-        postgres.stop();
+        POSTGRES.stop();
         try (Fleet fleet = new Fleet(MBEANS, journal.database())) {
             startedPort("ORDERS", 5);
             sender.put("ORDERS", Sender.text("order"));
@@ -89,7 +97,7 @@ class FleetDeliveriesTest extends Incident {
             eventually().until(() -> fleet.view().ports().get(0).figures().committed() == 1);
             assertThat(fleet.on("one", PortCommand.STOP, "LP.ORDERS", "olga").require()).contains("now stopped");
         } finally {
-            postgres.start();
+            POSTGRES.start();
             eventually().until(journal::flush);
         }
     }

@@ -5,88 +5,62 @@ import static io.github.backstop.console.failures.JobRequest.Action.DELETE;
 import static io.github.backstop.console.failures.JobRequest.Action.MOVE;
 import static io.github.backstop.console.failures.JobRequest.Action.RESEND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.fleet.TestServer;
 import io.github.backstop.console.journal.HistoryQuery;
-import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.JournalEntry;
-import io.github.backstop.console.journal.SharedPostgres;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.management.MBeanServer;
-import javax.management.MBeanServerFactory;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Two consoles on one PostgreSQL database and one queue manager. Needs PostgreSQL's programs. */
-@Tag("external")
-class SharedJobsTest extends Incident {
-    private static SharedPostgres postgres;
+/** Two consoles on one PostgreSQL database and one queue manager. */
+class SharedJobsTest extends FleetIncident {
+    private static final MessageQuery SEARCH = MessageQuery.ALL.withContent("", "wanted", "");
 
     private final AtomicInteger transfers = new AtomicInteger();
     private final CompletableFuture<Void> thawed = new CompletableFuture<>();
     private volatile int freezeAfter = Integer.MAX_VALUE;
-    private Journal secondJournal;
+    private final Semaphore searchBatches = new Semaphore(Integer.MAX_VALUE);
+    private TestServer two;
     private FailureServices second;
-
-    @BeforeAll
-    static void startDatabase(@TempDir Path home) throws Exception {
-        postgres = new SharedPostgres(home);
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        postgres.stop();
-    }
-
-    @Override
-    Journal openJournal(Path journalDirectory) {
-        postgres.empty();
-        return postgres.journal("one", MBEANS, journalDirectory);
-    }
 
     @BeforeEach
     void startSecondServer() {
-        secondJournal = postgres.journal("two", MBeanServerFactory.newMBeanServer(), directory);
-        second = new FailureServices(freezingPorts(), secondJournal, directory, Instant::now);
+        two = server("two", WatchedCalls.of(this::paceSearch, this::freeze));
+        second = two.failures;
     }
 
     @AfterEach
     void stopSecondServer() {
         thawed.complete(null);
-        postgres.cut("two", false);
-        second.close();
-        secondJournal.close();
+        searchBatches.drainPermits();
+        searchBatches.release(Integer.MAX_VALUE / 2);
+        POSTGRES.cut("two", false);
+        two.close();
+    }
+
+    private void paceSearch(String operation) throws InterruptedException {
+        if (operation.equals("scan") && Thread.currentThread().getName().endsWith("-job")) {
+            searchBatches.acquire();
+        }
     }
 
     /** Loses the database and stands still just after a transfer, which is all that others see of a killed server. */
-    private MBeanServer freezingPorts() {
-        return (MBeanServer) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MBeanServer.class},
-                (self, method, arguments) -> {
-                    try {
-                        Object result = method.invoke(MBEANS, arguments);
-                        if (method.getName().equals("invoke") && arguments[1].equals("transfer")
-                                && transfers.incrementAndGet() == freezeAfter) {
-                            postgres.cut("two", true);
-                            thawed.join();
-                        }
-                        return result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+    private void freeze(String operation) {
+        if (operation.equals("transfer") && transfers.incrementAndGet() == freezeAfter) {
+            POSTGRES.cut("two", true);
+            thawed.join();
+        }
     }
 
     @Test
@@ -118,7 +92,7 @@ class SharedJobsTest extends Incident {
         eventually().until(() -> transfers.get() == freezeAfter);
         JobStatus finished = takenOver(job);
 
-        postgres.cut("two", false);
+        POSTGRES.cut("two", false);
         thawed.complete(null);
         eventually().until(() -> network.connections() == 0);
 
@@ -164,23 +138,112 @@ class SharedJobsTest extends Incident {
         List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::messageId).toList();
         freezeAfter = 1;
         thawed.complete(null);
-        postgres.cut("one", true);
+        POSTGRES.cut("one", true);
         JobStatus job = second.jobs().start(request(DELETE, EVERYTHING, ""), OPERATOR);
 
         eventually().during(Duration.ofMillis(500)).until(() -> depth("BOQ") == 10);
         assertThat(second.jobs().list()).extracting(JobStatus::state).containsExactly(JobState.RUNNING);
-        postgres.loseAnswer("two");
-        postgres.cut("two", false);
+        POSTGRES.loseAnswer("two");
+        POSTGRES.cut("two", false);
 
         eventually().until(() -> second.jobs().status(job.id()).state() == JobState.DONE);
-        postgres.cut("one", false);
+        POSTGRES.cut("one", false);
         eventually().until(journal::flush);
         assertThat(audit(job)).containsExactlyInAnyOrderElementsOf(ids);
     }
 
+    @Test
+    void aKilledServersRedriveIsShownAndFinishedOnTheOther() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("DLQ", 70, i -> Sender.dead(i % 7 == 0 ? 2085 : 2053, "OTHER", "QM1", 0, Sender.text("order " + i)));
+        List<String> ids = list(MessageQuery.ALL).stream().filter(row -> row.cause().reasonCode() == 2053)
+                .map(FailedMessage::messageId).toList();
+        Redrives onOne = new Redrives(new DeadLetters(MBEANS), jobs);
+        freezeAfter = 20;
+
+        assertThat(two.send("POST /ports/LP.ORDERS/redrive?filter=REASON(2053)")).startsWith("200");
+        eventually().until(() -> transfers.get() == freezeAfter);
+
+        JobStatus job = jobs.list().get(0);
+        assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
+        assertThat(onOne.progress("LP.ORDERS").state()).isIn("RUNNING", "DONE");
+        takenOver(job);
+        assertThat(onOne.progress("LP.ORDERS")).isEqualTo(new Redrives.Progress("DONE", 70, 60, 60, 0, ""));
+        assertThat(bodies("OTHER")).hasSize(60).doesNotHaveDuplicates().startsWith("order 1");
+        assertThat(depth("DLQ")).isEqualTo(10);
+        assertThat(audit(job)).containsAll(ids);
+    }
+
+    @Test
+    void aPortHasOneRedriveOnAllServersAndAnyCancelsAndResumesIt() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("DLQ", Sender.dead(2053, "", "", 0, Sender.text("lost")),
+                Sender.dead(2053, "OTHER", "", 0, Sender.text("first")),
+                Sender.dead(2053, "OTHER", "", 0, Sender.text("second")));
+        Redrives onOne = new Redrives(new DeadLetters(MBEANS), jobs);
+        two.send("POST /ports/LP.ORDERS/redrive?perSecond=0.001");
+        eventually().until(() -> onOne.progress("LP.ORDERS").redriven() == 1);
+
+        assertThatThrownBy(() -> onOne.start("LP.ORDERS", new RedriveWish("", "", 0, 0, false), OPERATOR))
+                .hasMessageContaining("a redrive is under way");
+        onOne.cancel("LP.ORDERS", OPERATOR);
+
+        eventually().untilAsserted(() -> assertThat(two.send("GET /ports/LP.ORDERS/redrive"))
+                .contains("\"state\":\"CANCELLED\"", "\"refused\":1", "the message names no queue"));
+        assertThat(end(jobs.resume(jobs.list().get(0).id(), OPERATOR)).state()).isEqualTo(JobState.DONE);
+        assertThat(bodies("OTHER")).containsExactly("first", "second");
+    }
+
+    @Test
+    void anyServerShowsAndCancelsASearchThatOneRuns() throws Exception {
+        SearchProgress running = searchThatStandsStillOnTwo();
+
+        eventually().until(() -> messages.page(SEARCH, "", 1, OPERATOR).search().equals(Optional.of(running)));
+
+        assertThat(running.scanned()).isBetween(1L, 449L);
+        eventually().untilAsserted(() -> assertThat(messages.page(SEARCH, "", 1000, OPERATOR).messages()).isNotEmpty()
+                .isEqualTo(second.messages().page(SEARCH, "", 1000, OPERATOR).messages()));
+        try (TestServer three = server("three", MBEANS)) {
+            assertThatThrownBy(() -> three.failures.messages().cancelSearch(running.id(), VIEWER))
+                    .isInstanceOf(SecurityException.class);
+            three.failures.messages().cancelSearch(running.id(), OPERATOR);
+        }
+        for (FailedMessages server : List.of(messages, second.messages())) {
+            eventually().until(() -> server.page(SEARCH, "", 1, OPERATOR).search().orElseThrow(),
+                    search -> search.state() == JobState.CANCELLED && search.id().equals(running.id()));
+        }
+    }
+
+    @Test
+    void aKilledServersSearchFinishesOnTheOtherAndIsAuditedOnce() throws Exception {
+        SearchProgress running = searchThatStandsStillOnTwo();
+        eventually().until(two.journal::flush);
+
+        POSTGRES.cut("two", true);
+
+        MessagePage page = eventually().until(() -> {
+            POSTGRES.sql("update backstop_search set renewed_at = renewed_at - interval '1 minute' "
+                    + "where state = 'RUNNING'");
+            return messages.page(SEARCH, "", 1, OPERATOR);
+        }, found -> found.search().orElseThrow().state() == JobState.DONE);
+        assertThat(page.search().orElseThrow().id()).isEqualTo(running.id());
+        assertThat(page.total()).isEqualTo(150);
+        assertThat(auditedIds("searched message bodies")).hasSize(1);
+    }
+
+    private SearchProgress searchThatStandsStillOnTwo() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("BOQ", 450, i -> Sender.text(i % 3 == 0 ? "wanted" : "other"));
+        searchBatches.drainPermits();
+        searchBatches.release();
+        second.messages().page(SEARCH, "", 1, OPERATOR);
+        eventually().until(searchBatches::hasQueuedThreads);
+        return second.messages().page(SEARCH, "", 1, OPERATOR).search().orElseThrow();
+    }
+
     private JobStatus takenOver(JobStatus job) {
         eventually().until(() -> {
-            postgres.sql("update backstop_job set renewed_at = renewed_at - interval '1 hour' where server = 'two'");
+            POSTGRES.sql("update backstop_job set renewed_at = renewed_at - interval '1 hour' where server = 'two'");
             return jobs.status(job.id()).server().equals("one");
         });
         return end(job);

@@ -13,18 +13,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consoles that share one PostgreSQL database. Needs PostgreSQL's programs. */
 @Tag("external")
 class FleetTest {
-    private static SharedPostgres postgres;
+    @RegisterExtension
+    static final SharedPostgres POSTGRES = new SharedPostgres();
 
     @TempDir
     private Path directory;
@@ -34,19 +34,8 @@ class FleetTest {
     private FakePort onOne;
     private FakePort onTwo;
 
-    @BeforeAll
-    static void startDatabase(@TempDir Path home) throws Exception {
-        postgres = new SharedPostgres(home);
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        postgres.stop();
-    }
-
     @BeforeEach
     void startTwoServers() throws Exception {
-        postgres.empty();
         one = start("one");
         two = start("two");
         onOne = one.deploy("lp/orders", 30);
@@ -57,7 +46,7 @@ class FleetTest {
     }
 
     private TestServer start(String name) {
-        TestServer server = new TestServer(name, postgres, directory);
+        TestServer server = TestServer.start(name, POSTGRES, directory);
         servers.add(server);
         return server;
     }
@@ -125,16 +114,16 @@ class FleetTest {
 
     @Test
     void aSilentServerIsShownAsGoneAndObeysWhenItIsBack() throws Exception {
-        postgres.cut("two", true);
+        POSTGRES.cut("two", true);
         eventually().until(() -> !two.fleet.view().problem().isEmpty());
-        postgres.sql("update backstop_server set seen_at = seen_at - interval '1 minute' where name = 'two'");
+        POSTGRES.sql("update backstop_server set seen_at = seen_at - interval '1 minute' where name = 'two'");
 
         eventually().untilAsserted(() -> assertThat(one.overview()).contains("1 server, 1 gone.", ">1 of 1<", ">30 /"));
         assertThat(one.page("lp/orders")).contains(">Gone<", "Started when last seen");
         assertThat(one.send("POST /ports/lp/orders/stop?server=two")).startsWith("409").contains("two has gone");
         assertThat(one.send("POST /ports/lp/orders/stop-everywhere")).contains("Gone, and not reached: two.");
 
-        postgres.cut("two", false);
+        POSTGRES.cut("two", false);
         eventually().until(() -> two.state("lp/orders").equals("STOPPED"));
     }
 
@@ -155,7 +144,9 @@ class FleetTest {
         two.deploy("refunds", 7);
 
         eventually().untilAsserted(() -> assertThat(one.overview()).contains("data-port=\"refunds\"", "Q.refunds"));
-        assertThat(one.page("refunds")).contains("Stop on two", "does not have the port");
+        assertThat(one.page("refunds")).contains("Stop on two", "port/messages?name=refunds");
+        assertThat(one.send("POST /ports/refunds/stop")).startsWith("404").contains("it is on two. Name a server");
+        assertThat(two.state("refunds")).isEqualTo("STARTED");
         assertThat(one.send("POST /ports/refunds/stop-everywhere")).startsWith("200");
         assertThat(two.state("refunds")).isEqualTo("STOPPED");
     }
@@ -174,7 +165,7 @@ class FleetTest {
 
     @Test
     void withTheDatabaseDownEachServerShowsAndStopsItsOwnPorts() throws Exception {
-        postgres.stop();
+        POSTGRES.stop();
         try {
             eventually().untilAsserted(() -> assertThat(one.overview())
                     .contains("Only the server <bdi>one</bdi> is shown", "data-server=\"one\""));
@@ -184,7 +175,7 @@ class FleetTest {
             assertThat(one.send("POST /ports/lp/orders/stop?server=one")).startsWith("200");
             assertThat(one.state("lp/orders")).isEqualTo("STOPPED");
         } finally {
-            postgres.start();
+            POSTGRES.start();
         }
         eventually().untilAsserted(() -> assertThat(two.send("GET /fleet/ports"))
                 .contains("\"servers\":2,\"started\":1"));

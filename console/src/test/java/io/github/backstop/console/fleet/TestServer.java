@@ -2,6 +2,7 @@
 package io.github.backstop.console.fleet;
 
 import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.Requester;
@@ -25,33 +26,42 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.glassfish.jersey.internal.inject.AbstractBinder;
 
-/** One server's console, with its own JMX, API and pages. Its ports obey start and stop, and deliver nothing. */
-final class TestServer implements AutoCloseable {
-    final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
-    final Journal journal;
-    final Fleet fleet;
-    private final FailureServices failures;
+/** One server's console, with its API and pages. A port that it deploys obeys start and stop, and delivers nothing. */
+public final class TestServer implements AutoCloseable {
+    public final Journal journal;
+    public final Fleet fleet;
+    public final FailureServices failures;
+    private final MBeanServer jmx;
     private final PortRows rows;
     private final JerseyApi api;
 
-    TestServer(String name, SharedPostgres postgres, Path directory) {
-        journal = postgres.journal(name, jmx, directory);
+    public TestServer(MBeanServer jmx, Journal journal, Path directory) {
+        this.jmx = jmx;
+        this.journal = journal;
         fleet = new Fleet(jmx, journal.database());
-        failures = new FailureServices(MBeanServerFactory.newMBeanServer(), journal, directory, Instant::now);
-        Ports ports = new Ports(jmx);
+        MBeanServer mbeans = fleet.mbeans();
+        failures = new FailureServices(mbeans, journal, directory, Instant::now);
+        Ports ports = new Ports(mbeans);
         rows = new PortRows(ports, new PortActivity(ports), failures.messages(), fleet);
         api = new JerseyApi(new AbstractBinder() {
             @Override
             protected void configure() {
                 bindFactory(() -> ports).to(Ports.class);
                 bindFactory(() -> fleet).to(Fleet.class);
-                bindFactory(() -> jmx).to(MBeanServer.class);
+                bindFactory(() -> mbeans).to(MBeanServer.class);
                 bindFactory(() -> journal).to(Journal.class);
-                bindFactory(() -> new DeadLetters(jmx)).to(DeadLetters.class);
+                bindFactory(() -> new DeadLetters(mbeans)).to(DeadLetters.class);
                 bindFactory(() -> failures.messages()).to(FailedMessages.class);
                 bindFactory(() -> failures.contents()).to(MessageContents.class);
+                bindFactory(() -> failures.jobs()).to(BulkJobs.class);
             }
         });
+    }
+
+    /** Starts a server that has no port yet. */
+    public static TestServer start(String name, SharedPostgres postgres, Path directory) {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        return new TestServer(jmx, postgres.journal(name, jmx, directory), directory);
     }
 
     FakePort deploy(String port, long committed) throws Exception {
@@ -64,7 +74,7 @@ final class TestServer implements AutoCloseable {
     }
 
     /** Sends a request line, such as {@code GET /fleet/ports}, and returns the status and the text. */
-    String send(String line) {
+    public String send(String line) {
         Http http = api.send(new Http(line.split(" ", 2)[0], "/api", line.split(" ", 2)[1]).as(Http.OPERATOR));
         return http.status + " " + http.body;
     }
@@ -73,7 +83,7 @@ final class TestServer implements AutoCloseable {
         return html(new View("overview/page", rows.overview(visit(Link.to("./")), journal.status())));
     }
 
-    String page(String port) throws IOException {
+    public String page(String port) throws IOException {
         return html(new View("port/page", rows.page(visit(Link.port(port)))));
     }
 
@@ -89,8 +99,8 @@ final class TestServer implements AutoCloseable {
 
     @Override
     public void close() {
-        fleet.close();
         failures.close();
+        fleet.close();
         journal.close();
     }
 }

@@ -7,45 +7,26 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Needs PostgreSQL's programs. ClusterIT shares a history between two real servers. */
 @Tag("external")
 class PostgresJournalTest extends JournalContract {
 
-    private static PostgresServer postgres;
-
-    @BeforeAll
-    static void startDatabase(@TempDir Path home) throws Exception {
-        postgres = new PostgresServer(home);
-        postgres.start();
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        postgres.stop();
-    }
-
-    @BeforeEach
-    void emptyDatabase() throws SQLException {
-        console.sql("drop schema public cascade; create schema public");
-    }
+    @RegisterExtension
+    static final SharedPostgres POSTGRES = new SharedPostgres();
 
     @Override
     Store store() {
-        return new PostgresStore("jdbc/journal", name -> postgres.dataSource());
+        return new PostgresStore("jdbc/journal", name -> POSTGRES.dataSource());
     }
 
     @Override
@@ -84,12 +65,12 @@ class PostgresJournalTest extends JournalContract {
     void catchesUpAfterTheDatabaseCrashed() throws Exception {
         console.ports.failed(TestConsole.key(1), 1, "before");
         console.deploy();
-        postgres.stop();
+        POSTGRES.stop();
         try {
             console.ports.failed(TestConsole.key(2), 1, "meanwhile");
             assertThat(console.journal.flush()).isFalse();
         } finally {
-            postgres.start();
+            POSTGRES.start();
         }
 
         assertThat(console.texts()).containsExactly("meanwhile", "before");

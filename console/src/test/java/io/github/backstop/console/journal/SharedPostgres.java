@@ -4,24 +4,57 @@ package io.github.backstop.console.journal;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.management.MBeanServer;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A PostgreSQL database for tests of several servers. Each server reaches it over a link that a test can cut. */
-public final class SharedPostgres {
-    private final PostgresServer postgres;
+/**
+ * A PostgreSQL database for tests of several servers, empty at the start of each. Each server reaches it over a link
+ * that a test can cut. Register it in a static field.
+ */
+public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
     private final Map<String, FaultyStore> links = new ConcurrentHashMap<>();
+    private Path home;
+    private PostgresServer postgres;
 
-    public SharedPostgres(Path home) throws IOException, InterruptedException {
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
+        home = Files.createTempDirectory("postgres");
         postgres = new PostgresServer(home);
         postgres.start();
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        sql("drop schema public cascade; create schema public");
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
+        postgres.stop();
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    public DataSource dataSource() {
+        return postgres.dataSource();
     }
 
     public void start() throws IOException, InterruptedException {
@@ -30,10 +63,6 @@ public final class SharedPostgres {
 
     public void stop() throws IOException, InterruptedException {
         postgres.stop();
-    }
-
-    public void empty() {
-        sql("drop schema public cascade; create schema public");
     }
 
     /** Returns the journal of a server, once it is open. */

@@ -67,6 +67,10 @@ final class BulkJob implements Runnable {
         return saved.state() == JobState.RUNNING;
     }
 
+    JobDefinition definition() {
+        return job;
+    }
+
     JobLog log() {
         return log;
     }

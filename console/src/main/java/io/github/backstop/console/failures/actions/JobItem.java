@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.queues.Transfer;
 import io.github.backstop.console.journal.MessageKey;
@@ -27,6 +28,13 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
         return new JobItem(number, "", "", "", "", "", "", "", "", "", "");
     }
 
+    static JobItem ofLetter(int number, String port, RedriveSelection letters) {
+        String name = letters.names().get(number);
+        String target = letters.targets().get(number);
+        return new JobItem(number, name, name.split("-", 2)[0], "", port, port, "", letters.queue(), letters.queue(),
+                target, target.isEmpty() ? "the message names no queue" : "");
+    }
+
     boolean isMissing() {
         return name.isEmpty();
     }
@@ -36,13 +44,17 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
     }
 
     Transfer transfer(JobRequest.Action action, boolean dryRun, String operator) {
-        boolean toTrash = action == JobRequest.Action.DELETE && !target.isEmpty();
-        return Transfer.of(toTrash ? JobRequest.Action.MOVE : action, source, name, target, dryRun, operator);
+        return Transfer.of(switch (action) {
+            case DELETE -> target.isEmpty() ? action : JobRequest.Action.MOVE;
+            case REDRIVE -> JobRequest.Action.RESEND;
+            case RESEND, MOVE -> action;
+        }, source, name, target, dryRun, operator);
     }
 
     String auditText(JobRequest.Action action) {
         return switch (action) {
             case RESEND -> "resent from " + queue + " to " + target;
+            case REDRIVE -> "redriven from " + queue;
             case MOVE -> "moved from " + queue + " to " + target;
             case DELETE -> "deleted from " + queue + (target.isEmpty() ? "" : ", and kept on " + target);
         };

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.RedriveJob;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.index.IndexedMessage;
@@ -16,6 +18,7 @@ import io.github.backstop.console.failures.queues.PortDirectory;
 import io.github.backstop.console.failures.queues.QueueSession;
 import io.github.backstop.console.failures.queues.TransferResult;
 import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.journal.Announcement;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.OperatorAction;
@@ -33,6 +36,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Checks requests, and starts, finds and controls the jobs of all servers that share the journal's database. */
 public final class JobRunner implements BulkJobs, AutoCloseable {
@@ -123,6 +128,10 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         List<JobItem> items = items(request, selected, kept.map(Trash.Settings::queue).orElse(""));
         JobDefinition job = JobDefinition.of(request, requester.name(),
                 kept.map(Trash.Settings::keep).orElse(Duration.ZERO), plan.count(), items, indexer.now());
+        return start(job, items);
+    }
+
+    private JobStatus start(JobDefinition job, List<JobItem> items) {
         // Without its record, nothing could restore a delete's messages or take them off the trash queue.
         if (!job.keep().isZero() || stored.isAvailable()) {
             return local.start(job, items);
@@ -147,6 +156,29 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
                 return rows.length;
             }
         };
+    }
+
+    @Override
+    public JobStatus redrive(String port, RedriveSelection letters, double perSecond, Requester requester) {
+        requester.requireOperator("redrive dead letters");
+        List<JobItem> items = IntStream.range(0, letters.names().size())
+                .mapToObj(number -> JobItem.ofLetter(number, port, letters)).toList();
+        return start(JobDefinition.ofRedrive(port, letters.seen(), perSecond, requester.name(), items, indexer.now()),
+                items);
+    }
+
+    @Override
+    public Optional<RedriveJob> lastRedrive(String port) {
+        Stream<RedriveJob> shared;
+        try {
+            shared = stored.lastRedrive(port).stream()
+                    .map(job -> new RedriveJob(job.status(), job.definition().seen()));
+        } catch (JournalUnavailableException down) {
+            shared = Stream.empty();
+        }
+        return Stream.concat(shared, local.all().stream().filter(job -> job.definition().isRedriveOf(port))
+                .map(job -> new RedriveJob(job.status(), job.definition().seen())))
+                .max(Comparator.comparing(redrive -> redrive.job().started()));
     }
 
     @Override
@@ -258,18 +290,23 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         IndexedMessage row = selected.rows().findFirst().orElseThrow(() -> Selector.notFound(id));
         JobStep step = step(request, row);
         JobItem item = step.item(0, row.fingerprint(), "");
+        if (!item.refusal().isEmpty()) {
+            throw new PortRefusedException("The message is unchanged: " + item.refusal());
+        }
+        OperatorAction edit = new OperatorAction(requester.name(), item.port(), "",
+                "edited and " + item.auditText(request.action()), List.of(item.messageId()));
         try (QueueSession session = ports.open(step.actor().route(), 0)) {
-            TransferResult result = step.refusal().map(why -> new TransferResult(TransferResult.Status.REFUSED, why))
-                    .orElseGet(() -> session.edit(item.transfer(request.action(), false, requester.name()), body));
-            if (result.status() == TransferResult.Status.GONE) {
-                throw Selector.notFound(id);
-            } else if (result.status() != TransferResult.Status.DONE) {
-                throw new PortRefusedException("The message is unchanged: " + result.reason());
-            }
-            journal.audit(new OperatorAction(requester.name(), item.port(), "",
-                    "edited and " + item.auditText(request.action()), List.of(item.messageId())));
-            selected.index().remove(row.number());
-            return step.target();
+            return new Announcement(journal, edit).around(() -> {
+                TransferResult result = session.edit(item.transfer(request.action(), false, requester.name()), body);
+                if (result.status() == TransferResult.Status.GONE) {
+                    throw Selector.notFound(id);
+                } else if (result.status() != TransferResult.Status.DONE) {
+                    throw new PortRefusedException("The message is unchanged: " + result.reason());
+                }
+                journal.audit(edit);
+                selected.index().remove(row.number());
+                return step.target();
+            });
         }
     }
 

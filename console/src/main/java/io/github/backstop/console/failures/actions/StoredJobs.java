@@ -66,11 +66,12 @@ final class StoredJobs {
         String owner = UUID.randomUUID().toString();
         JobItems.insert(connection, job.id(), items);
         Sql.update(connection, "insert into backstop_job (id, action, dry_run, operator_name, acting_operator, "
-                + "per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, server) values ("
-                + Sql.placeholders(15) + ")", job.id(), job.action().name(), job.dryRun(), job.operator(),
+                + "per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, server, seen) "
+                + "values (" + Sql.placeholders(16) + ")", job.id(), job.action().name(), job.dryRun(), job.operator(),
                 job.operator(), job.perSecond(), job.keep().toSeconds(), job.total(), job.total() - items.size(),
                 join(job.targets().entrySet().stream().map(target -> target.getValue() + " " + target.getKey())),
-                join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName());
+                join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName(),
+                job.seen());
         return new StoredJobLog(database, job.id(), owner);
     }
 
@@ -97,8 +98,13 @@ final class StoredJobs {
         return select("where kept_until is not null order by kept_until");
     }
 
-    private List<Job> select(String condition) {
-        return database.transaction(connection -> Sql.query(connection, SELECT + condition, StoredJobs::read));
+    Optional<Job> lastRedrive(String port) {
+        return select("where action = 'REDRIVE' and actors = ? order by started_at desc limit 1", port + END).stream()
+                .findFirst();
+    }
+
+    private List<Job> select(String condition, Object... values) {
+        return database.transaction(connection -> Sql.query(connection, SELECT + condition, StoredJobs::read, values));
     }
 
     /** Returns empty if the lease is valid, as it is when another server was faster. */
@@ -158,7 +164,7 @@ final class StoredJobs {
                 row.getString("operator_name"), row.getDouble("per_second"),
                 Duration.ofSeconds(row.getLong("keep_seconds")), row.getInt("total"), targets,
                 split(row.getString("ports")), split(row.getString("actors")),
-                Sql.instant(row, "started_at").orElseThrow());
+                Sql.instant(row, "started_at").orElseThrow(), row.getInt("seen"));
         boolean expired = row.getBoolean("expired");
         JobPosition position = new JobPosition(
                 expired && row.getBoolean("abandoned") ? JobState.INTERRUPTED

@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -27,12 +26,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** One pass over the queues for a property or for text. It keeps one bit per row. */
-final class Search {
+final class Search implements KnownSearch {
     private static final Duration POLL = Duration.ofMillis(100);
-    /** Long enough for whoever polls to see the end before the same query starts another search. */
-    private static final Duration RESULT_KEPT = Duration.ofSeconds(15);
 
-    private final String id = UUID.randomUUID().toString();
+    private final String id;
     private final CompletableFuture<Void> completion = new CompletableFuture<>();
     private final Indexer indexer;
     private final MessageIndex index;
@@ -43,11 +40,16 @@ final class Search {
     private JobState state = JobState.RUNNING;
     private long scanned;
     private long total;
-    private int arrivals;
+    /** Unknown for a search that another server has run. */
+    private int arrivals = -1;
+    /** Null unless other servers are to hear of them. */
+    private List<StoredSearches.Match> unpublished;
+    private boolean abandoned;
     private String problem = "";
     private Instant ended = Instant.MIN;
 
-    Search(Indexer indexer, ContentFilter content, ExceptionSearch exceptions) {
+    Search(String id, Indexer indexer, ContentFilter content, ExceptionSearch exceptions) {
+        this.id = id;
         this.exceptions = exceptions;
         this.indexer = indexer;
         this.content = content;
@@ -56,10 +58,7 @@ final class Search {
 
     void run(PortDirectory ports, Supplier<IndexFilter> filter) {
         try (SessionGroup sessions = new SessionGroup(ports, 0)) {
-            Future<?> refreshed = indexer.requestRefresh();
-            while (isRunning() && !refreshed.isDone()) {
-                Indexer.await(refreshed, POLL);
-            }
+            awaitIndex();
             List<String> unread = new ArrayList<>();
             for (TrackedQueue queue : begin(filter)) {
                 try {
@@ -77,7 +76,15 @@ final class Search {
         }
     }
 
+    void awaitIndex() {
+        Future<?> refreshed = indexer.requestRefresh();
+        while (isRunning() && !refreshed.isDone()) {
+            Indexer.await(refreshed, POLL);
+        }
+    }
+
     private synchronized List<TrackedQueue> begin(Supplier<IndexFilter> filter) {
+        scanned = 0;
         arrivals = index.arrivals();
         BitSet candidates = index.select(filter.get());
         List<TrackedQueue> queues = indexer.queues().stream()
@@ -128,8 +135,46 @@ final class Search {
 
     private synchronized void add(TrackedQueue queue, ScannedMessage message, Predicate<Integer> condition) {
         if (isRunning()) {
-            index.numberOf(queue.queue().key(), message.name()).filter(condition).ifPresent(matches::set);
+            index.numberOf(queue.queue().key(), message.name()).filter(condition).ifPresent(number -> {
+                matches.set(number);
+                if (unpublished != null) {
+                    unpublished.add(new StoredSearches.Match(queue.queue().key(), message.name()));
+                }
+            });
         }
+    }
+
+    synchronized void collectMatches() {
+        unpublished = new ArrayList<>();
+    }
+
+    /** Returns the matches since the last call, or since {@link #collectMatches}. */
+    synchronized List<StoredSearches.Match> newMatches() {
+        List<StoredSearches.Match> found = unpublished;
+        collectMatches();
+        return found;
+    }
+
+    /** Takes in what another server has found. */
+    synchronized void copy(SearchProgress progress, List<StoredSearches.Match> found) {
+        if (isRunning()) {
+            found.forEach(match -> index.numberOf(match.queueKey(), match.name()).ifPresent(matches::set));
+            scanned = progress.scanned();
+            total = progress.total();
+            if (progress.state() != JobState.RUNNING) {
+                end(progress.state(), progress.problem());
+            }
+        }
+    }
+
+    /** Ends it on this server only. */
+    synchronized void abandon() {
+        abandoned |= isRunning();
+        end(JobState.CANCELLED, "");
+    }
+
+    synchronized boolean isAbandoned() {
+        return abandoned;
     }
 
     synchronized void end(JobState how, String why) {
@@ -153,7 +198,8 @@ final class Search {
         return index == current;
     }
 
-    synchronized boolean isRecent() {
+    @Override
+    public synchronized boolean isRecent() {
         return indexer.now().isBefore(ended.plus(RESULT_KEPT));
     }
 
@@ -166,7 +212,8 @@ final class Search {
         return (BitSet) matches.clone();
     }
 
-    synchronized SearchProgress progress() {
+    @Override
+    public synchronized SearchProgress progress() {
         return new SearchProgress(id, state, scanned, state == JobState.DONE ? scanned : Math.max(scanned, total),
                 problem);
     }

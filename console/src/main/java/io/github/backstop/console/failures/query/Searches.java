@@ -10,13 +10,20 @@ import io.github.backstop.console.failures.queues.ContentFilter;
 import io.github.backstop.console.failures.queues.PortDirectory;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.OperatorAction;
+import io.github.backstop.console.journal.SharedDatabase;
 import io.github.backstop.console.privacy.ViewerLimit;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -32,6 +39,8 @@ public final class Searches implements AutoCloseable {
     private final PortDirectory ports;
     private final Journal journal;
     private final Executor threads;
+    /** Empty with the embedded database, which no other server reads. */
+    private final Optional<StoredSearches> stored;
     private final Map<Key, Search> searches = new LinkedHashMap<>(MAX_KEPT, 1, true);
 
     public Searches(Indexer indexer, PortDirectory ports, Journal journal, Executor threads) {
@@ -39,11 +48,12 @@ public final class Searches implements AutoCloseable {
         this.ports = ports;
         this.journal = journal;
         this.threads = threads;
+        stored = Optional.of(journal.database()).filter(SharedDatabase::isShared).map(StoredSearches::new);
     }
 
     /** Returns the earlier search if it is up to date or {@code reusable}, and otherwise starts one. */
     synchronized Search of(MessageQuery query, Requester requester, Supplier<IndexFilter> filter,
-            Predicate<Search> reusable) {
+            Predicate<KnownSearch> reusable) {
         if (!query.body().isEmpty()) {
             requester.requireOperator("search message bodies");
         }
@@ -57,16 +67,51 @@ public final class Searches implements AutoCloseable {
             return known;
         }
         makeRoom(requester);
+        String hash = hash(key);
+        Optional<String> elsewhere = shared(table -> table.latest(hash))
+                .filter(row -> row.progress().state() == JobState.RUNNING || reusable.test(row))
+                .map(row -> row.progress().id())
+                .filter(id -> known == null || !known.isFor(indexer.index()) || !known.progress().id().equals(id));
         boolean textInBody = requester.operator() && !query.text().isEmpty();
-        if (textInBody || !query.body().isEmpty()) {
+        if (elsewhere.isEmpty() && (textInBody || !query.body().isEmpty())) {
             // The text may itself be confidential, and viewers can read the audit.
             journal.audit(new OperatorAction(requester.name(), query.port(), "", "searched message bodies", List.of()));
         }
-        Search search = new Search(indexer, new ContentFilter(query.property(), query.body(), query.text(), textInBody),
+        Search search = new Search(elsewhere.orElseGet(() -> UUID.randomUUID().toString()), indexer,
+                new ContentFilter(query.property(), query.body(), query.text(), textInBody),
                 new ExceptionSearch(journal, query.text(), limited));
-        threads.execute(() -> search.run(ports, filter));
+        Runnable reading = () -> threads.execute(() -> search.run(ports, filter));
+        shared(table -> {
+            SharedSearch link = new SharedSearch(table, search, reading);
+            if (elsewhere.isEmpty()) {
+                link.create(hash, requester);
+            }
+            return Optional.<Runnable>of(elsewhere.isEmpty() ? link::lead : link::follow);
+        }).ifPresentOrElse(threads::execute, reading);
         searches.put(key, search);
         return search;
+    }
+
+    /** Without a port, a query covers this server's ports, so only a server with the same ones may share it. */
+    private String hash(Key key) {
+        String text = key + " " + (key.query().port().isEmpty() ? ports.names() : "");
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** While the database is down, each server searches for itself. */
+    private <T> Optional<T> shared(Function<StoredSearches, Optional<T>> call) {
+        try {
+            return stored.flatMap(call);
+        } catch (JournalUnavailableException down) {
+            return Optional.empty();
+        }
+    }
+
+    private void tellOthers(Consumer<StoredSearches> change) {
+        shared(table -> {
+            change.accept(table);
+            return Optional.empty();
+        });
     }
 
     private void makeRoom(Requester requester) {
@@ -79,20 +124,24 @@ public final class Searches implements AutoCloseable {
 
     synchronized void forgetFinished() {
         searches.values().removeIf(search -> !search.isRunning());
+        tellOthers(StoredSearches::forgetFinished);
     }
 
     synchronized void cancel(String id, Requester requester) {
-        Map.Entry<Key, Search> found = searches.entrySet().stream()
-                .filter(entry -> entry.getValue().progress().id().equals(id)).findFirst()
+        Optional<Map.Entry<Key, Search>> here = searches.entrySet().stream()
+                .filter(entry -> entry.getValue().progress().id().equals(id)).findFirst();
+        Requester starter = here.map(entry -> entry.getKey().requester())
+                .or(() -> shared(table -> table.find(id)).map(StoredSearches.Row::requester))
                 .orElseThrow(() -> new NoSuchElementException("This server has no search " + id + "."));
-        if (!found.getKey().requester().equals(requester)) {
+        if (!starter.equals(requester)) {
             requester.requireOperator("cancel another user's search");
         }
-        found.getValue().end(JobState.CANCELLED, "");
+        tellOthers(table -> table.cancel(id));
+        here.ifPresent(entry -> entry.getValue().end(JobState.CANCELLED, ""));
     }
 
     @Override
     public synchronized void close() {
-        searches.values().forEach(search -> search.end(JobState.CANCELLED, ""));
+        searches.values().forEach(Search::abandon);
     }
 }

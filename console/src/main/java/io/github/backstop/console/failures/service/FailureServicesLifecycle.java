@@ -4,6 +4,7 @@ package io.github.backstop.console.failures.service;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.journal.Journal;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -14,7 +15,6 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletContext;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
@@ -23,6 +23,8 @@ import java.time.InstantSource;
 public class FailureServicesLifecycle {
     @Inject
     Journal journal;
+    @Inject
+    Fleet fleet;
 
     private FailureServices services;
 
@@ -31,7 +33,7 @@ public class FailureServicesLifecycle {
 
     @PostConstruct
     void start() {
-        services = new FailureServices(ManagementFactory.getPlatformMBeanServer(), journal,
+        services = new FailureServices(fleet.mbeans(), journal,
                 Path.of(System.getProperty("java.io.tmpdir")), InstantSource.system());
     }
 

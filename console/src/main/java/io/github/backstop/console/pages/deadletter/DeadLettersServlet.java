@@ -2,6 +2,8 @@
 package io.github.backstop.console.pages.deadletter;
 
 import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.Redrives;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
@@ -18,6 +20,7 @@ public class DeadLettersServlet extends ViewServlet {
     private static final int BODY_BYTES = 4000;
 
     @Inject transient DeadLetters letters;
+    @Inject transient BulkJobs jobs;
 
     @Override
     protected View view(Visit visit) {
@@ -26,14 +29,18 @@ public class DeadLettersServlet extends ViewServlet {
             case "dead-letters/list" -> new View("deadletter/list",
                     DeadLetterList.of(visit, letters.list(port, visit.get("filter"), DeadLetterList.LIMIT)));
             case "dead-letters/message" -> new View("deadletter/message", read(visit, port));
-            case "dead-letters/state" -> new View("deadletter/state", RedrivePage.of(visit, letters.progress(port)));
-            default -> new View("deadletter/page", RedrivePage.of(visit, letters.progress(port)));
+            case "dead-letters/state" -> new View("deadletter/state", redrive(visit, port));
+            default -> new View("deadletter/page", redrive(visit, port));
         };
     }
 
     @Override
     protected String notFound(Visit visit, NoSuchElementException missing) {
         return "This server has no listener port " + visit.get("name") + " on IBM MQ.";
+    }
+
+    private RedrivePage redrive(Visit visit, String port) {
+        return RedrivePage.of(visit, new Redrives(letters, jobs).progress(port));
     }
 
     private DeadLetterPage read(Visit visit, String port) {

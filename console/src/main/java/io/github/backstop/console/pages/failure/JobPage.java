@@ -35,6 +35,7 @@ public record JobPage(Visit visit, JobStatus status, long newFailures) {
     public String doneLabel() {
         String done = switch (status.action()) {
             case RESEND -> "resent";
+            case REDRIVE -> "redriven";
             case MOVE -> "moved";
             case DELETE -> "deleted";
         };

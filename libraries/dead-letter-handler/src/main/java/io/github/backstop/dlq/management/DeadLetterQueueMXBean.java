@@ -41,6 +41,11 @@ public interface DeadLetterQueueMXBean {
      */
     String redrive(String filter, String messageId, int most, double perSecond, boolean dryRun, String operator);
 
+    /** Lists what {@link #redrive} would take with these arguments, for a caller that moves the messages itself. */
+    default OpenSelection selectForRedrive(String filter, int most) {
+        throw new UnsupportedOperationException("selectForRedrive");
+    }
+
     /** The redrive that is under way, or the last one. */
     OpenRedrive getRedrive();
 

@@ -121,6 +121,12 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         return "begun: dead letters are being sent back";
     }
 
+    @Override
+    public OpenSelection selectForRedrive(String filter, int most) {
+        RedriveOrder order = RedriveOrder.of(filter, "", most, 0, true);
+        return on((manager, queue) -> OpenSelection.read(manager, queue, order));
+    }
+
     private AuditBatch redriven(String queue, String operator) {
         return new AuditBatch(audit, operator, "redriven from " + queue);
     }

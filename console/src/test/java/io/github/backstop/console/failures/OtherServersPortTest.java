@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.console.fleet.Fleet;
+import io.github.backstop.console.fleet.TestServer;
+import io.github.backstop.console.journal.Sql;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Requests to the server "two", for a port that only "one" has. */
+class OtherServersPortTest extends FleetIncident {
+    private static final String PORT = "/ports/LP.ORDERS";
+
+    private Fleet one;
+    private TestServer two;
+
+    @BeforeEach
+    void startBoth() throws Exception {
+        stoppedPort("ORDERS");
+        one = join();
+        two = TestServer.start("two", POSTGRES, directory);
+        eventually().until(() -> two.fleet.portsElsewhere().contains("LP.ORDERS"));
+    }
+
+    @AfterEach
+    void stopBoth() {
+        POSTGRES.cut("one", false);
+        two.close();
+        one.close();
+    }
+
+    @Test
+    void itsSettingsEventsAndMessagesAreShownAndHandledAndNoBodyIsReadableInTheDatabase() throws Exception {
+        POSTGRES.sql("create table seen (content varchar); create rule keep as on update to backstop_call "
+                + "do also insert into seen values (old.request || new.reply)");
+        sender.put("ORDERS", Sender.text("card 4111"));
+
+        assertThat(two.send("GET " + PORT)).startsWith("200").contains("INITIAL_STATE", "maximumRetries");
+        assertThat(two.send("GET " + PORT + "/history")).contains("initialState=STOPPED");
+        String id = two.send("GET " + PORT + "/messages").replaceAll("(?s).*(ID:\\p{XDigit}{48}).*", "$1");
+        assertThat(two.send("GET " + PORT + "/messages/" + id)).contains("card 4111");
+        assertThat(two.send("POST " + PORT + "/messages/" + id + "/move")).startsWith("200");
+        assertThat(two.send("POST " + PORT + "/messages/" + id + "/move")).startsWith("409").contains("ORDERS");
+
+        assertThat(depth("BOQ")).isOne();
+        assertThat(two.send("GET /ports")).as("as released").doesNotContain("LP.ORDERS");
+        assertThat(two.send("GET /ports/LP.TYPO/messages")).startsWith("404");
+        assertThat(texts("select id from backstop_call")).isEmpty();
+        assertThat(texts("select content from seen")).isNotEmpty().noneMatch(text -> text.contains("card 4111"));
+    }
+
+    @Test
+    void itsDeadLettersAreListedAndRedriven() throws Exception {
+        sender.put("DLQ", 3, i -> Sender.dead(2053, "OTHER", "", 0, Sender.text("order " + i)));
+
+        assertThat(two.send("GET " + PORT + "/dead-letters")).contains("MQRC_Q_FULL");
+        assertThat(two.send("GET " + PORT + "/dead-letters?filter=nonsense")).startsWith("409").contains("filter:");
+        assertThat(two.send("POST " + PORT + "/redrive")).startsWith("200");
+
+        eventually().until(() -> two.send("GET " + PORT + "/redrive").contains("DONE"));
+        assertThat(bodies("OTHER")).containsExactly("order 0", "order 1", "order 2");
+    }
+
+    @Test
+    void aRequestEndsWhenThePortsServerFallsSilent() {
+        POSTGRES.cut("one", true);
+        eventually().until(() -> !one.view().problem().isEmpty());
+        POSTGRES.sql("update backstop_server set seen_at = now() + interval '1 hour' where name = 'one'");
+        CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> two.send("GET " + PORT + "/messages"),
+                task -> new Thread(task).start());
+        eventually().until(() -> !texts("select id from backstop_call").isEmpty());
+
+        POSTGRES.sql("update backstop_server set seen_at = now() - interval '1 minute' where name = 'one'");
+
+        assertThat(answer).succeedsWithin(Duration.ofMinutes(2)).asString().startsWith("409")
+                .contains("server one, which has the port LP.ORDERS, did not answer");
+        assertThat(texts("select id from backstop_call")).isEmpty();
+    }
+
+    private List<String> texts(String query) {
+        return two.journal.database().transaction(connection -> Sql.query(connection, query, row -> row.getString(1)));
+    }
+}
