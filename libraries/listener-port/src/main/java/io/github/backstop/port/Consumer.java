@@ -314,6 +314,8 @@ final class Consumer {
         int running = guarded.awaitDeliveries(drainTimeout.minusNanos(System.nanoTime() - began), active);
         if (running > 0) {
             log.write(PortMessage.DRAIN_TIMED_OUT, name(), running, drainTimeout.toSeconds());
+        } else if (guarded.read(guarded.deliveries::hasBarredBeans)) {
+            outages.awaitPutBacks();
         }
     }
 

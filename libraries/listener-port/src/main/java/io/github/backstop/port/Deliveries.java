@@ -58,8 +58,12 @@ final class Deliveries {
         barred.remove(bean);
     }
 
+    boolean hasBarredBeans() {
+        return !barred.isEmpty();
+    }
+
     boolean isBarred(Object bean) {
-        return !barred.isEmpty() && barred.containsKey(bean);
+        return hasBarredBeans() && barred.containsKey(bean);
     }
 
     /** For how long no delivery in flight has had an open gate; zero if one has. */

@@ -33,6 +33,8 @@ record Judgement(GuardedState guarded, Consumer consumer) {
         boolean countedInARow = guarded.deliveries.inARow().ended(outcome, excused);
         if (failure.isEmpty() && guarded.deliveries.detection != PoisonPolicy.Detection.OFF) {
             noteEnd(delivery, outcome);
+        } else if (outcome == DeliveryOutcome.REFUSED_BY_GATE && delivery.hasReachedBean()) {
+            consumer.outages.rolledBackByShutdown(delivery);
         }
         Kind kind = guarded.state().kind();
         if (delivery.probe && kind == Kind.HALF_OPEN && consumer.isProbing()) {

@@ -6,6 +6,7 @@ import io.github.backstop.port.internal.poison.Blame;
 import io.github.backstop.port.internal.poison.Evidence;
 import io.github.backstop.port.internal.poison.FailureCount;
 import io.github.backstop.port.internal.poison.FailureCounts;
+import io.github.backstop.port.internal.poison.FailureCounts.Reason;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
@@ -58,6 +59,8 @@ public final class PortOutages {
     }
 
     private static final int MAX_EXCUSED = 10_000;
+    /** Within what a closing port waits beyond drainTimeout. */
+    private static final Duration PUT_BACKS_AT_SHUTDOWN = Duration.ofSeconds(3);
 
     private final GuardedState guarded;
     private final Consumer consumer;
@@ -189,8 +192,21 @@ public final class PortOutages {
         counts.record(delivery.key(), count -> count.failed(0, delivery.providerCount)
                 .recounted(delivery.deliveryCount - 1));
         if (putsBack() && delivery.providerCount + 1 >= threshold) {
-            counts.schedulePutBack(new FailureCounts.PutBack(delivery.key(), true));
+            counts.schedulePutBack(new FailureCounts.PutBack(delivery.key(), Reason.OUTAGE));
         }
+    }
+
+    /** Without outage detection, a message loses its place only if the shutdown has taken it to the threshold. */
+    void rolledBackByShutdown(Delivery delivery) {
+        int limit = policy().rule().threshold();
+        if (consumer.choosesMessages() && limit > 0 && delivery.providerCount >= limit) {
+            counts.schedulePutBack(new FailureCounts.PutBack(delivery.key(), Reason.SHUTDOWN));
+        }
+    }
+
+    /** The last session puts messages back after its delivery, and the server must not end first. Needs no lock. */
+    void awaitPutBacks() {
+        counts.awaitPutBacks(PUT_BACKS_AT_SHUTDOWN);
     }
 
     /** @param cause what the exception alone says */
@@ -213,7 +229,7 @@ public final class PortOutages {
             if (delivery.verdict instanceof Verdict.Pause verdict) {
                 begin(failure, suspect, verdict.suspected());
             } else if (delivery.verdict instanceof Verdict.PutBack) {
-                counts.schedulePutBack(new FailureCounts.PutBack(suspect.message(), false));
+                counts.schedulePutBack(new FailureCounts.PutBack(suspect.message(), Reason.GIVES_WAY));
             }
         }
     }
@@ -223,7 +239,7 @@ public final class PortOutages {
         counts.record(suspect.message(), count -> count.recounted(0));
         guarded.deliveries.record.cancelMove(suspect.message().text());
         if (putsBack() && !(before.own() && before.providerCount() == 0)) {
-            counts.schedulePutBack(new FailureCounts.PutBack(suspect.message(), true));
+            counts.schedulePutBack(new FailureCounts.PutBack(suspect.message(), Reason.OUTAGE));
         }
         if (pause != null && pause.excused.size() < MAX_EXCUSED) {
             pause.excused.put(suspect.message(), suspect);

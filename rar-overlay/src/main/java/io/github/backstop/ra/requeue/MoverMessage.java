@@ -12,11 +12,11 @@ enum MoverMessage {
     LIMIT_UNREACHABLE("BSTP0401W", "port %s: %s is %s, but z/OS stops counting backouts at 255, so a failing message "
             + "may be delivered for ever; set it to 255 or less"),
     RECLAIMED("BSTP1710W", "port %s: message %s was fetched back from backout queue %s to queue %s, because its "
-            + "failures may belong to an outage"),
+            + "failures may belong to an outage or a shutdown"),
     CANNOT_RECLAIM("BSTP1711W", "port %s: outageDetection cannot read the backout queue (%s), so a message that is "
             + "moved just before an outage is recognised stays moved; use a local backout queue with +get and +browse"),
     NOT_PUT_BACK("BSTP1712W", "port %s: %s could not be put back on queue %s with a fresh backout count: %s; allow the "
-            + "put, and look for good messages on the backout queue after the outage");
+            + "put, and look for good messages on the backout queue");
 
     private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
 

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives messages a fresh backout count, by moving each to the end of its own queue with its id and context. The count
- * on the queue then holds no failure of an outage, so neither a restart nor another server takes it for poison.
+ * on the queue then holds no failure of an outage or a shutdown, so no server takes it for poison.
  *
  * <p>An idle session or another server can get a message before the mover does, until IBM's client moves it at
  * BOTHRESH. Such a message is fetched from the backout queue. Thread safe.
@@ -126,13 +126,16 @@ final class PutBacks {
      * @param last whether to give up messages that are on neither queue; else a session may still have them
      */
     void run(boolean last) {
-        if (!checked || counts.dueForPutBack().isEmpty()) {
-            return;
+        if (!due().isEmpty()) {
+            counts.whilePuttingBack(() -> putBackAll(last));
         }
+    }
+
+    private void putBackAll(boolean last) {
         try {
             connection.call(manager -> {
-                for (FailureCounts.PutBack due : counts.dueForPutBack()) {
-                    if (!putBack(manager, due) && (last || !due.reclaim()) && source.isMissedEverywhere(due)) {
+                for (FailureCounts.PutBack due : due()) {
+                    if (!putBack(manager, due) && (last || !due.isRetried()) && source.isMissedEverywhere(due)) {
                         counts.cancelPutBack(due);
                     }
                 }
@@ -143,8 +146,21 @@ final class PutBacks {
                 AdapterMessage.PROVIDER_ERROR.debug(port, MqFailure.of(e).text()); // the next connection does it
             } else {
                 MoverMessage.NOT_PUT_BACK.log(port, "a message", source, MqFailure.of(e).text());
+                due().stream().filter(due -> !due.isRetried()).forEach(counts::cancelPutBack);
             }
         }
+    }
+
+    /** Those of outage detection wait for {@link #check}. */
+    private List<FailureCounts.PutBack> due() {
+        return counts.dueForPutBack().stream()
+                .filter(due -> checked || due.reason() == FailureCounts.Reason.SHUTDOWN).toList();
+    }
+
+    /** Returns the queues from which a message can be fetched back. */
+    private List<String> backoutQueues(MQQueueManager manager) throws MQException {
+        return checked ? backoutQueues : Stream.of(QueueInquiry.rule(manager, source.name()).backoutQueue())
+                .filter(queue -> !queue.isEmpty()).toList();
     }
 
     /** Returns whether the message was found. */
@@ -156,7 +172,7 @@ final class PutBacks {
             if (find(input, due.message(), message -> message.backoutCount > 0) || findAltered(input, due.message())) {
                 return !(move(manager, input, due) instanceof MoveResult.Gone);
             }
-            for (String queue : due.reclaim() ? backoutQueues : List.<String>of()) {
+            for (String queue : due.reclaims() ? backoutQueues(manager) : List.<String>of()) {
                 if (reclaim(manager, queue, due)) {
                     return true;
                 }
@@ -213,7 +229,7 @@ final class PutBacks {
         try (Mover mover = new Mover(manager, from)) {
             result = mover.moveTo(Target.local(source.name()), true);
         } finally {
-            if (!(result instanceof MoveResult.Moved) && due.reclaim()) {
+            if (!(result instanceof MoveResult.Moved) && due.isRetried()) {
                 counts.schedulePutBack(due);
             }
         }

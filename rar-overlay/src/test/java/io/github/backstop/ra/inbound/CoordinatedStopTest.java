@@ -107,6 +107,41 @@ class CoordinatedStopTest {
         assertThat(Ports.all()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "NON_ASF", "MARKING"})
+    void aMessageThatTheStopTakesToItsThresholdIsDeliveredAfterTheNextStart(Consumers consumer) throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(1)");
+        failWhileStopping(consumer, () -> { });
+        assertThat(site.backoutCounts("Q1")).hasSize(BACKLOG).containsOnly(0);
+
+        TestBean next = TestBean.transacted("shop/Next", (message, transaction) -> { });
+        ListenerPortMXBean port = start("next", next, "Q1", consumer, 60);
+        soon().until(() -> port.getCommitted() == BACKLOG);
+        assertThat(next.bodies()).doesNotHaveDuplicates();
+        assertThat(site.depth("BACKOUT")).isZero();
+    }
+
+    @Test
+    void aMessageThatCannotBePutBackIsReportedAndKept() throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(1)");
+        failWhileStopping(Consumers.MARKING, () -> site.queueManager().mqsc("ALTER QLOCAL(Q1) PUT(DISABLED)"));
+
+        assertThat(logged(log, "BSTP1712W")).isEqualTo(2);
+        assertThat(site.depth("Q1") + site.depth("BACKOUT")).isEqualTo(BACKLOG);
+    }
+
+    private void failWhileStopping(Consumers consumer, Runnable beforeFailures) throws Exception {
+        site.send(IntStream.range(0, BACKLOG).mapToObj(String::valueOf).toArray(String[]::new));
+        start("fast", fast, "Q1", consumer, 60);
+        soon().until(() -> fast.seen().size() == 2);
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> deactivate(fast),
+                task -> new Thread(task).start());
+        soon().until(() -> logged(log, "BSTP1801I") == 1);
+        beforeFailures.run();
+        factoryGone.complete(null);
+        stopped.join();
+    }
+
     @Test
     void aStopThatAnotherArchiveAnnouncesClosesAllGates() throws Exception {
         startBusy(Consumers.ASF, 60);

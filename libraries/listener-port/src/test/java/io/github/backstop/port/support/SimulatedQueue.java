@@ -197,10 +197,10 @@ public final class SimulatedQueue implements Delegate {
         FailureCounts counts = activation.failures().counts();
         for (FailureCounts.PutBack due : counts.dueForPutBack()) {
             String id = due.message().id();
-            if (find(id).map(queue::remove).orElse(false) || (due.reclaim() && backedOut.remove(id))) {
+            if (find(id).map(queue::remove).orElse(false) || (due.reclaims() && backedOut.remove(id))) {
                 counts.putBack(due.message());
                 put(id);
-            } else if (last || !due.reclaim()) {
+            } else if (last || !due.isRetried()) {
                 counts.cancelPutBack(due);
             }
         }
