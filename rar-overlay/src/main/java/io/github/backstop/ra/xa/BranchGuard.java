@@ -15,6 +15,7 @@ public final class BranchGuard {
     private final ConnectionSettings settings;
     private final String qmid;
     private final String owner;
+    private final Runnable marking;
     private final OpenBranches open = new OpenBranches();
     private volatile Consumer<XAException> brokenListener = failure -> { };
 
@@ -28,6 +29,7 @@ public final class BranchGuard {
         this.settings = settings;
         this.owner = owner;
         qmid = MqConnections.queueManagerId(connection);
+        marking = completer.gate().marking(qmid, settings);
         completer.routes().reached(settings, qmid);
         completer.unprepared().reached(settings.toString(), qmid);
     }
@@ -58,6 +60,11 @@ public final class BranchGuard {
         } catch (RuntimeException e) { // the transaction manager would take it for a failed commit
             XaMessage.CLEANUP_FAILED.log(e);
         }
+    }
+
+    /** Leaves the crash marker, before the branch can be in doubt. */
+    void preparing() {
+        marking.run();
     }
 
     OpenBranches branches() {

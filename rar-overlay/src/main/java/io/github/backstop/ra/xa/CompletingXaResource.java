@@ -122,7 +122,7 @@ public final class CompletingXaResource implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         BranchId branch = BranchId.of(xid);
-        completer.gate().mark(guard.qmid(), guard.settings());
+        guard.preparing();
         try {
             int vote = resource.prepare(xid);
             if (vote == XA_RDONLY) {

@@ -184,9 +184,16 @@ public final class CrashRecoveryGate {
 
     /** Notes that this queue manager may hold prepared branches from now on. */
     void mark(String qmid, ConnectionSettings settings) {
-        if (markers.isPresent() && (waits || settings.mayHaveMembers())) {
-            markers.get().mark(qmid, name(settings));
+        marking(qmid, settings).run();
+    }
+
+    /** As {@link #mark}, for a connection that does it at each prepare. */
+    Runnable marking(String qmid, ConnectionSettings settings) {
+        if (markers.isEmpty() || !(waits || settings.mayHaveMembers())) {
+            return () -> { };
         }
+        String name = name(settings);
+        return () -> markers.get().mark(qmid, name);
     }
 
     void stop() {
