@@ -12,7 +12,10 @@ class PayaraMigrationIT extends MigrationContract {
     @Override
     void install(Site site) throws Exception {
         server = payara.launch(site);
-        payara.configure(site, site.write("deploy backstop.rar\n", "before.asadmin"));
+        payara.configure(site, site.write("""
+                set configs.config.server-config.transaction-service.automatic-recovery=true
+                deploy backstop.rar
+                """, "before.asadmin"));
         // the unpacked asadmin is not executable, so a function stands for it
         new Command(site.directory(), "migration", "bash", "-c", "asadmin() { bash \"$0\" --host 127.0.0.1 --port "
                 + payara.adminPort() + " \"$@\"; }; . " + OUTPUT + "payara.sh; asadmin deploy " + OUTPUT
@@ -24,5 +27,6 @@ class PayaraMigrationIT extends MigrationContract {
         assertThat(payara.multimode(backend.site(), backend.site()
                 .write("get server.transaction-service.automatic-recovery\n", "recovery.asadmin")))
                 .contains("automatic-recovery=true");
+        assertThat(server.output()).doesNotContain("BSTP0443W");
     }
 }

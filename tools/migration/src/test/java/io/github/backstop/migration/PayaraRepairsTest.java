@@ -47,6 +47,18 @@ class PayaraRepairsTest {
     @TransactionManagement(TransactionManagementType.CONTAINER)
     public static class Managed { }
 
+    @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+    public static class Base { }
+
+    public static class Between extends Base { }
+
+    @Stateless
+    @TransactionManagement(TransactionManagementType.BEAN)
+    public static class OwnChild extends Between { }
+
+    @Stateless
+    public static class ManagedChild extends Base { }
+
     /** Lets the JVM judge a converted class. */
     private static final class Loader extends ClassLoader {
         Loader() {
@@ -81,6 +93,77 @@ class PayaraRepairsTest {
         assertThat(sender.getMethod("get").getAnnotations()).isEmpty();
         assertThat(converted(Managed.class).getAnnotation(TransactionAttribute.class).value())
                 .isEqualTo(TransactionAttributeType.REQUIRES_NEW);
+    }
+
+    @Test
+    void aSuperclassInALibraryLosesItsAttributesToo() throws Exception {
+        input.migrate(input.write("shop.ear", zip("beans.jar", zip(OwnChild.class), "lib/base.jar",
+                zip(Base.class, Between.class))));
+
+        assertThat(new Loader().define(input.converted("shop.ear", "lib/base.jar", TestInput.entry(Base.class)))
+                .getDeclaredAnnotations()).isEmpty();
+        assertThat(input.runsOn()).contains("Payara");
+    }
+
+    @Test
+    void aSuperclassKeepsWhatAnotherBeanNeedsAndTheVerdictSaysSo() throws Exception {
+        assertThat(input.migrate(input.write("beans.jar", zip(OwnChild.class, ManagedChild.class, Base.class,
+                Between.class)))).contains("which Payara refuses for PayaraRepairsTest$OwnChild");
+
+        assertThat(converted(Base.class).getDeclaredAnnotations()).hasSize(1);
+        assertThat(input.runsOn()).containsExactly("WildFly", "Liberty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Bean, 0", "Container, 1"})
+    void theDescriptorAloneCanMakeABeanManageItsTransactions(String type, int attributes) throws Exception {
+        input.migrate(input.write("beans.jar", zip(Base.class, "META-INF/ejb-jar.xml", """
+                <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><enterprise-beans><session>
+                <ejb-name>Plain</ejb-name><ejb-class>%s</ejb-class><transaction-type>%s</transaction-type>
+                </session></enterprise-beans></ejb-jar>""".formatted(Base.class.getName(), type))));
+
+        assertThat(converted(Base.class).getDeclaredAnnotations()).hasSize(attributes);
+    }
+
+    @Test
+    void anAnnotationAloneRemovesTheAttributesInTheDescriptor() throws Exception {
+        input.migrate(input.write("beans.jar", zip(Sender.class, "META-INF/ejb-jar.xml", """
+                <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><assembly-descriptor>
+                <container-transaction><method><ejb-name>Sender</ejb-name></method></container-transaction>
+                </assembly-descriptor></ejb-jar>""")));
+
+        assertThat(input.converted("beans.jar", "META-INF/ejb-jar.xml")).contains("<assembly-descriptor")
+                .doesNotContain("Sender");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"beans.jar, META-INF, method-permission, <role-name>clerk</role-name>, 0",
+        "beans.jar, META-INF, method-permission, <unchecked/>, 3", "beans.war, WEB-INF, exclude-list, '', 0"})
+    void anAnnotatedBeanWithPermissionsIsDeclared(String archive, String directory, String rule, String who,
+                                                  int runsWithoutUsers) throws Exception {
+        Object[] beans = archive.endsWith(".war") ? new Object[] {"WEB-INF/lib/b.jar", zip(Sender.class)}
+                : new Object[] {TestInput.entry(Sender.class), TestInput.javax(Sender.class)};
+        input.migrate(input.write(archive, zip(beans[0], beans[1], directory + "/ejb-jar.xml", """
+                <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><display-name>a</display-name>
+                <interceptors/><assembly-descriptor><%1$s>%2$s<method><ejb-name>Sender</ejb-name></method></%1$s>
+                </assembly-descriptor></ejb-jar>""".formatted(rule, who))));
+
+        assertThat(input.converted(archive, directory + "/ejb-jar.xml")).contains("</display-name><enterprise-beans>"
+                + "<session><ejb-name>Sender</ejb-name></session></enterprise-beans><interceptors/>", rule);
+        assertThat(input.runsOn()).hasSize(runsWithoutUsers);
+        assertThat(input.written("liberty-server.xml").contains("appSecurity")).isEqualTo(runsWithoutUsers == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Orders, /Orders, true", "*, /*, true", "/a/*, /a/*, true", "*.do, *.do, true",
+        "/a/*.do, /a/*.do, false"})
+    void aUrlPatternGetsItsSlash(String pattern, String repaired, boolean onPayara) throws Exception {
+        input.migrate(input.write("shop.war", zip(Sender.class, "WEB-INF/web.xml", """
+                <web-app xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.1'><servlet-mapping>
+                <url-pattern>%s</url-pattern></servlet-mapping></web-app>""".formatted(pattern))));
+
+        assertThat(input.converted("shop.war", "WEB-INF/web.xml")).contains("<url-pattern>" + repaired + "<");
+        assertThat(input.runsOn().contains("Payara")).isEqualTo(onPayara);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +42,7 @@ final class ArchiveReader {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Limits.checkSize(shown, Files.size(file), Limits.ARCHIVE_BYTES);
             reader.scan(shown, "", in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
-            reader.contents.repairDescriptors();
+            reader.contents.repair();
         } catch (IOException | InvalidPathException e) {
             throw new UnreadableCellException(shown + ": cannot be read as an archive: " + e.getMessage());
         }
@@ -101,10 +102,15 @@ final class ArchiveReader {
                     .put(descriptor.group(2), new Descriptor(file, bytes));
         } else if (isClass) {
             ModuleFiles files = files(module, archive);
-            ClassFile.read(file, bytes).filter(type -> scanned || !type.beanType().isEmpty()).ifPresent(type -> {
+            Optional<ClassFile.Declarations> declared = ClassFile.read(file, bytes)
+                    .filter(type -> scanned || !type.beanType().isEmpty());
+            declared.ifPresent(type -> {
                 files.classes.add(type);
                 contents.add(prefix, type);
             });
+            if (scanned || declared.isPresent()) {
+                contents.addClass(file, prefix, name, bytes);
+            }
         }
     }
 

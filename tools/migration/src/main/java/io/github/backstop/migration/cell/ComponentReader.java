@@ -49,14 +49,7 @@ final class ComponentReader {
                 .limit(superclasses.size() + 1L)
                 .forEach(name -> users.computeIfAbsent(name, key -> new TreeSet<>()).addAll(names)));
         for (Declarations type : files.classes) {
-            Set<String> owners = users.getOrDefault(type.name(), web ? Set.of("") : Set.of());
-            read(type, owners);
-            if (type.constructorUsesEnvironment()
-                    && owners.stream().anyMatch(bean -> "message-driven".equals(beans.get(bean)))) {
-                changes.add(new Change(Set.of(TargetServer.WILDFLY), type.file(), "looks up java:comp/env in its "
-                        + "constructor, which WildFly also calls without that context; move the lookup to ejbCreate "
-                        + "or a @PostConstruct method"));
-            }
+            read(type, users.getOrDefault(type.name(), web ? Set.of("") : Set.of()));
         }
         files.libraryClasses.forEach(type -> read(type, Set.of()));
         beans.forEach((name, type) -> {

@@ -41,17 +41,19 @@ final class AnnotationRepair {
         this.type = type;
     }
 
-    /** Returns nothing for a class that needs no repair. */
-    static Optional<ArchiveContents.Repair> apply(String path, Path file, byte[] classFile) throws IOException {
+    static boolean mayApply(byte[] classFile) {
         String text = new String(classFile, StandardCharsets.ISO_8859_1);
-        if (!text.contains("/ejb/TransactionManagement;")
-                && !(text.contains("/annotation/Resource;") && text.contains("java:comp/env/"))) {
-            return Optional.empty();
-        }
+        return text.contains("/ejb/TransactionAttribute;")
+                || (text.contains("/annotation/Resource;") && text.contains("java:comp/env/"));
+    }
+
+    /** Returns nothing for a class that needs no repair. */
+    static Optional<ArchiveContents.Repair> apply(String path, Path file, byte[] classFile, boolean beanManaged)
+            throws IOException {
         try {
             AnnotationRepair repair = new AnnotationRepair(new ClassParser(new ByteArrayInputStream(classFile), path)
                     .parse());
-            repair.run();
+            repair.run(beanManaged);
             return repair.repairs.isEmpty() ? Optional.empty() : Optional.of(new ArchiveContents.Repair(path, file,
                     Optional.of(repair.type.getBytes()), String.join("; ", repair.repairs)));
         } catch (ClassFormatException e) {
@@ -59,9 +61,7 @@ final class AnnotationRepair {
         }
     }
 
-    private void run() {
-        boolean beanManaged = Stream.of(type.getAnnotationEntries()).filter(one -> is(one, "ejb/TransactionManagement"))
-                .flatMap(one -> values(one, "value")).anyMatch(value -> value.stringifyValue().equals("BEAN"));
+    private void run(boolean beanManaged) {
         List<Attribute> attributes = Stream.concat(Stream.of(type.getAttributes()),
                 Stream.<FieldOrMethod[]>of(type.getFields(), type.getMethods()).flatMap(Arrays::stream)
                         .flatMap(member -> Stream.of(member.getAttributes()))).toList();

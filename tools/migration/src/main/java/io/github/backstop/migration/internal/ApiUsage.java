@@ -31,12 +31,24 @@ public final class ApiUsage {
             + "(?:[./][a-z]\\w*){0,12}[./](?:[A-Z]\\w*|\\*)"
             + "|org[./](?:springframework|hibernate)(?:[./][a-z]\\w*){0,12}[./]WebSphere\\w+"
             + "|sun[./]misc[./]BASE64\\w+");
+    /** Such as com.ibm.ws.jsf.JSP_UPDATE_CHECK, which other servers ignore. */
+    private static final Pattern SETTING = Pattern.compile(".*\\.[A-Z]+_[A-Z_\\d]+");
     /** The adapter has IBM's client. That lacks IBM's own adapter, and some classes of the client of version 7. */
     private static final Pattern MQ = Pattern.compile("com\\.ibm\\.(?!mq\\.(jakarta\\.)?connector|mq\\.jms\\.(services"
             + "|context|JMS\\w+Exception))(mq|jms|jakarta\\.jms|msg\\.client)\\..*");
     /** The transaction APIs that Liberty shares with traditional WebSphere, and Spring's use of them. */
     private static final Pattern ALSO_LIBERTY = Pattern.compile("com\\.ibm\\.(wsspi\\.uow|websphere\\.(uow"
             + "|jtaextensions))\\..*|.*\\.WebSphere(UowTransactionManager|\\w*JtaPlatform)");
+    private static final Pattern RESTRICTED = Pattern.compile("method-permission[^>]{0,200}>\\s*"
+            + "(<description.{0,2000}?</description>\\s*)?<role-name|<exclude-list", Pattern.DOTALL);
+    /** What Java EE 8 had and Jakarta EE 10 has not, with what replaces it. */
+    private static final Map<String, String> REMOVED = new TreeMap<>(Map.of(
+            "faces\\.bean\\..*", "the managed beans of Faces; use CDI's @Named",
+            "faces\\.el\\..*", "the expression language of Faces 1.1; use jakarta.el",
+            "servlet\\.(SingleThreadModel|http\\.Http(SessionContext|Utils))", "a deprecated class of the Servlet "
+                    + "API; do without it",
+            "enterprise\\.inject\\.New", "CDI's @New; use a @Dependent bean",
+            "management\\.j2ee\\..*|enterprise\\.deploy\\..*", "the management or deployment API of J2EE; use JMX"));
 
     private final Map<String, Path> vendorClasses = new TreeMap<>();
     private final Set<String> defined = new HashSet<>();
@@ -72,7 +84,7 @@ public final class ApiUsage {
             text = COMMENT.matcher(text.replace("\0", "")).replaceAll(""); // UTF-16 has a zero beside each letter
             impliedApis(entry, text).forEach(api -> platform.putIfAbsent(api, shown));
         }
-        VENDOR.matcher(text).results()
+        VENDOR.matcher(text).results().filter(found -> !SETTING.matcher(found.group()).matches())
                 .forEach(found -> vendorClasses.putIfAbsent(found.group().replace('/', '.'), shown));
         PLATFORM.matcher(text).results().forEach(found -> {
             String api = found.group(2).replace('/', '.') + found.group(3);
@@ -88,9 +100,12 @@ public final class ApiUsage {
         return switch (entry.replaceFirst("^(.*/)?(META|WEB)-INF/(?=[^/]*$)|^.*(?=\\.jspx?$)", "")) {
             case ".jsp", ".jspx" -> List.of("servlet.jsp.*");
             case "beans.xml" -> List.of("inject.*");
-            case "faces-config.xml" -> List.of("faces.*");
+            case "faces-config.xml" -> text.contains("<managed-bean") ? List.of("faces.*", "faces.bean.ManagedBean")
+                    : List.of("faces.*");
             case "persistence.xml" -> List.of("persistence.*");
             case "web.xml" -> text.contains("auth-constraint") ? List.of("annotation.security.RolesAllowed")
+                    : List.of();
+            case "ejb-jar.xml" -> RESTRICTED.matcher(text).find() ? List.of("annotation.security.RolesAllowed")
                     : List.of();
             default -> List.of();
         };
@@ -118,6 +133,14 @@ public final class ApiUsage {
 
     private static Optional<Path> first(Map<String, Path> files, Predicate<String> wanted) {
         return files.keySet().stream().filter(wanted).findFirst().map(files::get);
+    }
+
+    /** Returns the uses of what the conversion renames to a class that does not exist. */
+    List<Change> jakartaChanges() {
+        List<Change> changes = new ArrayList<>();
+        REMOVED.forEach((api, text) -> uses(api).ifPresent(file -> changes.add(new Change(file, "uses what Jakarta "
+                + "EE 10 has removed: " + text + ", or migrate with --target javax"))));
+        return changes;
     }
 
     /** Returns one change for each file that names APIs which a new server lacks. */

@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +45,16 @@ public final class ArchiveContents {
     /** A descriptor, whose repairs depend on classes that may come later in the archive. */
     private record Descriptor(String prefix, String path, Path file, Element root, List<String> repairs) { }
 
+    /** A class whose repairs depend on the beans that use it. */
+    private record AnnotatedClass(String path, Path file, byte[] bytes) { }
+
+    private final List<AnnotatedClass> annotatedClasses = new ArrayList<>();
+    private final ClassIndex index = new ClassIndex();
+    private final List<ApplicationBeans.RemoteBean> remoteBeans = new ArrayList<>();
     private final List<Descriptor> descriptors = new ArrayList<>();
-    private final Map<String, ModuleClasses> classes = new HashMap<>();
+    private final Map<String, ModuleClasses> classes = new TreeMap<>();
     private final ApiUsage apis = new ApiUsage();
+    private final DatabaseSignOn signOn = new DatabaseSignOn();
     private final Libraries libraries = new Libraries();
     private final List<Repair> repairs = new ArrayList<>();
     private final List<Repair> cdiRepairs = new ArrayList<>();
@@ -87,15 +93,32 @@ public final class ArchiveContents {
                 return;
             }
             apis.add(file, entry, bytes);
+            signOn.add(entry, bytes);
             if (entry.endsWith(".class")) {
                 libraries.add(file, prefix, bytes);
-                AnnotationRepair.apply(prefix + entry, file, bytes).ifPresent(classRepairs::add);
             } else if (bytes.length <= LARGEST_REPAIRED) {
                 descriptor(file, prefix, entry, bytes);
             }
         } catch (IOException e) {
-            changes.add(new Change(file, "cannot be read: " + e.getMessage() + "; correct it"));
+            unreadable(file, e);
         }
+    }
+
+    private void unreadable(Path file, IOException e) {
+        changes.add(new Change(file, "cannot be read: " + e.getMessage() + "; correct it"));
+    }
+
+    /** Notes a class that may be a part of a bean. */
+    public void addClass(Path file, String prefix, String entry, byte[] bytes) {
+        ClassOutline.read(file, bytes).ifPresent(type -> index.add(moduleOf(prefix), type));
+        if (AnnotationRepair.mayApply(bytes)) {
+            annotatedClasses.add(new AnnotatedClass(prefix + entry, file, bytes));
+        }
+    }
+
+    /** The libraries of a WAR are a part of its module. */
+    private static String moduleOf(String prefix) {
+        return prefix.replaceFirst("WEB-INF/lib/[^/]*/$", "");
     }
 
     private void descriptor(Path file, String prefix, String entry, byte[] bytes) throws IOException {
@@ -104,6 +127,9 @@ public final class ArchiveContents {
             Element root = XmlDocuments.parse(new ByteArrayInputStream(bytes));
             libraries.add(file, prefix, root);
             descriptors.add(new Descriptor(prefix, path, file, root, new ArrayList<>(DescriptorRepair.apply(root))));
+            DescriptorRepair.invalidUrlPatterns(root).forEach(pattern -> changes.add(new Change(
+                    Set.of(TargetServer.PAYARA), file, "has the url-pattern " + ClassFile.oneLine(pattern)
+                            + ", which Payara refuses; match a path or an extension, not both")));
         } else if (entry.matches("(META|WEB)-INF/beans\\.xml")) {
             discoveryMode(file, path, bytes);
         } else if (entry.endsWith("META-INF/persistence.xml")) {
@@ -135,17 +161,48 @@ public final class ArchiveContents {
 
     /** Notes what a class of a module declares. */
     public void add(String prefix, ClassFile.Declarations type) {
-        classes.computeIfAbsent(prefix, key -> new ModuleClasses()).add(type);
+        classes.computeIfAbsent(moduleOf(prefix), key -> new ModuleClasses()).add(type);
         jakartaChanges.addAll(type.jakartaChanges());
+        if (type.signsOnToDatabase()) {
+            signOn.annotated(type.file());
+        }
     }
 
     /** Call it when the whole archive has been read. */
-    public void repairDescriptors() throws IOException {
+    public void repair() throws IOException {
+        Map<String, Element> ejbJars = new TreeMap<>();
+        descriptors.stream().filter(one -> one.path().endsWith("/ejb-jar.xml"))
+                .forEach(one -> ejbJars.put(one.prefix(), one.root()));
+        classes.keySet().removeIf(module -> module.startsWith("lib/") && !ejbJars.containsKey(module));
+        descriptors.forEach(one -> classes.putIfAbsent(one.prefix(), new ModuleClasses()));
+        List<EnterpriseBean> all = new ArrayList<>();
+        classes.forEach((module, own) ->
+                all.addAll(own.beans(module, Optional.ofNullable(ejbJars.get(module)), index)));
+        ApplicationBeans beans = new ApplicationBeans(all, index);
+        changes.addAll(beans.changes());
+        remoteBeans.addAll(beans.remote());
+        for (AnnotatedClass one : annotatedClasses) {
+            try {
+                AnnotationRepair.apply(one.path(), one.file(), one.bytes(), beans.hasUnusedAttributes(one.file()))
+                        .ifPresent(classRepairs::add);
+            } catch (IOException e) {
+                unreadable(one.file(), e);
+            }
+        }
+        repairDescriptors(all);
+        annotatedClasses.clear();
+        index.clear();
+    }
+
+    private void repairDescriptors(List<EnterpriseBean> beans) throws IOException {
         for (Descriptor one : descriptors) {
-            ModuleClasses own = classes.getOrDefault(one.prefix(), new ModuleClasses());
-            one.repairs().addAll(own.removeInjectedDestinations(one.root()));
-            if (one.path().endsWith("META-INF/ejb-jar.xml")) { // a WAR's beans may be in its libraries
-                one.repairs().addAll(own.removeAbsentBeans(one.root()));
+            one.repairs().addAll(classes.get(one.prefix()).removeInjectedDestinations(one.root()));
+            one.repairs().addAll(signOn.repair(one.file(), one.root()));
+            // no server reads a descriptor in a library of a WAR
+            if (one.path().endsWith("/ejb-jar.xml") && moduleOf(one.prefix()).equals(one.prefix())) {
+                one.repairs().addAll(AssemblyRepair.apply(one.root(),
+                        beans.stream().filter(bean -> bean.module().equals(one.prefix())).toList(),
+                        one.path().endsWith("META-INF/ejb-jar.xml"))); // not every library of a WAR is searched
             }
             if (!one.repairs().isEmpty()) {
                 repairs.add(new Repair(one.path(), one.file(), XmlDocuments.text(one.root()),
@@ -153,6 +210,10 @@ public final class ArchiveContents {
             }
         }
         descriptors.clear();
+    }
+
+    public List<ApplicationBeans.RemoteBean> remoteBeans() {
+        return remoteBeans;
     }
 
     public ApiUsage apis() {
@@ -221,6 +282,7 @@ public final class ArchiveContents {
     public List<Change> changes(Namespace namespace) {
         List<Change> all = new ArrayList<>(changes);
         all.addAll(apis.changes());
+        all.addAll(signOn.changes());
         mqClients.forEach((prefix, file) -> {
             if (!isRemovable(prefix)) {
                 all.add(new Change(file, "has IBM MQ's client mixed with other classes; build it without the client"));
@@ -231,6 +293,7 @@ public final class ArchiveContents {
                     + "--target jakarta")));
         } else {
             all.addAll(jakartaChanges);
+            all.addAll(apis.jakartaChanges());
         }
         return all;
     }

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +59,7 @@ public final class ClassFile {
     private final List<Change> changes = new ArrayList<>();
     private final List<Change> jakartaChanges = new ArrayList<>();
     private final Map<String, String> activation = new LinkedHashMap<>();
-    private final Set<String> usingEnvironment = new HashSet<>();
-    private final Map<String, Set<String>> calls = new HashMap<>();
+    private boolean signsOnToDatabase;
 
     private ClassFile(Path shown, JavaClass type) {
         this.shown = shown;
@@ -72,8 +69,8 @@ public final class ClassFile {
     /** What is kept of a class. The bean's type and name are empty unless an annotation makes it one. */
     public record Declarations(Path file, String name, String superclass, String beanType, String beanName,
                                String mappedName, String adapter, Map<String, String> activation,
-                               List<Injection> injections, boolean constructorUsesEnvironment,
-                               List<Change> changes, List<Change> jakartaChanges) { }
+                               List<Injection> injections, boolean signsOnToDatabase, List<Change> changes,
+                               List<Change> jakartaChanges) { }
 
     /** Returns nothing for a class that declares nothing. */
     public static Optional<Declarations> read(Path shown, byte[] bytes) throws IOException {
@@ -121,10 +118,9 @@ public final class ClassFile {
                 listener.isPresent() ? "message-driven" : bean.isPresent() ? "session" : "",
                 bean.map(one -> text(one, "name")).map(name -> name.isEmpty()
                         ? type.getClassName().replaceFirst(".*\\.", "") : name).orElse(""),
-                listener.map(one -> text(one, "mappedName")).orElse(""),
+                bean.map(one -> text(one, "mappedName")).orElse(""),
                 find(type.getAnnotationEntries(), "ejb3/annotation/ResourceAdapter").map(one -> text(one, "value"))
-                        .orElse(""), activation, injections, usesEnvironment("<init>", new HashSet<>()), changes,
-                jakartaChanges);
+                        .orElse(""), activation, injections, signsOnToDatabase, changes, jakartaChanges);
     }
 
     /** Before Faces 2.3, applications produced these objects themselves. A qualifier keeps a producer apart. */
@@ -167,6 +163,8 @@ public final class ClassFile {
         String javaType = declared.isEmpty() ? memberType : declared;
         String name = text(resource, "name");
         String lookup = text(resource, "lookup");
+        signsOnToDatabase |= javaType.equals("javax.sql.DataSource")
+                && text(resource, "authenticationType").equals("APPLICATION");
         if (RESOURCE_TYPE.matcher(javaType).matches()) {
             injections.add(new Injection(name.isEmpty() ? type.getClassName() + "/" + member : name, javaType,
                     lookup.isEmpty() ? text(resource, "mappedName") : lookup));
@@ -177,14 +175,10 @@ public final class ClassFile {
     private void code(Method method, ConstantPoolGen constants) {
         Instruction[] code = new InstructionList(method.getCode().getCode()).getInstructions();
         for (int i = 0; i < code.length; i++) {
-            if (code[i] instanceof InvokeInstruction call
-                    && call.getClassName(constants).equals(type.getClassName())) {
-                calls.computeIfAbsent(method.getName(), key -> new HashSet<>()).add(call.getMethodName(constants));
-            } else if (code[i] instanceof LDC load && load.getType(constants).toString().equals("java.lang.String")) {
+            if (code[i] instanceof LDC load && load.getType(constants).toString().equals("java.lang.String")) {
                 String name = load.getValue(constants).toString();
-                if (name.startsWith("java:comp/env")) {
-                    usingEnvironment.add(method.getName());
-                } else if (i + 2 < code.length && code[i + 1] instanceof InvokeInstruction call
+                if (!name.startsWith("java:comp/env") && i + 2 < code.length
+                        && code[i + 1] instanceof InvokeInstruction call
                         && call.getMethodName(constants).matches("lookup|doLookup")
                         && code[i + 2] instanceof CHECKCAST cast
                         && RESOURCE_TYPE.matcher(cast.getType(constants).toString()).matches()) {
@@ -194,12 +188,7 @@ public final class ClassFile {
         }
     }
 
-    private boolean usesEnvironment(String method, Set<String> seen) {
-        return seen.add(method) && (usingEnvironment.contains(method)
-                || calls.getOrDefault(method, Set.of()).stream().anyMatch(called -> usesEnvironment(called, seen)));
-    }
-
-    private static Optional<AnnotationEntry> find(AnnotationEntry[] annotations, String name) {
+    static Optional<AnnotationEntry> find(AnnotationEntry[] annotations, String name) {
         return Stream.of(annotations)
                 .filter(one -> one.getAnnotationType().matches("L(javax|jakarta|org/jboss)/" + name + ";"))
                 .findFirst();
@@ -215,11 +204,11 @@ public final class ClassFile {
         return oneLine(member(annotation, name).map(ElementValue::stringifyValue).orElse(""));
     }
 
-    private static String oneLine(String text) {
+    static String oneLine(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
     }
 
-    private static Optional<ElementValue> member(AnnotationEntry annotation, String name) {
+    static Optional<ElementValue> member(AnnotationEntry annotation, String name) {
         return Stream.of(annotation.getElementValuePairs()).filter(pair -> pair.getNameString().equals(name))
                 .map(ElementValuePair::getValue).findFirst();
     }

@@ -6,14 +6,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
-import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /** Corrects what WebSphere accepts in a deployment descriptor, and a server that validates it refuses. */
@@ -27,8 +22,7 @@ public final class DescriptorRepair {
             "ejb-local-ref", "service-ref", "resource-ref", "resource-env-ref", "message-destination-ref");
     /** The elements whose ids .xmi bindings refer to. */
     private static final Pattern BOUND = Pattern.compile("session|entity|message-driven|ejb-jar|web-app|.*-ref");
-    private static final Pattern REFERENCE_NAME = Pattern.compile("(res|resource-env|message-destination)-ref-name"
-            + "|env-entry-name");
+    private static final String REFERENCE_NAME = "(res|resource-env|message-destination)-ref-name|env-entry-name";
 
     private final Element root;
     private final List<String> repairs = new ArrayList<>();
@@ -42,6 +36,7 @@ public final class DescriptorRepair {
         DescriptorRepair repair = new DescriptorRepair(root);
         repair.duplicateIds();
         repair.referenceNames();
+        repair.urlPatterns();
         XmlDocuments.children(root, "enterprise-beans").stream()
                 .flatMap(all -> XmlDocuments.children(all, "session|message-driven").stream()).forEach(repair::bean);
         return repair.repairs;
@@ -65,10 +60,7 @@ public final class DescriptorRepair {
 
     /** As {@link AnnotationRepair} does, so that descriptor, annotation and bindings have one spelling. */
     private void referenceNames() {
-        NodeList all = root.getElementsByTagNameNS("*", "*");
-        List<Node> names = IntStream.range(0, all.getLength()).mapToObj(all::item)
-                .filter(one -> REFERENCE_NAME.matcher(one.getLocalName()).matches()).toList();
-        for (Node element : names) {
+        for (Element element : XmlDocuments.descendants(root, REFERENCE_NAME)) {
             String name = element.getTextContent().strip();
             if (!JndiNames.inEnvironment(name).equals(name)) {
                 element.setTextContent(JndiNames.inEnvironment(name));
@@ -77,34 +69,29 @@ public final class DescriptorRepair {
         }
     }
 
-    /** Removes some beans' methods from these rules of the assembly descriptor, and returns the beans that had any. */
-    static Set<String> removeMethods(Element root, String rules, Predicate<String> ofBean) {
-        Set<String> beans = new TreeSet<>();
-        for (Element assembly : XmlDocuments.children(root, "assembly-descriptor")) {
-            for (Element rule : XmlDocuments.children(assembly, rules)) {
-                List<Element> methods = XmlDocuments.children(rule, "method");
-                List<Element> removed = methods.stream().filter(one -> ofBean.test(text(one, "ejb-name"))).toList();
-                removed.forEach(method -> beans.add(text(method, "ejb-name")));
-                removed.forEach(rule::removeChild);
-                if (!removed.isEmpty() && removed.size() == methods.size()) {
-                    assembly.removeChild(rule);
-                }
+    /** WebSphere lets a path begin without a slash. */
+    private void urlPatterns() {
+        for (Element element : XmlDocuments.descendants(root, "url-pattern")) {
+            String pattern = element.getTextContent().strip();
+            if (!pattern.matches("(?s)|/.*|\\*\\..*")) {
+                element.setTextContent("/" + pattern);
+                repairs.add("put a slash before the url-pattern " + ClassFile.oneLine(pattern));
             }
         }
-        return beans;
     }
 
-    private static String text(Element parent, String child) {
-        return XmlDocuments.children(parent, child).stream().map(one -> one.getTextContent().strip()).findFirst()
-                .orElse("");
+    /** Returns the patterns with both a path and an extension, for which the Servlet API has no equivalent. */
+    static List<String> invalidUrlPatterns(Element root) {
+        return XmlDocuments.descendants(root, "url-pattern").stream().map(element -> element.getTextContent().strip())
+                .filter(pattern -> pattern.contains("/") && pattern.contains("*.")).toList();
+    }
+
+    static String text(Element parent, String child) {
+        return XmlDocuments.texts(parent, child).stream().findFirst().orElse("");
     }
 
     private void bean(Element bean) {
         String name = text(bean, "ejb-name");
-        if (text(bean, "transaction-type").equals("Bean")
-                && !removeMethods(root, "container-transaction", name::equals).isEmpty()) {
-            repairs.add("removed the transaction attributes of " + name + ", which manages its own transactions");
-        }
         boolean added = root.getAttribute("version").compareTo("3") < 0
                 && XmlDocuments.children(bean, "transaction-type").isEmpty();
         if (added) {

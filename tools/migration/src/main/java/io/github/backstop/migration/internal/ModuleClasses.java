@@ -4,7 +4,10 @@ package io.github.backstop.migration.internal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
@@ -14,22 +17,43 @@ final class ModuleClasses {
     private record Use(String owner, String reference) { }
 
     private final Set<Use> uses = new HashSet<>();
-    private final Set<String> beans = new HashSet<>();
+    private final Map<String, ClassFile.Declarations> beans = new TreeMap<>();
 
     void add(ClassFile.Declarations type) {
-        beans.add(type.beanName());
+        if (!type.beanType().isEmpty()) {
+            beans.put(type.beanName(), type);
+        }
         type.injections().stream().filter(ClassFile.Injection::isDestination).forEach(injection ->
                 Stream.of("", type.name(), type.beanName())
                         .forEach(owner -> uses.add(new Use(owner, JndiNames.inEnvironment(injection.name())))));
     }
 
-    /** Payara refuses a permission or a transaction attribute of a bean that is gone. Returns what was done. */
-    List<String> removeAbsentBeans(Element ejbJar) {
-        Set<String> known = new HashSet<>(beans);
-        XmlDocuments.children(ejbJar, "enterprise-beans").forEach(all -> XmlDocuments.children(all, ".*")
-                .forEach(bean -> known.addAll(texts(bean, "ejb-name"))));
-        return DescriptorRepair.removeMethods(ejbJar, ".*", bean -> !known.contains(bean)).stream()
-                .map(bean -> "removed the methods of " + bean + ", a bean that the module does not have").toList();
+    /** @param module the path of its archive */
+    List<EnterpriseBean> beans(String module, Optional<Element> ejbJar, ClassIndex classes) {
+        boolean annotated = ejbJar.map(ModuleClasses::isAnnotated).orElse(true);
+        Map<String, ClassFile.Declarations> undeclared = new TreeMap<>(annotated ? beans : Map.of());
+        List<EnterpriseBean> all = new ArrayList<>();
+        for (Element bean : ejbJar.map(ModuleClasses::declarations).orElse(List.of())) {
+            String name = DescriptorRepair.text(bean, "ejb-name");
+            Optional<ClassFile.Declarations> annotation = Optional.ofNullable(undeclared.remove(name));
+            String className = annotation.map(ClassFile.Declarations::name)
+                    .orElse(DescriptorRepair.text(bean, "ejb-class"));
+            all.add(new EnterpriseBean(module, name, bean.getLocalName(), annotated,
+                    classes.hierarchy(module, className), annotation, Optional.of(bean)));
+        }
+        undeclared.forEach((name, type) -> all.add(new EnterpriseBean(module, name, type.beanType(), true,
+                classes.hierarchy(module, type.name()), Optional.of(type), Optional.empty())));
+        return all;
+    }
+
+    private static List<Element> declarations(Element root) {
+        return XmlDocuments.children(root, "enterprise-beans").stream()
+                .flatMap(all -> XmlDocuments.children(all, ".*").stream()).toList();
+    }
+
+    private static boolean isAnnotated(Element root) {
+        return !root.getAttribute("metadata-complete").equals("true")
+                && root.getAttribute("version").compareTo(root.getLocalName().equals("web-app") ? "2.5" : "3") >= 0;
     }
 
     /**
@@ -38,31 +62,24 @@ final class ModuleClasses {
      */
     List<String> removeInjectedDestinations(Element root) {
         List<String> repairs = new ArrayList<>();
-        boolean web = root.getLocalName().equals("web-app");
-        if (root.getAttribute("metadata-complete").equals("true")
-                || root.getAttribute("version").compareTo(web ? "2.5" : "3") < 0) {
+        if (!isAnnotated(root)) {
             return repairs;
         }
-        if (web) {
+        if (root.getLocalName().equals("web-app")) {
             repair(root, List.of(""), repairs);
         }
-        XmlDocuments.children(root, "enterprise-beans").forEach(all -> XmlDocuments.children(all, ".*").forEach(bean ->
-                repair(bean, texts(bean, "ejb-name|ejb-class"), repairs)));
+        declarations(root).forEach(bean -> repair(bean, XmlDocuments.texts(bean, "ejb-name|ejb-class"), repairs));
         return repairs;
     }
 
     private void repair(Element component, List<String> owners, List<String> repairs) {
         for (Element reference : XmlDocuments.children(component, "resource-ref|resource-env-ref")) {
-            String name = String.join("", texts(reference, "(res|resource-env)-ref-name"));
-            if (texts(reference, "resource-env-ref-type|injection-target").isEmpty()
+            String name = String.join("", XmlDocuments.texts(reference, "(res|resource-env)-ref-name"));
+            if (XmlDocuments.texts(reference, "resource-env-ref-type|injection-target").isEmpty()
                     && owners.stream().anyMatch(owner -> uses.contains(new Use(owner, name)))) {
                 component.removeChild(reference);
                 repairs.add("removed the " + reference.getLocalName() + " " + name + ", which @Resource declares");
             }
         }
-    }
-
-    private static List<String> texts(Element parent, String children) {
-        return XmlDocuments.children(parent, children).stream().map(one -> one.getTextContent().strip()).toList();
     }
 }

@@ -6,6 +6,9 @@ import java.io.InputStream;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -19,6 +22,7 @@ import javax.xml.transform.stream.StreamResult;
 import org.w3c.dom.DocumentType;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
@@ -68,6 +72,19 @@ public final class XmlDocuments {
             }
         }
         return children;
+    }
+
+    /** Returns the elements at any depth whose local names match a regular expression. */
+    static List<Element> descendants(Element root, String names) {
+        Predicate<String> wanted = Pattern.compile(names).asMatchPredicate();
+        NodeList all = root.getElementsByTagNameNS("*", "*");
+        return IntStream.range(0, all.getLength()).mapToObj(i -> (Element) all.item(i))
+                .filter(one -> wanted.test(one.getLocalName())).toList();
+    }
+
+    /** Returns the texts of the children whose local names match a regular expression. */
+    static List<String> texts(Element parent, String names) {
+        return children(parent, names).stream().map(child -> child.getTextContent().strip()).toList();
     }
 
     public static Element append(Element parent, String name) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
@@ -70,9 +71,10 @@ public final class Planner {
         for (BeanBinding bean : beans) {
             bean(bean, portNames).ifPresent(specification -> ports.add(specifications.port(specification, bean)));
         }
-        List<ApplicationPlan> applications = cell.applications(server).stream()
-                .filter(application -> !application.name().isEmpty())
-                .map(new Applications(resources, new Verdicts(resources, ports, namespace))::plan).toList();
+        List<Application> installed = cell.applications(server).stream()
+                .filter(application -> !application.name().isEmpty()).toList();
+        List<ApplicationPlan> applications = installed.stream()
+                .map(new Applications(resources, new Verdicts(resources, ports, installed, namespace))::plan).toList();
         resources.reportUnusedDataSources();
         TakenNames.clashes(resources, namespace).forEach(clash ->
                 findings.add(Kind.NAME_TAKEN, new Source(clash.file(), 1), "the script " + clash.text()));

@@ -15,6 +15,7 @@ import io.github.backstop.migration.internal.Verdict;
 import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,11 +28,16 @@ final class Verdicts {
     private final ServerResources resources;
     private final Namespace namespace;
     private final Map<BeanBinding, PortPlan> ports = new HashMap<>();
+    /** By the global name that Payara gives them. */
+    private final Map<String, List<String>> remoteBeans = new HashMap<>();
 
-    Verdicts(ServerResources resources, List<PortPlan> ports, Namespace namespace) {
+    Verdicts(ServerResources resources, List<PortPlan> ports, List<Application> applications, Namespace namespace) {
         this.resources = resources;
         this.namespace = namespace;
         ports.forEach(port -> port.beans().forEach(bean -> this.ports.put(bean, port)));
+        applications.forEach(application -> application.contents().remoteBeans().forEach(bean -> remoteBeans
+                .computeIfAbsent(bean.payaraName(), key -> new ArrayList<>())
+                .add(bean.name() + " of " + application.name())));
     }
 
     /** Reports the repairs and what the code lacks. Without its archive, an application gets no verdict. */
@@ -52,6 +58,10 @@ final class Verdicts {
                 new Change(resources.origin.others(), file, "protects parts of itself with roles; create the users and "
                         + "map the roles on the new server. A Liberty with remote beans also needs a key store, and "
                         + "starts no application without both")));
+        application.contents().remoteBeans().stream().filter(bean -> remoteBeans.get(bean.payaraName()).size() > 1)
+                .forEach(bean -> changes.add(new Change(Set.of(TargetServer.PAYARA), bean.file(), "is one of the "
+                        + "remote beans " + remoteBeans.get(bean.payaraName()) + ", which Payara would all bind to "
+                        + bean.payaraName() + "; give each a mappedName of its own, or a server of its own")));
         changes.addAll(TakenNames.clashes(resources, namespace));
         resources.origin.features().stream().filter(LibertyFeatures::isForeign).forEach(feature -> changes.add(
                 new Change(Set.of(TargetServer.LIBERTY), Path.of("liberty-server.xml"), "keeps the feature " + feature
