@@ -68,7 +68,8 @@ public enum PortMessage {
     MANAGEMENT_FAILED("BSTP0024W", "JMX %s could not be registered: %s; the port works, but the console does not show "
             + "it"),
     BEAN_UNAVAILABLE("BSTP0360W", "%s; messages stay on the queue and the port keeps trying; look in the server's log "
-            + "for a failed injection or @PostConstruct method"),
+            + "for a failed injection or @PostConstruct method, or at the bean's constructor, which WildFly also calls "
+            + "without java:comp/env"),
     BEAN_AVAILABLE("BSTP0361I", "deliveries to %s can begin again"),
     DELIVERY_HUNG("BSTP0362W", "%s; take a thread dump and unblock the bean, or raise hungDeliveryThreshold and the "
             + "transaction timeout if it needs this long"),
