@@ -46,7 +46,7 @@
     <tracking-mode>COOKIE</tracking-mode>
   </session-config>
 
-  <!-- mapped to groups by the server; on Payara in payara-web.xml -->
+  <!-- mapped to groups by the server; on Payara in glassfish-web.xml -->
   <security-role>
     <description>May look: states, settings, history, messages without their bodies.</description>
     <role-name>backstop-viewer</role-name>

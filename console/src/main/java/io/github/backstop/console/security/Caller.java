@@ -10,7 +10,7 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 public record Caller(String user, boolean operator, PortRoles roles) {
 
-    /** Roles, mapped to groups by the server: payara-web.xml. */
+    /** Roles, mapped to groups by the server: glassfish-web.xml. */
     public static final String VIEWER_ROLE = "backstop-viewer";
     public static final String OPERATOR_ROLE = "backstop-operator";
 
