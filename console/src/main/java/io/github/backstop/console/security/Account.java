@@ -2,15 +2,18 @@
 package io.github.backstop.console.security;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A user with what it takes to ask for that user again.
+ * A user with what it takes to ask for that user again. It never holds a password.
  *
- * @param name   as typed, or the provider's subject
- * @param secret the password, or the refresh token
- * @param groups as the provider last named them
+ * @param name         the server's name for the user, or the provider's subject
+ * @param refreshToken empty for a user of the server
+ * @param groups       as the provider last named them, or the server at the login
+ * @param registered   the groups in the server's {@link UserRegistry} at the login; empty if it did not know the user
  */
-record Account(Caller caller, LoginSettings.Method method, String name, String secret, List<String> groups) {
+record Account(Caller caller, LoginSettings.Method method, String name, String refreshToken, List<String> groups,
+        Optional<List<String>> registered) {
 
     @Override
     public String toString() {

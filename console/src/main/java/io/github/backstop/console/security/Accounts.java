@@ -10,13 +10,12 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Asks the server or the identity provider who somebody is, and gives that user roles. The container's own forms of
  * login are one to an application, and people and programs need different ones.
  */
-record Accounts(LoginSettings settings, Optional<IdentityProvider> provider) {
+record Accounts(LoginSettings settings, Optional<IdentityProvider> provider, UserRegistry registry) {
 
     boolean allows(Method method) {
         return settings.methods().contains(method);
@@ -30,7 +29,9 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider) {
             }
             request.login(user, password);
             try {
-                return new Account(ofContainer(request), Method.PASSWORD, user, password, List.of());
+                List<String> groups = groups(request);
+                return new Account(caller(request.getRemoteUser(), groups), Method.PASSWORD, request.getRemoteUser(),
+                        "", groups, Optional.empty());
             } finally {
                 // else the container would remember the user, and vouch for one who has since been removed
                 if (allows(Method.CONTAINER)) {
@@ -44,22 +45,47 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider) {
 
     /** For a request that has a principal. */
     Caller ofContainer(HttpServletRequest request) throws LoginRefusedException {
-        return caller(request.getRemoteUser(), request::isUserInRole, group -> ServerGroups.contain(request, group));
+        return caller(request.getRemoteUser(), groups(request));
+    }
+
+    private List<String> groups(HttpServletRequest request) {
+        return ServerGroups.of(request, settings.rolesFile().map(RolesFile::groups).orElse(List.of()));
     }
 
     Account of(Identity identity) throws LoginRefusedException {
-        Predicate<String> isMember = identity.groups()::contains;
-        return new Account(caller(identity.user(), isMember, isMember), Method.OIDC, identity.subject(),
-                identity.refreshToken(), identity.groups());
+        return new Account(caller(identity.user(), identity.groups()), Method.OIDC, identity.subject(),
+                identity.refreshToken(), identity.groups(), Optional.empty());
     }
 
-    /** The servlet API can ask whether a user still exists only with the password. */
-    Account again(HttpServletRequest request, Account account)
-            throws LoginRefusedException, ProviderUnavailableException {
+    /** Notes what the registry says of a user whose login begins. Only one whom it knows now can be missed later. */
+    Account registered(Account account) {
+        if (account.method() != Method.PASSWORD) {
+            return account;
+        }
+        Optional<List<String>> groups = registry.find(account.name()).filter(UserRegistry.Entry::exists)
+                .map(UserRegistry.Entry::groups);
+        if (groups.isEmpty()) {
+            LoginMessage.NOT_RECHECKED.log(account.name());
+        }
+        return new Account(account.caller(), account.method(), account.name(), "", account.groups(), groups);
+    }
+
+    Account again(Account account) throws LoginRefusedException, ProviderUnavailableException {
         require(account.method());
-        return account.method() == Method.PASSWORD ? byPassword(request, account.name(), account.secret())
-                : of(provider.orElseThrow().refresh(
-                        new Identity(account.name(), account.caller().user(), account.groups(), account.secret())));
+        if (account.method() == Method.OIDC) {
+            return of(provider.orElseThrow().refresh(
+                    new Identity(account.name(), account.caller().user(), account.groups(), account.refreshToken())));
+        }
+        Optional<UserRegistry.Entry> entry = account.registered().flatMap(known -> registry.find(account.name()));
+        if (entry.isPresent() && !entry.get().exists()) {
+            throw new LoginRefusedException("the server no longer has this user");
+        }
+        // only a login shows which roles the server gives to the remaining groups
+        if (entry.isPresent() && !entry.get().groups().containsAll(account.registered().orElseThrow())) {
+            throw new LoginRefusedException("the user has left a group");
+        }
+        return new Account(caller(account.name(), account.groups()), account.method(), account.name(), "",
+                account.groups(), account.registered());
     }
 
     private void require(Method method) throws LoginRefusedException {
@@ -68,12 +94,11 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider) {
         }
     }
 
-    private Caller caller(String user, Predicate<String> isInRole, Predicate<String> isInGroup)
-            throws LoginRefusedException {
-        PortRoles everywhere = isInRole.test(Caller.OPERATOR_ROLE) ? PortRoles.onAllPorts(true)
-                : isInRole.test(Caller.VIEWER_ROLE) ? PortRoles.onAllPorts(false) : PortRoles.NONE;
-        PortRoles roles = settings.rolesFile().map(file -> everywhere.and(RolesFile.rolesOf(file, user, isInGroup)))
-                .orElse(everywhere);
+    private Caller caller(String user, List<String> groups) throws LoginRefusedException {
+        PortRoles everywhere = groups.contains(Caller.OPERATOR_ROLE) ? PortRoles.onAllPorts(true)
+                : groups.contains(Caller.VIEWER_ROLE) ? PortRoles.onAllPorts(false) : PortRoles.NONE;
+        PortRoles roles = settings.rolesFile()
+                .map(file -> everywhere.and(RolesFile.rolesOf(file, user, groups::contains))).orElse(everywhere);
         if (roles.equals(PortRoles.NONE)) {
             throw new LoginRefusedException("the user " + user + " is neither in the role " + Caller.OPERATOR_ROLE
                     + " nor in " + Caller.VIEWER_ROLE + "; put it into the group of that name"

@@ -71,7 +71,7 @@ public final class ConsoleSession {
             LoginMessage.PROVIDER_UNAVAILABLE.log(down.issuer(), down.getMessage());
             throw down;
         }
-        return Optional.ofNullable(key).flatMap(known -> sessions.find(known, old -> accounts.again(request, old)))
+        return Optional.ofNullable(key).flatMap(known -> sessions.find(known, accounts::again))
                 .map(Account::caller).or(this::byContainer).or(this::byBasicAuthentication);
     }
 
@@ -95,7 +95,7 @@ public final class ConsoleSession {
     /** The same. A program that sent its password needs only the cookie from now on. */
     public String tokenOfLogin() {
         if (basic != null) {
-            use(sessions.begin(basic));
+            use(sessions.begin(accounts.registered(basic)));
             basic = null;
         }
         return token();
@@ -123,7 +123,7 @@ public final class ConsoleSession {
     void logIn(Account account) {
         ConsoleMessage.LOGIN.log(account.caller().at(request), account.caller().roles().description());
         endStoredLogin();
-        use(sessions.begin(account));
+        use(sessions.begin(accounts.registered(account)));
     }
 
     public void logOut() throws ServletException {

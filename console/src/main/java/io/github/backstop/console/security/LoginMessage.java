@@ -12,7 +12,9 @@ enum LoginMessage {
     PROVIDER_UNAVAILABLE("BSTP2701W", "console: cannot use the identity provider %s: %s"),
     ROLES_FILE_BROKEN("BSTP2702W", "console: the roles file %s gives nobody a role until it is fixed: %s"),
     NO_REFRESH_TOKEN("BSTP2703W", "console: the identity provider gave %s no refresh token, so the login ends at its "
-            + "first check; allow refresh tokens, or add offline_access to backstop.login.oidc.scopes");
+            + "first check; allow refresh tokens, or add offline_access to backstop.login.oidc.scopes"),
+    NOT_RECHECKED("BSTP2705I", "console: the server's realm cannot look %s up by name, so removing that user will not "
+            + "end this login");
 
     private static final Logger LOGGER = System.getLogger("io.github.backstop.console");
 
@@ -25,6 +27,7 @@ enum LoginMessage {
     }
 
     void log(Object... values) {
-        LOGGER.log(Level.WARNING, () -> id + " " + SafeText.line(String.format(text, values)));
+        LOGGER.log(id.endsWith("I") ? Level.INFO : Level.WARNING,
+                () -> id + " " + SafeText.line(String.format(text, values)));
     }
 }

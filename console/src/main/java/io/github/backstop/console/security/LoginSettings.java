@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * The {@code backstop.login.*} system properties.
  *
- * @param recheck how long a user's password or token counts before it is checked again
+ * @param recheck how long a login or token counts before it is checked again
  */
 record LoginSettings(Set<Method> methods, Duration recheck, Optional<Path> rolesFile, TrustedProxies proxies,
         Optional<ProviderSettings> provider) {

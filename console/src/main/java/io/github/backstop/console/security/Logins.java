@@ -17,9 +17,14 @@ public final class Logins implements AutoCloseable {
 
     /** Throws IllegalArgumentException for an invalid {@code backstop.login.*} property. */
     public Logins(Properties system, Journal journal, InstantSource clock) {
+        this(system, journal, clock, new ServerRegistry());
+    }
+
+    Logins(Properties system, Journal journal, InstantSource clock, UserRegistry registry) {
         LoginSettings settings = LoginSettings.of(system);
         accounts = new Accounts(settings,
-                settings.provider().map(provider -> new IdentityProvider(provider, settings.recheck(), clock)));
+                settings.provider().map(provider -> new IdentityProvider(provider, settings.recheck(), clock)),
+                registry);
         store = new LoginStore(journal.logins(), clock);
         sessions = new Sessions(store, settings.recheck(), clock);
     }

@@ -37,6 +37,15 @@ final class RolesFile {
         return roles;
     }
 
+    /** Returns the groups that the file names. */
+    static List<String> groups(Path file) {
+        try {
+            return read(file).stream().filter(Grant::toGroup).map(Grant::name).toList();
+        } catch (IOException broken) {
+            return List.of(); // rolesOf logs it
+        }
+    }
+
     /** Throws if the file is broken. */
     static void check(Path file) throws IOException {
         read(file);

@@ -5,6 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.security.auth.Subject;
 
 /**
@@ -16,8 +17,13 @@ final class ServerGroups {
     private ServerGroups() {
     }
 
-    static boolean contain(HttpServletRequest request, String group) {
-        return request.isUserInRole(group) || onPayara().contains(group) || onLiberty().contains(group);
+    /** Returns the user's roles in the console and groups: all that the server lists, and those of {@code named}. */
+    static List<String> of(HttpServletRequest request, List<String> named) {
+        List<String> roles = List.of(Caller.OPERATOR_ROLE, Caller.VIEWER_ROLE);
+        // a group with the name of a role has that role only if the server maps it so
+        return Stream.concat(Stream.concat(roles.stream(), named.stream()).filter(request::isUserInRole),
+                Stream.concat(onPayara().stream(), onLiberty().stream()).filter(group -> !roles.contains(group)))
+                .distinct().toList();
     }
 
     private static List<String> onPayara() {

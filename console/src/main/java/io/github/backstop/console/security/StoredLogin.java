@@ -53,7 +53,8 @@ record StoredLogin(Account account, Instant begun, Instant confirmed, Instant at
         EncryptedJWT content = new EncryptedJWT(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM),
                 new JWTClaimsSet.Builder().claim("user", caller.user()).claim("viewer", caller.roles().viewer())
                         .claim("operator", caller.roles().operator()).claim("method", account.method().name())
-                        .claim("name", account.name()).claim("secret", account.secret())
+                        .claim("name", account.name()).claim("refreshToken", account.refreshToken())
+                        .claim("registered", account.registered().orElse(null))
                         .claim("groups", account.groups()).claim("token", key.token())
                         .claim("begun", begun.toEpochMilli()).claim("confirmed", confirmed.toEpochMilli())
                         .claim("attempted", attempted.toEpochMilli()).build());
@@ -74,8 +75,8 @@ record StoredLogin(Account account, Instant begun, Instant confirmed, Instant at
             Caller caller = new Caller(claims.getStringClaim("user"),
                     new PortRoles(claims.getStringListClaim("viewer"), claims.getStringListClaim("operator")));
             Account account = new Account(caller, LoginSettings.Method.valueOf(claims.getStringClaim("method")),
-                    claims.getStringClaim("name"), claims.getStringClaim("secret"),
-                    claims.getStringListClaim("groups"));
+                    claims.getStringClaim("name"), claims.getStringClaim("refreshToken"),
+                    claims.getStringListClaim("groups"), Optional.ofNullable(claims.getStringListClaim("registered")));
             return !key.accepts(claims.getStringClaim("token")) ? Optional.empty()
                     : Optional.of(new StoredLogin(account, time(claims, "begun"), time(claims, "confirmed"),
                             time(claims, "attempted"), row.version()));

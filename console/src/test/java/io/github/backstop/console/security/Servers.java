@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +31,7 @@ final class Servers implements BeforeAllCallback, AfterEachCallback, AfterAllCal
 
     final Map<String, Set<String>> users = new ConcurrentHashMap<>();
     Journal journal;
+    volatile boolean registryAnswers = true;
     private final List<LoginFilter> filters = new ArrayList<>();
     private final AtomicInteger requests = new AtomicInteger();
     private volatile Instant now = Instant.now();
@@ -63,9 +65,14 @@ final class Servers implements BeforeAllCallback, AfterEachCallback, AfterAllCal
     void start(Journal database, String... settings) {
         for (int i = 0; i < 2; i++) {
             LoginFilter filter = new LoginFilter();
-            filter.logins = new Logins(properties(settings), database, () -> now);
+            filter.logins = new Logins(properties(settings), database, () -> now, this::find);
             filters.add(filter);
         }
+    }
+
+    private Optional<UserRegistry.Entry> find(String user) {
+        return Optional.of(users.containsKey(user) ? new UserRegistry.Entry(true, List.copyOf(users.get(user)))
+                : UserRegistry.Entry.ABSENT).filter(entry -> registryAnswers);
     }
 
     void advance(Duration time) {
@@ -122,6 +129,7 @@ final class Servers implements BeforeAllCallback, AfterEachCallback, AfterAllCal
         filters.forEach(LoginFilter::destroy);
         filters.clear();
         users.clear();
+        registryAnswers = true;
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.github.backstop.console.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jose.JWEObject;
+import com.nimbusds.jose.crypto.DirectDecrypter;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.LoginTable;
 import io.github.backstop.console.testing.DefaultLogins;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users of the application server, on two servers without session affinity. */
 class SharedLoginTest {
@@ -79,19 +83,69 @@ class SharedLoginTest {
     }
 
     @Test
-    void aUserWhoLeavesTheOperatorsBecomesAViewer() {
+    void aUserWhoLeavesAGroupMustLogInAgain() {
         SERVERS.start();
         Http login = SERVERS.logIn("olga");
+
         SERVERS.users.put("olga", Set.of(Caller.VIEWER_ROLE));
         SERVERS.advance(RECHECK);
 
-        assertBothAnswer(login, 403);
-        assertThat(SERVERS.read(login).status).isEqualTo(200);
+        assertBothAnswer(login, 401);
+        assertBothAnswer(SERVERS.logIn("olga"), 403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aOneTimePasswordIsNeitherUsedAgainNorStored(boolean registryAnswers) throws Exception {
+        SERVERS.registryAnswers = registryAnswers;
+        SERVERS.start();
+        Http login = SERVERS.logIn("olga");
+
+        for (int check = 0; check < 10; check++) {
+            SERVERS.advance(RECHECK);
+            Http later = SERVERS.read(login);
+            assertThat(later.status).isEqualTo(200);
+            assertThat(later.passwordsTried).isEmpty();
+        }
+
+        assertThat(login.passwordsTried).containsExactly("right");
+        SessionKey key = SessionKey.parse(login.cookie("BACKSTOP"));
+        JWEObject stored = JWEObject.parse(SERVERS.journal.logins().find(key.id()).orElseThrow().content());
+        stored.decrypt(new DirectDecrypter(key.secretBytes()));
+        assertThat(stored.getPayload().toString()).contains("olga").doesNotContain("right");
+    }
+
+    @Test
+    void aRegistryThatIsDownEndsNoLoginAndIsAskedAgain() {
+        SERVERS.start();
+        Http login = SERVERS.logIn("olga");
+
+        SERVERS.registryAnswers = false;
+        SERVERS.users.clear();
+        SERVERS.advance(RECHECK);
+        assertBothAnswer(login, 200);
+
+        SERVERS.registryAnswers = true;
+        SERVERS.advance(RECHECK);
+        assertBothAnswer(login, 401);
+    }
+
+    @Test
+    void aUserWhomTheRegistryNeverKnewIsNotTakenForRemoved() {
+        SERVERS.registryAnswers = false;
+        SERVERS.start();
+        Http login = SERVERS.logIn("olga");
+
+        SERVERS.registryAnswers = true;
+        SERVERS.users.clear();
+        SERVERS.advance(RECHECK);
+
+        assertBothAnswer(login, 200);
     }
 
     @Test
     void aLoginEndsAfterThirtyIdleMinutesOrTwelveHours() {
-        SERVERS.start("recheckSeconds=43200");
+        SERVERS.start();
         Http idle = SERVERS.logIn("olga");
         Http busy = SERVERS.logIn("olga");
         for (int minutes = 20; minutes < 12 * 60; minutes += 20) {
@@ -124,14 +178,13 @@ class SharedLoginTest {
     }
 
     @Test
-    void whatTheDatabaseHoldsOpensNothingAndShowsNoPassword() {
+    void whatTheDatabaseHoldsOpensNothing() {
         SERVERS.start();
         Http login = SERVERS.logIn("olga");
         SessionKey key = SessionKey.parse(login.cookie("BACKSTOP"));
         LoginTable.Row row = SERVERS.journal.logins().find(key.id()).orElseThrow();
 
         assertThat(row.toString()).doesNotContain(key.secret(), key.token());
-        assertThat(StoredLogin.decrypt(row, key).orElseThrow().toString()).contains("olga").doesNotContain("right");
         SessionKey other = SessionKey.random();
         assertBothAnswer(Http.get("", null).cookie("BACKSTOP",
                 new SessionKey(key.id(), other.secret(), key.token()).cookie()), 401);

@@ -34,6 +34,7 @@ public final class Http {
     public final StringWriter body = new StringWriter();
     public final Map<String, String> answered = new HashMap<>();
     public final List<String> cookiesSet = new ArrayList<>();
+    public final List<String> passwordsTried = new ArrayList<>();
     public int status = 200;
     private final String method;
     private final String servletPath;
@@ -157,6 +158,7 @@ public final class Http {
     }
 
     private Object login(String user, String password) throws ServletException {
+        passwordsTried.add(password);
         if (!password.equals("right") || realm.apply(user) == null) {
             throw new ServletException("no");
         }
