@@ -14,6 +14,8 @@ enum ConfigurationMessage {
             + "reaches; messages on the others wait unless you set readAllMembers"),
     UNKNOWN_EXCEPTION("BSTP1713W", "port %s: %s is listed in outageExceptions or poisonExceptions, but the bean cannot "
             + "see such a class; check the spelling, and write a nested class as Outer$Inner"),
+    OBJECT_WITHHELD("BSTP2408W", "port %s: Liberty withholds %s from the port, as it does when the adapter is inside "
+            + "an EAR, so the values from the bean's activation apply; restart the application after you change them"),
     LIBERTY_OBJECT_ID("BSTP0303W", "port %s: the bean's destination=%s is used as the queue name or topic string, "
             + "because Liberty has not bound the bean to a queue or topic of this adapter; give the jmsQueue or "
             + "jmsTopic a properties.backstop element, or set useJNDI=false if the name is correct");

@@ -66,6 +66,7 @@ final class EndpointActivation implements ActiveBean {
     private final MessageEndpointFactory factory;
     private final BackstopActivationSpec spec;
     private final ActivationConfig config;
+    private final PortObject portObject;
     private final boolean batches;
     private final SharedPort shared;
     private final SharedPort.Bean bean;
@@ -104,6 +105,7 @@ final class EndpointActivation implements ActiveBean {
         Optional<EndpointActivation> neighbour = all.stream().filter(other -> other.portName().equals(name))
                 .findFirst();
         neighbour.ifPresent(other -> config.requireSamePort(other.config, other.bean.name()));
+        portObject = new PortObject(name, config.listenerPortJndi());
         batches = hasBatches();
         sameQueue = new SameQueue(this, all);
         Optional<EndpointActivation> ofSameGroup = neighbour.filter(other -> other.group.isPresent());
@@ -238,10 +240,8 @@ final class EndpointActivation implements ActiveBean {
 
     /** Asked at each start of the port. */
     private PortSettings settings() {
-        String jndi = config.listenerPortJndi();
-        Map<String, String> administered = jndi.isBlank() ? Map.of()
-                : threads.call(() -> AdministeredObjects.settings(jndi).given(),
-                        new QueuedWork(port().health(), config.startTimeout()), closed::get);
+        Map<String, String> administered = config.listenerPortJndi().isBlank() ? Map.of()
+                : threads.call(portObject::values, new QueuedWork(port().health(), config.startTimeout()), closed::get);
         config.requireSameBinding(administered);
         PortSettings settings = config.portSettings(administered);
         if (port().outages().status().isEmpty()) {

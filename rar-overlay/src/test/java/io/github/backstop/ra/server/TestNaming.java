@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
+import javax.naming.NamingException;
 import javax.naming.spi.InitialContextFactory;
 
 /** JNDI of a server, until it is closed. */
@@ -21,6 +22,7 @@ public final class TestNaming implements InitialContextFactory, AutoCloseable {
         return new TestNaming();
     }
 
+    /** Binding a {@link NamingException} makes the lookup throw it. */
     public void bind(String name, Object object) {
         BOUND.put(name, object);
     }
@@ -35,6 +37,8 @@ public final class TestNaming implements InitialContextFactory, AutoCloseable {
                     Object found = BOUND.get(String.valueOf(arguments[0]));
                     if (found == null) {
                         throw new NameNotFoundException(arguments[0] + " not found");
+                    } else if (found instanceof NamingException failure) {
+                        throw failure;
                     }
                     return found;
                 });

@@ -24,7 +24,7 @@ class JavaxEarIT {
               <featureManager>
                 <feature>ejbLite-3.2</feature><feature>mdb-3.2</feature><feature>jca-1.7</feature>
                 <feature>jms-2.0</feature><feature>servlet-4.0</feature><feature>jaxrs-2.1</feature>
-                <feature>cdi-2.0</feature><feature>jsonp-1.1</feature>
+                <feature>cdi-2.0</feature><feature>jsonp-1.1</feature><feature>jndi-1.0</feature>
               </featureManager>
               <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="%d" httpsPort="-1"/>
               <enterpriseApplication location="shop.ear">
@@ -32,8 +32,9 @@ class JavaxEarIT {
                   <properties.shop.backstop hostName="127.0.0.1" port="%2$d"/>
                 </resourceAdapter>
               </enterpriseApplication>
+              <adminObject jndiName="lp/in"><properties.shop.backstop maximumRetries="5"/></adminObject>
               <jmsActivationSpec id="backstop/bean/RejectingBean">
-                <properties.shop.backstop hostName="127.0.0.1" port="%2$d" queueName="IN" maximumRetries="5"/>
+                <properties.shop.backstop hostName="127.0.0.1" port="%2$d" queueName="IN" listenerPortJndi="lp/in"/>
               </jmsActivationSpec>
             </server>
             """;
@@ -98,6 +99,7 @@ class JavaxEarIT {
 
         try (ServerProcess server = new Liberty().launch(site)) {
             rejectsAMessage(server, httpPort);
+            assertThat(server.output()).contains("BSTP2408W", "maximumRetries=5 (admin object)");
         }
     }
 
