@@ -72,13 +72,16 @@
     <ibm-mq-javax-client.version>10.0.1.0</ibm-mq-javax-client.version>
     <!-- Never shipped: the client of the second test pass, for users who put a 9.4 client into the archives. -->
     <ibm-mq-client.next.version>9.4.5.0</ibm-mq-client.next.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <artemis-journal.version>2.50.0</artemis-journal.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <artemis-journal.version>2.56.0</artemis-journal.version>
     <bcel.version>6.14.0</bcel.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <json.version>20261213</json.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <payara-embedded.version>6.2024.8</payara-embedded.version>
 
     <!-- What Backstop is tested with -->
@@ -86,7 +89,6 @@
     <assertj.version>3.27.6</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.4.1</archunit.version>
-    <bouncycastle.version>1.85</bouncycastle.version>
     <jazzer.version>0.30.0</jazzer.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.0</arquillian-payara.version>
@@ -98,6 +100,7 @@
     <payara7-micro.version>7.2026.11</payara7-micro.version>
 
     <!-- What Backstop is measured with and against -->
+    <artemis.version>2.50.0</artemis.version>
     <activemq.version>6.1.7</activemq.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
@@ -239,7 +242,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- jakartaee-migration brings versions of the first two that have published flaws. BCEL needs the third. -->
+      <!-- jakartaee-migration asks for older versions of these four. Its later releases need an OSGi framework. -->
       <dependency>
         <groupId>org.apache.bcel</groupId>
         <artifactId>bcel</artifactId>
@@ -249,6 +252,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
@@ -262,12 +270,33 @@
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
         <artifactId>slf4j-jdk14</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <!-- IBM's client asks for older versions of these four. -->
+      <dependency>
+        <groupId>org.json</groupId>
+        <artifactId>json</artifactId>
+        <version>${json.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>

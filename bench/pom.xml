@@ -16,6 +16,8 @@
     mvn -Pbench -pl bench -am.</description>
 
   <properties>
+    <!-- The Artemis broker needs the journal of its own release. -->
+    <artemis-journal.version>${artemis.version}</artemis-journal.version>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- the allocation test counts bytes after escape analysis -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>

@@ -19,6 +19,22 @@
     <jte.version>3.2.5</jte.version>
   </properties>
 
+  <dependencyManagement>
+    <!-- The OAuth SDK asks for older versions. -->
+    <dependencies>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>10.11.1</version>
+      </dependency>
+      <dependency>
+        <groupId>net.minidev</groupId>
+        <artifactId>json-smart</artifactId>
+        <version>2.6.1</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>

@@ -18,6 +18,8 @@
     what is inside the archives.</description>
 
   <properties>
+    <!-- The Artemis broker needs the journal of its own release. -->
+    <artemis-journal.version>${artemis.version}</artemis-journal.version>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <build-helper-maven-plugin.version>3.6.0</build-helper-maven-plugin.version>
     <!-- what Payara 6 needs of Java 17 -->

@@ -17,6 +17,8 @@
     sources are the beans, orders.jar, the same file on every server.</description>
 
   <properties>
+    <!-- The Artemis broker needs the journal of its own release. -->
+    <artemis-journal.version>${artemis.version}</artemis-journal.version>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- password hashing is many times slower without the optimizing compiler -->
     <test.jvm>${test.jvm.hot-loops}</test.jvm>

@@ -38,7 +38,6 @@
     <dependency>
       <groupId>org.json</groupId>
       <artifactId>json</artifactId>
-      <version>20260814</version>
     </dependency>
     <!-- the tests compare the names that are written with those that the adapter has -->
     <dependency>
