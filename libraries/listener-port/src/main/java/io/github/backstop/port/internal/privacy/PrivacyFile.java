@@ -2,6 +2,7 @@
 package io.github.backstop.port.internal.privacy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.regex.PatternSyntaxException;
 
 /** Reads the rules, one on each line. */
 final class PrivacyFile {
+    private static final int MAX_BYTES = 1024 * 1024;
     private final List<Mask> masks = new ArrayList<>();
     private final Set<String> fields = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private boolean hidesExceptionTexts;
@@ -28,7 +30,7 @@ final class PrivacyFile {
     /** @throws IllegalArgumentException with the number of the first invalid line */
     static Privacy read(Path file) throws IOException {
         PrivacyFile rules = new PrivacyFile();
-        List<String> lines = decode(Files.readAllBytes(file)).lines().map(String::strip).toList();
+        List<String> lines = decode(bytesOf(file)).lines().map(String::strip).toList();
         for (int i = 0; i < lines.size(); i++) {
             try {
                 rules.add(lines.get(i));
@@ -42,6 +44,16 @@ final class PrivacyFile {
             throw new IllegalArgumentException("it has no rule that masks or hides anything");
         }
         return new Privacy(rules.masks, rules.fields, rules.hidesExceptionTexts, rules.allowsOriginals, "");
+    }
+
+    private static byte[] bytesOf(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new IllegalArgumentException("it is larger than the limit of 1 MiB");
+            }
+            return bytes;
+        }
     }
 
     private static String decode(byte[] bytes) {

@@ -120,6 +120,14 @@ class PrivacyTest {
     }
 
     @Test
+    void soDoesAnOversizeOne() throws IOException {
+        Privacy privacy = rules("mask card-numbers" + "\n".repeat(1024 * 1024));
+
+        assertThat(privacy.problem()).contains("BSTP2300E", "larger than the limit of 1 MiB");
+        assertThat(privacy.text("abc")).isEqualTo("***");
+    }
+
+    @Test
     void soDoesAMissingOne() {
         assertThat(Privacy.read(directory.resolve("missing").toString()).text("abc")).isEqualTo("***");
     }
