@@ -150,7 +150,7 @@ public final class AdapterProperties {
                     + "NON.ASF.RECEIVE.TIMEOUT).")
             .withAllowed(AllowedValues.range(0, Integer.MAX_VALUE)).withUnit("milliseconds")
             .withInteraction("The server's transaction timeout must exceed it plus the bean's processing time. Each "
-                    + "session holds a server thread while the port runs. Refused with delegateClass.");
+                    + "session holds a thread of the adapter. Refused with delegateClass.");
 
     public static final PropertyDefinition<Boolean> NON_ASF_ROLLBACK_ENABLED = PropertyDefinition
             .of("nonASFRollbackEnabled", Boolean.class, true, "Whether a failed message is backed out, for a bean "
