@@ -31,7 +31,7 @@ record Judgement(GuardedState guarded, Consumer consumer) {
         // A message that is moved at once, or may be good, says nothing about the port.
         boolean excused = failure.isPresent() && decide(delivery, failure.get(), thrown) != Blame.MESSAGE;
         boolean countedInARow = guarded.deliveries.inARow().ended(outcome, excused);
-        if (failure.isEmpty() && guarded.deliveries.detection != PoisonPolicy.Detection.OFF) {
+        if (failure.isEmpty() && guarded.deliveries.detection.isOn()) {
             noteEnd(delivery, outcome);
         } else if (outcome == DeliveryOutcome.REFUSED_BY_GATE && delivery.hasReachedBean()) {
             consumer.outages.rolledBackByShutdown(delivery);
@@ -53,12 +53,11 @@ record Judgement(GuardedState guarded, Consumer consumer) {
     private Blame decide(Delivery delivery, FailedDelivery failure, Throwable thrown) {
         FailureRecord record = guarded.deliveries.record;
         PoisonPolicy policy = consumer.outages.policy();
-        boolean detects = policy.detection() != PoisonPolicy.Detection.OFF;
+        boolean detects = policy.detection().isOn();
         Blame cause = cause(delivery, thrown, detects);
         Suspect suspect = Suspect.of(failure, cause, System.nanoTime());
         Evidence evidence = detects ? consumer.outages.evidence(suspect) : Evidence.NONE;
-        boolean putBack = policy.detection() == PoisonPolicy.Detection.BY_CAUSE_AND_EVIDENCE
-                && record.counts().of(suspect.message()).own();
+        boolean putBack = policy.detection().choosesMessages() && record.counts().of(suspect.message()).own();
         delivery.verdict = delivery.rejection != null ? new Verdict.Move(1, delivery.rejection.queue())
                 : policy.afterFailure(new PoisonPolicy.Failure(failure.deliveryCount(), cause, putBack), evidence);
 

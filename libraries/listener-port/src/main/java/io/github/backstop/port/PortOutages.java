@@ -164,8 +164,7 @@ public final class PortOutages {
     }
 
     private boolean putsBack() {
-        return guarded.deliveries.detection == PoisonPolicy.Detection.BY_CAUSE_AND_EVIDENCE
-                && policy().rule().threshold() > 0;
+        return choosesMessages() && policy().rule().threshold() > 0;
     }
 
     Evidence evidence(Suspect failed) {
@@ -257,7 +256,7 @@ public final class PortOutages {
     }
 
     private boolean choosesMessages() {
-        return guarded.deliveries.detection == PoisonPolicy.Detection.BY_CAUSE_AND_EVIDENCE;
+        return guarded.deliveries.detection.choosesMessages();
     }
 
     // ---- the pause

@@ -25,7 +25,15 @@ public record PoisonPolicy(RetryPolicy retries, RequeueRule rule, Detection dete
         OFF,
         /** The port can neither choose messages nor put them back, so it has no evidence. */
         BY_CAUSE,
-        BY_CAUSE_AND_EVIDENCE
+        BY_CAUSE_AND_EVIDENCE;
+
+        public boolean isOn() {
+            return this != OFF;
+        }
+
+        public boolean choosesMessages() {
+            return this == BY_CAUSE_AND_EVIDENCE;
+        }
     }
 
     /**
