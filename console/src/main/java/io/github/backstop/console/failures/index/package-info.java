@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A disposable index of the messages on backout and dead-letter queues. See docs/design/console.md. */
+/** A disposable index of the messages on backout and dead-letter queues. See console/README.md. */
 package io.github.backstop.console.failures.index;

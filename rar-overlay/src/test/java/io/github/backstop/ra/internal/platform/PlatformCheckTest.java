@@ -105,8 +105,8 @@ class PlatformCheckTest {
     }
 
     @Test
-    void theManualListsEveryName() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/compatibility.md")))
+    void theDesignPageListsEveryName() throws IOException {
+        assertThat(Files.readString(Path.of("README.md")))
                 .contains(Arrays.stream(PrivateName.values()).map(PrivateName::simpleName).toList());
     }
 
