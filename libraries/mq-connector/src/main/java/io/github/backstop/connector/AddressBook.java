@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import io.github.backstop.connector.internal.LoginHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,12 +36,16 @@ final class AddressBook {
         this.nanoTime = nanoTime;
     }
 
-    /** Silent addresses come last. Before that, those of the wanted QMID, then the one that worked last. */
-    synchronized List<Route> inOrder(List<Route> routes, String wanted) {
+    /**
+     * Silent addresses come last. Before that, those of the wanted QMID, then those that refused the login longest ago
+     * or never, then the one that worked last.
+     */
+    synchronized List<Route> inOrder(List<Route> routes, String wanted, LoginHistory login) {
         String last = lastWorked.getOrDefault(key(routes), "");
         return routes.stream().sorted(Comparator.comparing(this::isSilent)
                 .thenComparing(route -> !leadsTo(route, wanted))
                 .thenComparing(route -> !(route instanceof Route.Bindings))
+                .thenComparing(route -> login.lastRefusal(route.address()))
                 .thenComparing(route -> !route.address().equals(last))).toList();
     }
 

@@ -2,6 +2,7 @@
 package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.LoginHistory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,13 +17,15 @@ final class Attempt<C, E extends Exception> {
     private final Client<C, E> client;
     private final Route route;
     private final AddressBook book;
+    private final LoginHistory.Turn turn;
     private final long began = System.nanoTime();
     private final CompletableFuture<Client.Reached<C>> result = new CompletableFuture<>();
 
-    Attempt(Client<C, E> client, Route route, AddressBook book) {
+    Attempt(Client<C, E> client, Route route, AddressBook book, LoginHistory.Turn turn) {
         this.client = client;
         this.route = route;
         this.book = book;
+        this.turn = turn;
         if (!book.mayTry(route)) {
             result.completeExceptionally(unanswered(" has still not answered an earlier attempt (addressTimeout)"));
             return;
@@ -36,7 +39,7 @@ final class Attempt<C, E extends Exception> {
 
     private void run() {
         try {
-            Client.Reached<C> reached = client.open(route);
+            Client.Reached<C> reached = turn.send(() -> client.open(route));
             book.answered(route, reached.queueManagerId());
             result.complete(reached);
         } catch (Exception | Error e) {
@@ -68,6 +71,7 @@ final class Attempt<C, E extends Exception> {
             }
             throw client.exceptionType().cast(e.getCause());
         } finally {
+            turn.close();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

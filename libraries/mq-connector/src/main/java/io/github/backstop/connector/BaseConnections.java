@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.connector.internal.TokenExit;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import java.util.Hashtable;
@@ -54,13 +55,18 @@ final class BaseConnections implements Client<MQQueueManager, MQException> {
         }
     }
 
-    static MQQueueManager open(ConnectionConfig config, String wanted) throws MQException {
+    static MQQueueManager open(ConnectionConfig config, String wanted, RefusedLogins logins) throws MQException {
         BaseConnections client = new BaseConnections(config, !wanted.isEmpty());
-        return new Dialer<>(client, config, RoutePlan.of(config, client.tokenExit())).connect(wanted);
+        return new Dialer<>(client, config, RoutePlan.of(config, client.tokenExit()), logins).connect(wanted);
     }
 
     private Optional<String> tokenExit() {
         return credentials.isToken() ? Optional.of(TokenExit.class.getName()) : Optional.empty();
+    }
+
+    @Override
+    public Credentials credentials() {
+        return credentials;
     }
 
     @Override

@@ -11,6 +11,8 @@ interface Client<C, E extends Exception> {
      */
     record Reached<C>(C connection, String queueManagerId, String queueManager) { }
 
+    Credentials credentials();
+
     Reached<C> open(Route route) throws E;
 
     /** Closes a connection that nobody has used, and ignores a failure. */

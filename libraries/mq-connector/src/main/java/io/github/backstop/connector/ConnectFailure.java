@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.constants.MQConstants;
 import io.github.backstop.connector.internal.LinkedCauses;
+import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import java.io.IOException;
 import java.util.List;
@@ -26,6 +27,13 @@ public final class ConnectFailure extends MQException {
 
     static ConnectFailure invalid(InvalidPropertyException refused) {
         return new ConnectFailure(CMQC.MQRC_KEY_REPOSITORY_ERROR, refused.getMessage());
+    }
+
+    static ConnectFailure paused() {
+        RefusedLogins.NotSent cause = new RefusedLogins.NotSent();
+        ConnectFailure failure = new ConnectFailure(CMQC.MQRC_NOT_AUTHORIZED, cause.getMessage());
+        failure.initCause(cause);
+        return failure;
     }
 
     static ConnectFailure wrongQueueManager(String wanted, String reached) {
@@ -75,10 +83,13 @@ public final class ConnectFailure extends MQException {
         return causes.get(causes.size() - 1).toString().lines().findFirst().orElse("");
     }
 
-    /** A refusal by one queue manager tells more than the silence of its standby. The earlier one may be null. */
+    /**
+     * A refusal by one queue manager tells more than the silence of its standby, or than the pause that it began. The
+     * earlier one may be null.
+     */
     static <E extends Exception> E moreUseful(E earlier, E later) {
-        return earlier != null && !UNREACHABLE.contains(reason(earlier)) && UNREACHABLE.contains(reason(later))
-                ? earlier : later;
+        return earlier != null && !UNREACHABLE.contains(reason(earlier))
+                && (UNREACHABLE.contains(reason(later)) || RefusedLogins.NotSent.explains(later)) ? earlier : later;
     }
 
     private static String hide(String text, String secret) {

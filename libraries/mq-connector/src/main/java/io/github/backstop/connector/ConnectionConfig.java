@@ -2,19 +2,23 @@
 package io.github.backstop.connector;
 
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyValues;
 import io.github.backstop.port.settings.SettingSource;
+import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.Vector;
 
 /** Validated connection properties. Creating one reads no file and opens no connection. */
@@ -64,6 +68,21 @@ public final class ConnectionConfig {
     /** Returns the names of the security properties that are set. With a channel table, all of them concern TLS. */
     List<String> securityProperties() {
         return SecurityProperties.inUse(values).stream().map(PropertyDefinition::name).toList();
+    }
+
+    /** Leaves out what only tunes a connection, so that ports and factories that differ in it share one limit. */
+    RefusedLogins.Login login(Credentials credentials) {
+        List<Object> login = new ArrayList<>(List.of(credentials, transport(),
+                channelTable().isPresent() ? get(ConnectionProperties.CCDT_URL)
+                        : List.of(get(ConnectionProperties.CHANNEL), Set.copyOf(addresses()))));
+        if (channelTable().isPresent() || transport() != Transport.CLIENT) {
+            login.add(get(ConnectionProperties.QUEUE_MANAGER));
+        }
+        SecurityProperties.inUse(values).forEach(property -> login.add(List.of(property.name(), values.get(property))));
+        if (!get(SecurityProperties.KEY_STORE).isEmpty()) { // a renewed certificate is tried at once
+            login.add(new File(get(SecurityProperties.KEY_STORE)).lastModified());
+        }
+        return new RefusedLogins.Login(login);
     }
 
     Transport transport() {

@@ -1,26 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.LoginHistory;
+import io.github.backstop.connector.internal.RefusedLogins;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Goes through the routes of a configuration, each within its own time limit. */
+/**
+ * Goes through the routes of a configuration, each within its own time limit. Every connection is made here, so this
+ * is also where refused logins are limited.
+ */
 final class Dialer<C, E extends Exception> {
     /** How long a survey waits for an address that is known to be silent. A later answer counts for the next one. */
     static final Duration GLANCE = Duration.ofSeconds(1);
+    static final Duration DEFAULT_LIMIT = Duration.ofSeconds(ConnectionProperties.ADDRESS_TIMEOUT.defaultValue());
 
     private final Client<C, E> client;
     private final String configuredName;
     private final RoutePlan plan;
     private final AddressBook book = AddressBook.SHARED;
+    private final RefusedLogins logins;
+    private final RefusedLogins.Login login;
+    private final LoginHistory history;
 
-    Dialer(Client<C, E> client, ConnectionConfig config, RoutePlan plan) {
+    Dialer(Client<C, E> client, ConnectionConfig config, RoutePlan plan, RefusedLogins logins) {
         this.client = client;
         configuredName = config.get(ConnectionProperties.QUEUE_MANAGER);
         this.plan = plan;
+        this.logins = logins;
+        login = config.login(client.credentials());
+        history = logins.of(login);
     }
 
     /** Connects to the queue manager with this QMID, or to any if it is empty. */
@@ -29,7 +44,7 @@ final class Dialer<C, E extends Exception> {
         E elsewhere = null;
         boolean failedAtWanted = false;
         for (int tries = wanted.isEmpty() ? 1 : plan.tries(); tries > 0; tries--) {
-            for (Route route : book.inOrder(plan.routes(), wanted)) {
+            for (Route route : book.inOrder(plan.routes(), wanted, history)) {
                 Client.Reached<C> reached;
                 try {
                     reached = open(route);
@@ -37,6 +52,9 @@ final class Dialer<C, E extends Exception> {
                     throw e;
                 } catch (Exception e) {
                     failure = ConnectFailure.moreUseful(failure, client.exceptionType().cast(e));
+                    if (isRefusedEverywhere(route, e)) {
+                        throw failure;
+                    }
                     failedAtWanted |= book.leadsTo(route, wanted);
                     continue;
                 }
@@ -44,6 +62,7 @@ final class Dialer<C, E extends Exception> {
                     book.worked(plan.routes(), route);
                 }
                 if (wanted.isEmpty() || wanted.equals(reached.queueManagerId()) || isSharingGroup(reached)) {
+                    logins.opened(reached.connection(), new RefusedLogins.Origin(login, route.address()));
                     return reached.connection();
                 }
                 client.discard(reached.connection());
@@ -53,6 +72,12 @@ final class Dialer<C, E extends Exception> {
         throw elsewhere == null || failedAtWanted ? failure : ConnectFailure.moreUseful(failure, elsewhere);
     }
 
+    /** The instances of one queue manager give one answer. The members of a group, and bindings, have own rules. */
+    private boolean isRefusedEverywhere(Route route, Exception failure) {
+        return LoginHistory.isRefusal(failure) && !RefusedLogins.NotSent.explains(failure)
+                && !configuredName.startsWith("*") && !(route instanceof Route.Bindings);
+    }
+
     /** A queue manager accepts no name but its own and that of its z/OS queue-sharing group. */
     private boolean isSharingGroup(Client.Reached<C> reached) {
         return !configuredName.isEmpty() && !configuredName.startsWith("*") && !reached.queueManager().isEmpty()
@@ -60,33 +85,55 @@ final class Dialer<C, E extends Exception> {
     }
 
     private Client.Reached<C> open(Route route) throws E {
-        return plan.limit().isEmpty() ? client.open(route)
-                : new Attempt<>(client, route, book).await(plan.limit().get());
+        boolean wasSilent = book.isSilent(route);
+        // a little longer than the limit, so that an attempt is given up before those who wait for it go on
+        LoginHistory.Turn turn = history.admit(route.address(), limit().plus(GLANCE)).orElseThrow(this::paused);
+        if (plan.limit().isEmpty()) {
+            return turn.send(() -> client.open(route));
+        }
+        if (!wasSilent && book.isSilent(route)) { // this caller has waited for the limit already
+            turn.close();
+            throw client.wrap(new ConnectFailure(CMQC.MQRC_HOST_NOT_AVAILABLE, route.address()
+                    + " gave no answer within " + limit().toSeconds() + " s (addressTimeout)"));
+        }
+        return new Attempt<>(client, route, book, turn).await(limit());
+    }
+
+    private Duration limit() {
+        return plan.limit().orElse(DEFAULT_LIMIT);
+    }
+
+    private E paused() {
+        return client.wrap(ConnectFailure.paused());
     }
 
     boolean hasAlternatives() {
         return plan.routes().size() * plan.tries() > 1;
     }
 
-    /** Tries all routes at once, and closes the connections. */
+    /** Tries all routes side by side, as far as the login's history allows, and closes the connections. */
     List<AddressStatus> survey() {
         List<AddressStatus> found = new ArrayList<>();
         for (int tries = plan.tries(); tries > 0; tries--) {
-            List<Attempt<C, E>> attempts = plan.routes().stream().map(route -> new Attempt<>(client, route, book))
-                    .toList();
-            for (int i = 0; i < attempts.size(); i++) {
-                found.add(status(plan.routes().get(i), attempts.get(i)));
+            Map<Route, Optional<Attempt<C, E>>> attempts = new HashMap<>();
+            for (Route route : book.inOrder(plan.routes(), "", history)) {
+                attempts.computeIfAbsent(route, key -> history.admit(route.address(), surveyLimit(route))
+                        .map(turn -> new Attempt<>(client, route, book, turn)));
             }
+            plan.routes().stream().distinct().forEach(route -> found.add(status(route, attempts.get(route))));
         }
         // a table's order may be random
         return found.stream().distinct().sorted(Comparator.comparingInt(AddressStatus::entry)).toList();
     }
 
-    private AddressStatus status(Route route, Attempt<C, E> attempt) {
+    private Duration surveyLimit(Route route) {
+        return book.isSilent(route) ? GLANCE : limit();
+    }
+
+    private AddressStatus status(Route route, Optional<Attempt<C, E>> attempt) {
         int entry = route instanceof Route.Table table ? table.entry() : plan.routes().indexOf(route);
         try {
-            Client.Reached<C> reached = attempt.await(book.isSilent(route) ? GLANCE : plan.limit()
-                    .orElse(Duration.ofSeconds(ConnectionProperties.ADDRESS_TIMEOUT.defaultValue())));
+            Client.Reached<C> reached = attempt.orElseThrow(this::paused).await(surveyLimit(route));
             client.discard(reached.connection());
             return new AddressStatus(route.address(), entry, reached.queueManager(), reached.queueManagerId(),
                     isSharingGroup(reached), Optional.empty());

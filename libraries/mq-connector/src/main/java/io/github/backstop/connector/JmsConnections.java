@@ -5,6 +5,7 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQXAConnectionFactory;
 import com.ibm.msg.client.jakarta.jms.JmsReadablePropertyContext;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -16,6 +17,9 @@ import java.util.Optional;
 
 /** Connects with the IBM MQ classes for Jakarta Messaging. */
 final class JmsConnections<C extends Connection> implements Client<C, JMSException> {
+    /** The error code of IBM's own exception. */
+    private static final String LOGIN_REFUSED = "JMSWMQ2013";
+
     private final ConnectionConfig config;
     private final Opener<C> opener;
     private final Map<String, Object> options;
@@ -48,16 +52,16 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
                 : factory.createXAConnection(login.user(), login.secret()));
     }
 
-    Dialer<C, JMSException> dialer() throws JMSException {
+    Dialer<C, JMSException> dialer(RefusedLogins logins) throws JMSException {
         try {
-            return new Dialer<>(this, config, RoutePlan.of(config, Optional.empty()));
+            return new Dialer<>(this, config, RoutePlan.of(config, Optional.empty()), logins);
         } catch (ConnectFailure e) {
             throw wrap(e);
         }
     }
 
-    C connect(String queueManagerId) throws JMSException {
-        C connection = dialer().connect(queueManagerId);
+    C connect(String queueManagerId, RefusedLogins logins) throws JMSException {
+        C connection = dialer(logins).connect(queueManagerId);
         // Only now: one connection in a JVM may have it, and that must not be an attempt that was given up.
         if (!config.get(ConnectionProperties.CLIENT_ID).isEmpty()) {
             try {
@@ -68,6 +72,11 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
             }
         }
         return connection;
+    }
+
+    @Override
+    public Credentials credentials() {
+        return credentials;
     }
 
     @Override
@@ -110,7 +119,11 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
 
     @Override
     public JMSException wrap(ConnectFailure failure) {
-        return wrap(failure, null);
+        return wrap(failure, failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED ? LOGIN_REFUSED : null);
+    }
+
+    static JMSException paused() {
+        return wrap(ConnectFailure.paused(), LOGIN_REFUSED);
     }
 
     private static JMSException wrap(ConnectFailure failure, String code) {

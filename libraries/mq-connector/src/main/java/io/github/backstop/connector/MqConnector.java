@@ -3,6 +3,8 @@ package io.github.backstop.connector;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.internal.LoginHistory;
+import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -10,7 +12,9 @@ import jakarta.jms.XAConnection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Opens JMS connections and base-class connections with the same address, credentials, TLS and exits. Thread safe.
@@ -20,10 +24,12 @@ import java.util.Set;
  * so does the name of a z/OS queue-sharing group in {@code queueManager}.
  *
  * <p>Each address has its own time limit. All connectors share what they learn: the address that worked last is tried
- * first, and one that gave no answer is tried last.
+ * first, and one that gave no answer is tried last. A login that one address refuses (2035) is not sent to the
+ * others, unless {@code queueManager} names a group.
  */
 public final class MqConnector {
     private final ConnectionConfig config;
+    private final Supplier<RefusedLogins> logins;
 
     /**
      * Takes values by the names of {@link ConnectionProperties#TABLE}.
@@ -32,6 +38,30 @@ public final class MqConnector {
      */
     public MqConnector(Map<String, String> properties) {
         config = ConnectionConfig.of(properties);
+        logins = RefusedLogins::new;
+    }
+
+    /** For Backstop's own use: a connector whose calls, unlike those of a plain one, remember refused logins. */
+    public MqConnector(Map<String, String> properties, RefusedLogins shared) {
+        config = ConnectionConfig.of(properties);
+        logins = () -> shared;
+    }
+
+    /** For Backstop's own use: ends the pause after refused logins, because this port is started. */
+    public void allowLogin(String port) {
+        try {
+            logins.get().of(config.login(Credentials.of(config))).allowNext(port);
+        } catch (ConnectFailure ignored) {
+            // the secret cannot be read, and the next connection says so
+        }
+    }
+
+    /** For Backstop's own use: opens a session within the limit on refused logins, as IBM's client logs it in anew. */
+    public static <S> S session(RefusedLogins shared, Connection connection, LoginHistory.Call<S, JMSException> open)
+            throws JMSException {
+        Optional<RefusedLogins.Origin> origin = shared.originOf(connection);
+        return origin.isEmpty() ? open.call() : shared.of(origin.get().login())
+                .admit(origin.get().address(), Dialer.DEFAULT_LIMIT).orElseThrow(JmsConnections::paused).send(open);
     }
 
     public Connection connection() throws JMSException {
@@ -39,11 +69,11 @@ public final class MqConnector {
     }
 
     public Connection connection(String queueManagerId) throws JMSException {
-        return JmsConnections.plain(config).connect(queueManagerId);
+        return JmsConnections.plain(config).connect(queueManagerId, logins.get());
     }
 
     public XAConnection xaConnection(String queueManagerId) throws JMSException {
-        return JmsConnections.xa(config).connect(queueManagerId);
+        return JmsConnections.xa(config).connect(queueManagerId, logins.get());
     }
 
     public MQQueueManager baseConnection() throws MQException {
@@ -51,7 +81,7 @@ public final class MqConnector {
     }
 
     public MQQueueManager baseConnection(String queueManagerId) throws MQException {
-        return BaseConnections.open(config, queueManagerId);
+        return BaseConnections.open(config, queueManagerId, logins.get());
     }
 
     /**
@@ -61,7 +91,7 @@ public final class MqConnector {
     public Set<String> alternativeQueueManagerIds() {
         Set<String> reached = new LinkedHashSet<>();
         try {
-            Dialer<Connection, JMSException> dialer = JmsConnections.plain(config).dialer();
+            Dialer<Connection, JMSException> dialer = JmsConnections.plain(config).dialer(logins.get());
             if (dialer.hasAlternatives()) {
                 dialer.survey().stream().filter(status -> status.failure().isEmpty())
                         .forEach(status -> reached.add(status.queueManagerId()));
@@ -73,13 +103,13 @@ public final class MqConnector {
     }
 
     /**
-     * Connects to all addresses at once and returns what answers at each. An address that was silent before is given
-     * only a moment.
+     * Connects to all addresses and returns what answers at each. An address that was silent before is given only a
+     * moment. Once two have refused the login and none has accepted it, the rest are reported as refusing too.
      *
      * @throws JMSException if the configuration allows no attempt at all
      */
     public List<AddressStatus> survey() throws JMSException {
-        return JmsConnections.plain(config).dialer().survey();
+        return JmsConnections.plain(config).dialer(logins.get()).survey();
     }
 
     /** Returns the QMID that a connection has reached, or an empty string if the client does not report it. */

@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import io.github.backstop.ra.internal.sending.Lender;
 import io.github.backstop.ra.internal.sending.LendingConnection;
 import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.xa.BranchGuard;
 import io.github.backstop.ra.xa.CompletingXaResource;
@@ -57,30 +58,33 @@ final class PortConnection {
     PooledSession newSession() throws JMSException {
         PooledSession session;
         if (branches != null) {
-            XASession xa = ((XAConnection) connection).createXASession();
+            XASession xa = MqConnections.session(connection, ((XAConnection) connection)::createXASession);
             CompletingXaResource resource = branches.wrap(xa.getXAResource());
             session = new PooledSession(xa, resource, new Lender(resource, xa, lending), false, source);
         } else {
             boolean local = type.usesLocalTransactions();
-            session = new PooledSession(connection.createSession(local, source.acknowledgement()), null, null, local,
-                    source);
+            session = new PooledSession(createSession(local, source.acknowledgement()), null, null, local, source);
         }
         type.prepare(session);
         return session;
     }
 
+    private Session createSession(boolean transacted, int acknowledgement) throws JMSException {
+        return MqConnections.session(connection, () -> connection.createSession(transacted, acknowledgement));
+    }
+
     /** A receive in an acknowledging session would remove the message before the bean has seen it. */
     void addTransactedSession(PooledSession session) throws JMSException {
         if (!session.transacted().isTransacted()) {
-            session.companion = new PooledSession(connection.createSession(true, Session.SESSION_TRANSACTED), null,
-                    null, true, source);
+            session.companion = new PooledSession(createSession(true, Session.SESSION_TRANSACTED), null, null, true,
+                    source);
         }
     }
 
     /** Returns the session that takes an XA session's backlog in local transactions, and opens it if necessary. */
     PooledSession localTwin(PooledSession session) throws JMSException {
         if (session.localTwin == null) {
-            Session transacted = connection.createSession(true, Session.SESSION_TRANSACTED);
+            Session transacted = createSession(true, Session.SESSION_TRANSACTED);
             LocalBranch branch = new LocalBranch(transacted);
             session.localTwin = new PooledSession(transacted, null, new Lender(branch, transacted, lending), false,
                     source);

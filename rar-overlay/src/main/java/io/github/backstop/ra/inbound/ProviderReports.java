@@ -90,16 +90,16 @@ public final class ProviderReports implements ExceptionListener {
         return true;
     }
 
-    /** Whether the queue manager may have refused a password or token that its file no longer has, or soon will not. */
-    private boolean isSecretOutdated(MqFailure failure) {
-        if (secret.explains(failure)) {
+    /** Whether it may be the login that was refused. A later one can succeed: with a new secret, or the same. */
+    private boolean isLoginRefused(MqFailure failure, Throwable thrown) {
+        if (secret.explains(failure) || MqConnections.isPausedLogin(thrown)) {
             return true;
         }
-        if (!secret.isSet() || failure.reason() != CMQC.MQRC_NOT_AUTHORIZED) {
+        if (failure.reason() != CMQC.MQRC_NOT_AUTHORIZED) {
             return false;
         }
         try {
-            new MqConnections(source.connections().settings().withoutClientId()).connection().close();
+            source.connections().withoutClientId().connection().close();
             return false; // so an authority is missing
         } catch (JMSException refused) {
             return true;
@@ -107,7 +107,7 @@ public final class ProviderReports implements ExceptionListener {
     }
 
     private void died(MqFailure failure, Throwable thrown) {
-        switch (failure.isPassing() || isSecretOutdated(failure) ? MqFailure.Kind.CONNECTION_LOST
+        switch (failure.isPassing() || isLoginRefused(failure, thrown) ? MqFailure.Kind.CONNECTION_LOST
                 : failure.kind()) {
             case CONNECTION_LOST -> connectionLost(thrown);
             // a message that can be neither read nor moved would come again without end

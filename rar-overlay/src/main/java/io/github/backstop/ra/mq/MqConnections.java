@@ -3,11 +3,12 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import com.ibm.mq.jakarta.jms.MQTopic;
 import io.github.backstop.connector.AddressStatus;
 import io.github.backstop.connector.MqConnector;
+import io.github.backstop.connector.internal.LoginHistory;
+import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Connection;
@@ -26,6 +27,9 @@ import java.util.Set;
  * application's loader alive for ever. So they are made under the adapter's own.
  */
 public final class MqConnections {
+    /** Ports, pools, recovery and the console together must not lock the account. */
+    private static final RefusedLogins LOGINS = new RefusedLogins();
+
     private final ConnectionSettings settings;
     private final String member;
 
@@ -43,6 +47,11 @@ public final class MqConnections {
         return new MqConnections(settings, queueManagerId);
     }
 
+    /** See {@link ConnectionSettings#withoutClientId}. */
+    public MqConnections withoutClientId() {
+        return new MqConnections(settings.withoutClientId(), member);
+    }
+
     private String wanted(String queueManagerId) {
         return queueManagerId.isEmpty() ? member : queueManagerId;
     }
@@ -53,13 +62,14 @@ public final class MqConnections {
      * @throws JMSException if no address answers; a refused login comes before other reasons
      */
     public List<AddressStatus> survey() throws JMSException {
-        return RefusedLogins.SHARED.jms(settings, () -> {
+        return ContextLoader.callAsAdapter(() -> {
             List<AddressStatus> found = connector().survey();
             if (found.stream().anyMatch(status -> status.failure().isEmpty())) {
                 return found;
             }
-            Exception failure = found.stream().flatMap(status -> status.failure().stream()).min(Comparator
-                    .comparing(e -> MqFailure.of(e).reason() != CMQC.MQRC_NOT_AUTHORIZED)).orElseThrow();
+            Exception failure = found.stream().flatMap(status -> status.failure().stream())
+                    .min(Comparator.<Exception, Boolean>comparing(e -> !LoginHistory.isRefusal(e))
+                            .thenComparing(MqConnections::isPausedLogin)).orElseThrow();
             throw failure instanceof JMSException jms ? jms
                     : (JMSException) new JMSException(failure.toString()).initCause(failure);
         });
@@ -71,7 +81,7 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public XAConnection xaConnection(String queueManagerId) throws JMSException {
-        return RefusedLogins.SHARED.jms(settings, () -> connector().xaConnection(wanted(queueManagerId)));
+        return ContextLoader.callAsAdapter(() -> connector().xaConnection(wanted(queueManagerId)));
     }
 
     public Connection connection() throws JMSException {
@@ -80,7 +90,7 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public Connection connection(String queueManagerId) throws JMSException {
-        return RefusedLogins.SHARED.jms(settings, () -> connector().connection(wanted(queueManagerId)));
+        return ContextLoader.callAsAdapter(() -> connector().connection(wanted(queueManagerId)));
     }
 
     /** See {@link MqConnector#alternativeQueueManagerIds}. */
@@ -99,17 +109,24 @@ public final class MqConnections {
 
     /** Tries each address until it reaches the queue manager with this QMID. An empty QMID accepts any. */
     public MQQueueManager baseConnection(String queueManagerId) throws MQException {
-        return RefusedLogins.SHARED.base(settings, () -> connector().baseConnection(wanted(queueManagerId)));
+        return ContextLoader.callAsAdapter(() -> connector().baseConnection(wanted(queueManagerId)));
     }
 
     /** Ends the pause after a refused login, for the start of a port. Ports that start together end it once. */
     public void allowLogin(String port) {
-        RefusedLogins.SHARED.allowNext(settings, port);
+        if (member.isEmpty()) { // a group's port has done it for all members, which also open again by themselves
+            connector().allowLogin(port);
+        }
+    }
+
+    /** Opens a session of a connection that may be older than the password. IBM's client logs each session in. */
+    public static <S> S session(Connection connection, LoginHistory.Call<S, JMSException> open) throws JMSException {
+        return MqConnector.session(LOGINS, connection, open);
     }
 
     /** Returns whether a connection failed during the pause after a refused login, without being tried. */
     public static boolean isPausedLogin(Throwable failure) {
-        return RefusedLogins.wasNotSent(failure);
+        return RefusedLogins.NotSent.explains(failure);
     }
 
     /** Returns the QMID that a connection has reached, or an empty string if it is unknown. */
@@ -147,7 +164,7 @@ public final class MqConnections {
     }
 
     private MqConnector connector() {
-        return new MqConnector(settings.properties());
+        return new MqConnector(settings.properties(), LOGINS);
     }
 
     /** Without user and password. */

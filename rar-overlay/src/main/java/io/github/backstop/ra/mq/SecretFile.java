@@ -21,10 +21,6 @@ public final class SecretFile {
         version = version();
     }
 
-    public boolean isSet() {
-        return !path.isEmpty();
-    }
-
     public boolean hasChanged() {
         return !version.equals(version());
     }
@@ -35,6 +31,6 @@ public final class SecretFile {
     }
 
     private String version() {
-        return isSet() ? new File(path).lastModified() + "/" + new File(path).length() : "";
+        return path.isEmpty() ? "" : new File(path).lastModified() + "/" + new File(path).length();
     }
 }

@@ -121,7 +121,7 @@ final class PhysicalConnection {
         return exclusively(() -> {
             checkOpen();
             if (!sessions.containsKey(wanted)) {
-                sessions.put(wanted, ContextLoader.callAsAdapter(() -> switch (wanted) {
+                sessions.put(wanted, logIn(() -> switch (wanted) {
                     case GLOBAL -> client.get().createXASession();
                     case LOCAL -> client.get().createSession(true, Session.SESSION_TRANSACTED);
                     case NONE -> client.get().createSession(false, Session.AUTO_ACKNOWLEDGE);
@@ -136,10 +136,14 @@ final class PhysicalConnection {
         checkOpen();
         Session session = idleTransacted.pollFirst();
         if (session == null) {
-            session = ContextLoader.callAsAdapter(() -> client.get().createSession(true, Session.SESSION_TRANSACTED));
+            session = logIn(() -> client.get().createSession(true, Session.SESSION_TRANSACTED));
             lendable.add(session);
         }
         return new BorrowedSession(session, idleTransacted);
+    }
+
+    private <T> T logIn(ContextLoader.Call<T, JMSException> createSession) throws JMSException {
+        return MqConnections.session(client.get(), () -> ContextLoader.callAsAdapter(createSession));
     }
 
     private void checkOpen() throws IllegalStateException {
@@ -203,7 +207,7 @@ final class PhysicalConnection {
     /** The client may not wait for a put in a transaction. Then only the prepare fails, and gives no reason. */
     void noteQuiesce() {
         try {
-            ContextLoader.callAsAdapter(() -> {
+            logIn(() -> {
                 client.get().createSession().close();
                 return null;
             });
