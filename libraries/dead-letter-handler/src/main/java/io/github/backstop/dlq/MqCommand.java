@@ -58,7 +58,7 @@ abstract class MqCommand implements Callable<Integer> {
                 disconnect(manager);
             }
         } catch (MQException e) {
-            terminal.err().println(HandlerMessage.FAILED.line(connector, e.getCompCode(), Reasons.explain(e)));
+            terminal.err().println(HandlerMessage.FAILED.line(connector, e.getCompCode(), Reasons.advise(e)));
             return CommandResult.of(e);
         }
     }

@@ -72,6 +72,16 @@ public final class Reasons {
                 : LinkedCauses.appendTo(reason, failure);
     }
 
+    /** As {@link #explain}, for a command. It adds what to check after a 2035, which has several causes. */
+    public static String advise(MQException failure) {
+        if (failure.getReason() != ReasonCode.NOT_AUTHORIZED.number()) {
+            return explain(failure);
+        }
+        return explain(failure) + (failure instanceof ConnectFailure
+                ? "; check the user, the password, the channel rules and CONNECT authority"
+                : ": the login was accepted, but the user lacks an authority; backstop doctor prints the grants");
+    }
+
     /** MQ's name of a reason code or a feedback. */
     public static String name(int reason) {
         return ReasonCode.of(reason).map(ReasonCode::mqName)

@@ -71,12 +71,14 @@ final class BaseConnections implements Client<MQQueueManager, MQException> {
 
     @Override
     public Reached<MQQueueManager> open(Route route) throws MQException {
+        MQQueueManager manager;
         try {
-            MQQueueManager manager = credentials.isToken() ? connectWithToken(route) : connect(route);
-            return identifies ? identify(manager) : new Reached<>(manager, "", "");
+            manager = credentials.isToken() ? connectWithToken(route) : connect(route);
         } catch (MQException e) {
-            throw ConnectFailure.explain(e, route).map(MQException.class::cast).orElse(e);
+            throw e.getReason() == CMQC.MQRC_NOT_AUTHORIZED ? ConnectFailure.refusedLogin(route, credentials)
+                    : ConnectFailure.explain(e, route).map(MQException.class::cast).orElse(e);
         }
+        return identifies ? identify(manager) : new Reached<>(manager, "", "");
     }
 
     private MQQueueManager connect(Route route) throws MQException {

@@ -36,6 +36,13 @@ public final class ConnectFailure extends MQException {
         return failure;
     }
 
+    /** IBM's classes for Java give the same bare 2035 for a login as for a queue. */
+    static ConnectFailure refusedLogin(Route route, Credentials credentials) {
+        return new ConnectFailure(CMQC.MQRC_NOT_AUTHORIZED, "the login at " + route.address()
+                + (credentials.isToken() ? " with a token" : credentials.secret().isEmpty() ? " without a password"
+                        : " with a password") + " was refused (reason 2035)");
+    }
+
     static ConnectFailure wrongQueueManager(String wanted, String reached) {
         return new ConnectFailure(CMQC.MQRC_Q_MGR_NOT_AVAILABLE, "queue manager " + wanted
                 + " is not available; the connection reached " + reached);
@@ -68,6 +75,12 @@ public final class ConnectFailure extends MQException {
             failure.initCause(root);
         }
         return failure;
+    }
+
+    /** Where IBM's JMS client picks the address, its message names the unused default, localhost(1414). */
+    static Optional<ConnectFailure> ofWholeTable(Exception thrown, Route route) {
+        return route instanceof Route.Table table && table.isWhole()
+                ? Optional.of(ofTable(reason(thrown), table, thrown)) : Optional.empty();
     }
 
     static ConnectFailure ofTable(int reason, Route.Table table, Throwable thrown) {

@@ -86,7 +86,8 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
             return new Reached<>(connection, queueManagerId(connection),
                     property(connection, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER));
         } catch (JMSException e) {
-            throw ConnectFailure.explain(e, route).map(clear -> wrap(clear, e.getErrorCode())).orElse(e);
+            throw ConnectFailure.explain(e, route).or(() -> ConnectFailure.ofWholeTable(e, route))
+                    .map(clear -> wrap(clear, e.getErrorCode())).orElse(e);
         }
     }
 
@@ -141,6 +142,9 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
         factory.setQueueManager(config.get(ConnectionProperties.QUEUE_MANAGER));
         if (route instanceof Route.Table table) {
             factory.setCCDTURL(table.forClient()); // the client refuses a channel name beside it (2423)
+            if (!table.isWhole()) {
+                factory.setConnectionNameList(table.address()); // only for its messages, which name localhost otherwise
+            }
         } else if (route instanceof Route.Tcp tcp) {
             factory.setChannel(config.get(ConnectionProperties.CHANNEL));
             factory.setConnectionNameList(tcp.address());

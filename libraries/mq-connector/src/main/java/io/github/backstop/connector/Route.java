@@ -39,7 +39,15 @@ sealed interface Route {
     record Table(URL url, URL forClient, String address, int entry, boolean isBalanced) implements Route {
         /** The whole table, from which IBM's client picks an address. */
         Table(URL url) {
-            this(url, url, "table " + ConnectionProperties.CCDT_URL.show(url.toString()), 0, false);
+            this(url, url, name(url), 0, false);
+        }
+
+        boolean isWhole() {
+            return address.equals(name(url));
+        }
+
+        private static String name(URL url) {
+            return "table " + ConnectionProperties.CCDT_URL.show(url.toString());
         }
     }
 }

@@ -37,6 +37,10 @@ final class PortText {
         for (int i = 0; i < ports.size(); i++) {
             lines.add(rows.get(i + 1));
             addDetail(lines, "stopped by", ports.get(i).get("stoppedBy"));
+            if ("RECOVERING".equals(ports.get(i).get("state"))
+                    && ports.get(i).getOrDefault("pausedSince", EMPTY).equals(EMPTY)) { // a pause has lines of its own
+                addDetail(lines, "reason", ports.get(i).get("reason"));
+            }
             addDetail(lines, "paused by an outage since", toSeconds(ports.get(i).getOrDefault("pausedSince", EMPTY)));
             addDetail(lines, "cause", ports.get(i).get("pauseCause"));
             addDetail(lines, "next attempt", toSeconds(ports.get(i).getOrDefault("nextAttempt", EMPTY)));

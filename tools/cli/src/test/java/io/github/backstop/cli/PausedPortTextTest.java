@@ -17,4 +17,14 @@ class PausedPortTextTest {
         assertThat(text.lines().skip(2)).hasSize(4).startsWith("  paused by an outage since: 2026-01-02T03:00:00Z",
                 "  cause: java.sql.SQLException: refused", "  next attempt: 2026-01-02T03:05:05Z");
     }
+
+    @Test
+    void aPortThatRecoversSaysWhy() {
+        String text = PortText.format(Verb.PORTS, """
+                name  state  pausedSince  reason
+                A  RECOVERING  -  MQRC_NOT_AUTHORIZED 2035
+                """);
+
+        assertThat(text.lines().skip(2)).containsExactly("  reason: MQRC_NOT_AUTHORIZED 2035");
+    }
 }

@@ -65,7 +65,7 @@ final class PutCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         } catch (MQException failure) {
             spec.commandLine().getErr().println(SafeText.line("cannot put to " + queue + " (" + connector + "): "
-                    + Reasons.explain(failure)));
+                    + Reasons.advise(failure)));
             return MqConnectionOptions.exitCode(failure);
         }
     }
