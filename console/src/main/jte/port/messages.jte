@@ -5,6 +5,7 @@
 @param QueueHead queue
 !{Visit visit = queue.visit();}
 <div id="list" class="card" data-part="${visit.link().href()}" data-port="${visit.get("name")}">
+  @for(String warning : queue.warnings())<p class="notice warn"><bdi>${warning}</bdi></p>@endfor
   @if(queue.rows().isEmpty())
     <p class="empty">No messages. Messages being delivered are not shown.</p>
   @else

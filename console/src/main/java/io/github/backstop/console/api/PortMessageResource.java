@@ -16,6 +16,7 @@ import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.MessageKey;
 import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.ports.MemberView;
 import io.github.backstop.console.ports.PortResend;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.security.Caller;
@@ -72,8 +73,11 @@ public class PortMessageResource {
             @QueryParam("place") @Accepts(ValueRule.ANY) @DefaultValue("") String place,
             @QueryParam("most") @Accepts(ValueRule.PAGE_SIZE) @DefaultValue("50") Integer most) {
         List<QueuedMessage> messages = OpenRecords.list(QueuedMessage.class, ports.messages(port, place, most));
-        return Response.ok(new MessageList(messages)).header(ProgressHeaders.NOTICE,
-                messages.size() < most ? null : ListNotice.of(most, ports.withQueues(port), place)).build();
+        Response.ResponseBuilder list = Response.ok(new MessageList(messages)).header(ProgressHeaders.NOTICE,
+                messages.size() < most ? null : ListNotice.of(most, ports.withQueues(port), place));
+        MemberView.notListed(ports.members(port))
+                .forEach(text -> list.header(ProgressHeaders.NOTICE, ProgressHeaders.notice("%s", text)));
+        return list.build();
     }
 
     @GET

@@ -15,10 +15,11 @@ import javax.management.openmbean.CompositeData;
  *
  * @param queueManager empty if it has never answered
  * @param state        READING, UNAVAILABLE or IDLE
- * @param primary      whether failure groups and dead-letter rules work on it
+ * @param unanswered   why the port's last attempt got no connection to it; otherwise empty
+ * @param primary      whether dead-letter rules work on it
  */
 public record MemberView(String queueManager, String queueManagerId, String addresses, String state, String problem,
-                         boolean primary) {
+                         String unanswered, boolean primary) {
 
     /** Empty for a port that reads one queue manager. */
     public static List<MemberView> of(MBeanServer server, String port) {
@@ -36,7 +37,17 @@ public record MemberView(String queueManager, String queueManagerId, String addr
     private static MemberView of(CompositeData data) {
         return new MemberView((String) data.get("queueManager"), (String) data.get("queueManagerId"),
                 (String) data.get("addresses"), (String) data.get("state"), ShortText.cut((String) data.get("problem")),
-                (Boolean) data.get("primary"));
+                ShortText.cut((String) data.get("unanswered")), (Boolean) data.get("primary"));
+    }
+
+    /** Says of each member that gave no answer that a list of messages, which has just been read, leaves it out. */
+    public static List<String> notListed(List<MemberView> members) {
+        return members.stream().filter(member -> !member.unanswered.isEmpty())
+                .map(member -> "The list is incomplete: " + member.noAnswer()).toList();
+    }
+
+    public String noAnswer() {
+        return "no connection to member " + (queueManager + " at ").stripLeading() + addresses + ": " + unanswered;
     }
 
     public String label() {

@@ -73,6 +73,11 @@ public final class Ports {
         }, PortSignals::view);
     }
 
+    /** Empty unless the port reads a whole queue manager group. */
+    public List<MemberView> members(String port) {
+        return MemberView.of(server, port);
+    }
+
     /** As {@link #signals}, with current queue depths if the queue managers answer promptly. */
     public List<PortSignals> withQueues() {
         DepthRefresh.run(server, server.queryNames(name("*"), null));

@@ -3,7 +3,9 @@ package io.github.backstop.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.journal.MessageKey;
+import io.github.backstop.console.testing.FakeMembers;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.JournalEntries;
@@ -71,6 +73,15 @@ class PortApiTest {
 
         assertThat(get("/ports/LP.ORDERS/failures/ID:9").body.toString()).contains("ledger closed");
         assertThat(get("/ports/LP.ORDERS/messages/ID:9?place=BACKOUT").body.toString()).contains("ledger closed");
+    }
+
+    @Test
+    void aListOfMessagesNamesTheMemberThatItLeavesOut() throws Exception {
+        FakePort.full("orders").in(API.server);
+        FakeMembers.register(API.server, "orders");
+
+        assertThat(get("/ports/orders/messages").answered.get(ProgressHeaders.NOTICE))
+                .contains("incomplete", "member QM2").doesNotContain("QM1");
     }
 
     @Test

@@ -18,8 +18,8 @@ public final class FakeMembers {
     private FakeMembers() { }
 
     public static void register(MBeanServer server, String port) throws JMException {
-        MembersMXBean members = () -> List.of(new MemberView("QM1", "QM1_id", "a(1414)", "READING", "", true),
-                new MemberView("QM2", "QM2_id", "b(1414)", "UNAVAILABLE", "<b>no answer", false));
+        MembersMXBean members = () -> List.of(new MemberView("QM1", "QM1_id", "a(1414)", "READING", "", "", true),
+                new MemberView("QM2", "QM2_id", "b(1414)", "UNAVAILABLE", "<b>no answer", "<b>no answer", false));
         server.registerMBean(new StandardMBean(members, MembersMXBean.class, true),
                 new ObjectName("io.github.backstop:type=Members,name=" + ObjectName.quote(port)));
     }

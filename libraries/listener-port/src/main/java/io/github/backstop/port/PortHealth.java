@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.state.PortState;
 import java.time.Duration;
@@ -51,6 +52,11 @@ public final class PortHealth {
         if (queuedWork.getAndSet(problem) == null) {
             notices.write(PortMessage.WORK_QUEUED, "", problem);
         }
+    }
+
+    /** Adds the loss or return of a member of its queue manager group to the port's history. The caller logs it. */
+    public void memberChanged(String id, String text) {
+        notices.history().add(new HistoryEntry(notices.clock().instant(), id, text, "", ""), List.of());
     }
 
     /** No work of the port is overdue any more. */

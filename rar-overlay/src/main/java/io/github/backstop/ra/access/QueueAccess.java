@@ -25,14 +25,13 @@ public final class QueueAccess implements QueueAccessMXBean {
     private final SourceQueue source;
     private final String inputQueue;
     private final Supplier<String> backoutRequeueQueue;
-    private final QueueSessions sessions;
+    private final QueueSessions sessions = new QueueSessions();
 
     private QueueAccess(ListenerPort port, MqConnections connections, SourceQueue source, String inputQueue) {
         this.connections = connections;
         this.source = source;
         this.inputQueue = inputQueue;
         backoutRequeueQueue = () -> port.snapshot().settings().backoutRequeueQueue().strip();
-        sessions = new QueueSessions(() -> source.connect(connections));
     }
 
     /** Registers the MXBean until the port closes. A failure is only logged, so that the port still starts. */
@@ -75,10 +74,15 @@ public final class QueueAccess implements QueueAccessMXBean {
 
     @Override
     public String open(double perSecond) {
+        return openOnMember(source.queueManagerId(), perSecond);
+    }
+
+    @Override
+    public String openOnMember(String queueManagerId, double perSecond) {
         if (!(perSecond >= 0)) {
             throw new IllegalArgumentException("perSecond must be 0 or more.");
         }
-        return sessions.open(perSecond);
+        return sessions.open(() -> connections.baseConnection(queueManagerId), perSecond);
     }
 
     @Override

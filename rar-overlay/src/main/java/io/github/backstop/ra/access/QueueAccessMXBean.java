@@ -23,6 +23,11 @@ public interface QueueAccessMXBean {
     /** Connects and returns the session's id. It moves at most {@code perSecond} messages; 0 sets no limit. */
     String open(double perSecond);
 
+    /** As {@link #open}, on the member of the port's group that has this QMID. */
+    default String openOnMember(String queueManagerId, double perSecond) {
+        throw new IllegalStateException("This port has no members.");
+    }
+
     /** Ends a wait for the rate limit at once, and disconnects after the current call. */
     void close(String session);
 

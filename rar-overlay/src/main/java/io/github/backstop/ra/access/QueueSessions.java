@@ -25,15 +25,10 @@ final class QueueSessions {
             + Authority.list(Feature.MONITORING.on(Resource.BACKOUT)) + " on a queue to read it, and "
             + Authority.list(Feature.ACTIONS.on(Resource.BACKOUT)) + " to move its messages";
 
-    private final Connecting connections;
     private final Map<String, QueueSession> sessions = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    QueueSessions(Connecting connections) {
-        this.connections = connections;
-    }
-
-    String open(double perSecond) {
+    String open(Connecting connections, double perSecond) {
         sessions.forEach((id, session) -> {
             if (session.isIdleFor(ABANDONED_AFTER)) {
                 close(id);

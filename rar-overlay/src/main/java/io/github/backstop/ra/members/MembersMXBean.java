@@ -10,4 +10,7 @@ import java.util.List;
 public interface MembersMXBean {
     /** Returns what the port last saw, without using the network. */
     List<MemberStatus> getMembers();
+
+    /** Asks each address who is there, unless the port is reading, and so does that by itself. */
+    void refresh();
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenHistoryEntry;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Group;
 import io.github.backstop.ra.server.TestBean;
@@ -126,6 +127,9 @@ class ReadAllMembersTest {
 
         group.up(2);
         soon().until(() -> port.getCommitted() == 3 && group.depth(2, "Q1") == 0);
+        awaitMembers("QM1 READING", "QM2 READING");
+        assertThat(port.getHistory()).filteredOn(entry -> entry.getText().contains("member QM2"))
+                .extracting(OpenHistoryEntry::getId).containsSubsequence("BSTP2010I", "BSTP2011W", "BSTP2010I");
 
         group.list(List.of(group.member(2)));
         awaitMembers("QM2 READING");

@@ -41,7 +41,7 @@ final class BulkJob implements Runnable {
     private final SessionGroup sessions;
     private final CompletableFuture<Void> halted = new CompletableFuture<>();
     private final CompletableFuture<Void> suspended = new CompletableFuture<>();
-    private final Map<String, PortRoute> routes = new HashMap<>();
+    private final Map<List<String>, PortRoute> routes = new HashMap<>();
     private final Map<List<String>, ResendFollower> followers = new HashMap<>();
     private final boolean continued;
     private volatile boolean cancelled;
@@ -244,7 +244,8 @@ final class BulkJob implements Runnable {
     }
 
     private PortRoute route(JobItem item) {
-        return routes.computeIfAbsent(item.actor(), context.ports()::route);
+        return routes.computeIfAbsent(List.of(item.actor(), item.queueKey()),
+                any -> context.ports().route(item.actor(), item.queueKey()));
     }
 
     private ResendFollower follower(JobItem item) {

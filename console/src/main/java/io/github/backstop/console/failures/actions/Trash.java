@@ -2,7 +2,9 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.queues.ContentFilter;
+import io.github.backstop.console.failures.queues.FailureQueue;
 import io.github.backstop.console.failures.queues.PortDirectory;
+import io.github.backstop.console.failures.queues.PortRoute;
 import io.github.backstop.console.failures.queues.QueueSession;
 import io.github.backstop.console.failures.queues.ScannedMessage;
 import io.github.backstop.console.failures.queues.SessionGroup;
@@ -75,15 +77,17 @@ final class Trash {
     private List<JobItem> find(List<JobItem> deleted, Function<JobItem, String> target) {
         List<JobItem> found = new ArrayList<>();
         try (SessionGroup sessions = new SessionGroup(ports, 0)) {
-            for (List<JobItem> together : deleted.stream().collect(Collectors.groupingBy(JobItem::actor)).values()) {
+            for (List<JobItem> together : deleted.stream().collect(Collectors.groupingBy(
+                    item -> List.of(item.actor(), FailureQueue.queueManagerIdOf(item.queueKey())))).values()) {
                 Map<MessageKey, Deque<JobItem>> wanted = together.stream()
                         .collect(Collectors.groupingBy(JobItem::key, Collectors.toCollection(ArrayDeque::new)));
                 String trash = together.get(0).target();
-                scan(sessions.of(ports.route(together.get(0).actor())), trash).forEach(message -> Optional
+                PortRoute route = ports.route(together.get(0).actor(), together.get(0).queueKey());
+                scan(sessions.of(route), trash).forEach(message -> Optional
                         .ofNullable(wanted.get(new MessageKey(message.messageId(), message.fingerprint())))
                         .map(Deque::poll).ifPresent(item -> found.add(new JobItem(found.size(), message.name(),
-                                item.messageId(), item.fingerprint(), item.port(), item.actor(), "", trash, trash,
-                                target.apply(item), ""))));
+                                item.messageId(), item.fingerprint(), item.port(), item.actor(),
+                                FailureQueue.key(trash, route.member()), trash, trash, target.apply(item), ""))));
             }
         }
         return found;

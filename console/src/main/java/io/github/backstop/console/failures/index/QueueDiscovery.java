@@ -12,19 +12,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the ports' backout and dead-letter queues. A port whose provider is down keeps those that it had. */
 final class QueueDiscovery {
     private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
     private final PortDirectory ports;
-    private final Map<String, PortQueues> known = new TreeMap<>();
+    /** By port and {@link PortRoute#member}. */
+    private final Map<String, Map<String, PortQueues>> known = new TreeMap<>();
     private final Denials denials = new Denials();
     private Instant expires = Instant.MIN;
     private volatile Map<String, String> problems = Map.of();
-    private volatile Map<String, String> onlyMembers = Map.of();
 
     QueueDiscovery(PortDirectory ports) {
         this.ports = ports;
@@ -35,38 +36,45 @@ final class QueueDiscovery {
         known.keySet().retainAll(names);
         boolean expired = now.isAfter(expires);
         Map<String, String> failed = new TreeMap<>();
-        Map<String, String> groups = new TreeMap<>();
         for (String port : names) {
-            List<MemberView> members = ports.members(port);
-            members.stream().filter(member -> member.primary() && members.size() > 1)
-                    .forEach(member -> groups.put(port, member.queueManager()));
-            Optional<String> denial = denials.of(port, now).filter(problem -> !urgent);
-            if (denial.isPresent()) {
-                failed.put(port, denial.get());
-                continue;
-            }
             try {
-                PortRoute route = ports.route(port);
-                if (expired || !known.containsKey(port) || !known.get(port).route().equals(route)) {
-                    known.put(port, sessions.of(route).describe(route));
+                if (expired || urgent || !known.containsKey(port)) {
+                    ports.refreshMembers(port);
                 }
-                failed.put(port, known.get(port).problem());
+                List<PortRoute> routes = ports.routes(port);
+                Map<String, PortQueues> members = known.computeIfAbsent(port, any -> new TreeMap<>());
+                members.keySet().retainAll(routes.stream().map(PortRoute::member).toList());
+                Stream<String> neverSeen = ports.members(port).stream()
+                        .filter(member -> member.queueManagerId().isEmpty()).map(MemberView::noAnswer);
+                failed.put(port, Stream.concat(routes.stream().map(route -> denials.of(port + route.member(), now)
+                                .filter(problem -> !urgent).orElseGet(() -> describe(route, sessions, now, expired))),
+                        neverSeen).filter(problem -> !problem.isEmpty()).distinct().collect(Collectors.joining("; ")));
             } catch (PortRefusedException e) {
                 failed.put(port, e.getMessage());
             }
-            denials.ended(port, failed.get(port), now);
         }
         if (expired) {
             expires = now.plus(MAX_AGE);
         }
         problems = failed;
-        onlyMembers = groups;
-        return FailureQueue.of(known.values());
+        return FailureQueue.of(known.values().stream().flatMap(members -> members.values().stream()).toList());
     }
 
-    /** Returns, for each port that reads several queue managers, the one whose queues were found. */
-    Map<String, String> onlyMembers() {
-        return onlyMembers;
+    /** Returns the problem; empty if there is none. */
+    private String describe(PortRoute route, SessionGroup sessions, Instant now, boolean expired) {
+        Map<String, PortQueues> members = known.get(route.port());
+        String problem;
+        try {
+            PortQueues before = members.get(route.member());
+            if (expired || before == null || !before.route().equals(route)) {
+                members.put(route.member(), sessions.of(route).describe(route));
+            }
+            problem = members.get(route.member()).problem();
+        } catch (PortRefusedException e) {
+            problem = e.getMessage();
+        }
+        denials.ended(route.port() + route.member(), problem, now);
+        return problem;
     }
 
     /** Returns, by port, why its queues may be missing; empty for a port without a problem. */

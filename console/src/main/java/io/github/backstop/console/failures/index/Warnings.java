@@ -26,9 +26,6 @@ final class Warnings {
         byProblem(queues.stream().map(queue -> Map.entry(queue.queue().name(), queue.problem())))
                 .forEach((problem, names) -> warnings.add("Cannot read " + list(names) + ": " + problem
                         + ". Messages there may be missing or out of date."));
-        byProblem(discovery.onlyMembers().entrySet().stream()).forEach((member, names) -> warnings.add("Of "
-                + list(names) + ", only failed messages on queue manager " + member + " are shown. For the other "
-                + "members of the group, use the port's own message lists or backstop dlq."));
         if (queues.stream().anyMatch(TrackedQueue::causesMissing)) {
             warnings.add("Some causes are missing because the journal was unavailable.");
         }

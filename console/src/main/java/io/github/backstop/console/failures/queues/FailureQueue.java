@@ -16,12 +16,22 @@ public record FailureQueue(String key, String name, List<PortQueues> users) {
             port.failureQueues().map(QueueName::base).distinct().forEach(name -> {
                 // A wrapped port sees only its own dead letters.
                 String part = port.route().wrapped() && !port.backsOutTo(name) ? port.input().name() : "";
-                String key = name + ' ' + port.queueManagerId() + ' ' + part;
+                String key = key(name, port.queueManagerId()) + part;
                 queues.merge(key, new FailureQueue(key, name, List.of(port)), (known, added) ->
                         new FailureQueue(key, name, Stream.concat(known.users.stream(), Stream.of(port)).toList()));
             });
         }
         return List.copyOf(queues.values());
+    }
+
+    /** Returns the key of a queue on IBM MQ. */
+    public static String key(String name, String queueManagerId) {
+        return name + ' ' + queueManagerId + ' ';
+    }
+
+    /** Returns the QMID in the key of a queue on IBM MQ, whose name has no space; empty for an empty key. */
+    public static String queueManagerIdOf(String key) {
+        return key.substring(key.indexOf(' ') + 1).strip();
     }
 
     public String queueManager() {

@@ -20,9 +20,9 @@ final class MqSession implements QueueSession {
     private final String id;
     private QueueAccessMXBean.QueueManagerInfo manager;
 
-    MqSession(QueueAccessMXBean access, double perSecond) {
+    MqSession(QueueAccessMXBean access, String member, double perSecond) {
         this.access = access;
-        id = access.open(perSecond);
+        id = member.isEmpty() ? access.open(perSecond) : access.openOnMember(member, perSecond);
     }
 
     @Override

@@ -21,8 +21,14 @@ import javax.management.ObjectName;
 public final class PortDirectory {
     private static final String PORT = "ListenerPort";
     private static final String ACCESS = "QueueAccess";
+    private static final String MEMBERS = "Members";
 
     private final MBeanServer server;
+
+    /** What is called of the adapter's interface of the same name. */
+    public interface MembersMXBean {
+        void refresh();
+    }
 
     public PortDirectory(MBeanServer server) {
         this.server = server;
@@ -43,7 +49,7 @@ public final class PortDirectory {
         if (server.isRegistered(objectName(ACCESS, port))) {
             QueueAccessMXBean access = proxy(ACCESS, port, QueueAccessMXBean.class);
             return new PortRoute(port, false, access.getConnection(), access.getInputQueue(),
-                    access.getBackoutRequeueQueue(), "");
+                    access.getBackoutRequeueQueue(), "", "");
         }
         if (server.isRegistered(objectName("DeadLetterQueue", port))) {
             throw new PortRefusedException("its adapter is older than the console; deploy both from one release");
@@ -52,7 +58,21 @@ public final class PortDirectory {
         port(port).getSettingsInForce().forEach(setting -> settings.put(setting.name(), setting.value().strip()));
         return new PortRoute(port, true, settings.getOrDefault("requeueConnectionFactory", ""),
                 port(port).getDestination(), settings.getOrDefault("backoutRequeueQueue", ""),
-                settings.getOrDefault("deadLetterQueue", ""));
+                settings.getOrDefault("deadLetterQueue", ""), "");
+    }
+
+    /** Returns the route to the queue with this {@link FailureQueue#key}, which may be on any member of a group. */
+    public PortRoute route(String port, String queueKey) {
+        return server.isRegistered(objectName(MEMBERS, port))
+                ? route(port).on(FailureQueue.queueManagerIdOf(queueKey)) : route(port);
+    }
+
+    /** Returns one route for each member of the port's group that is known, or else the port's only route. */
+    public List<PortRoute> routes(String port) {
+        PortRoute route = route(port);
+        List<PortRoute> members = members(port).stream().map(MemberView::queueManagerId).filter(id -> !id.isEmpty())
+                .map(route::on).toList();
+        return members.isEmpty() ? List.of(route) : members;
     }
 
     /** Empty unless the port reads a whole queue manager group. */
@@ -60,13 +80,26 @@ public final class PortDirectory {
         return MemberView.of(server, port);
     }
 
+    /** A port that is stopped does not look for its members by itself. */
+    public void refreshMembers(String port) {
+        if (server.isRegistered(objectName(MEMBERS, port))) {
+            proxy(MEMBERS, port, MembersMXBean.class).refresh();
+        }
+    }
+
     public ListenerPortMXBean port(String port) {
         return proxy(PORT, port, ListenerPortMXBean.class);
     }
 
     public QueueSession open(PortRoute route, double perSecond) {
+        for (MemberView member : route.member().isEmpty() ? List.<MemberView>of() : members(route.port())) {
+            // waiting for a frozen member would delay the lists of all others
+            if (member.queueManagerId().equals(route.member()) && !member.unanswered().isEmpty()) {
+                throw new PortRefusedException(member.noAnswer());
+            }
+        }
         return route.wrapped() ? new WrappedSession(route, port(route.port()))
-                : new MqSession(proxy(ACCESS, route.port(), QueueAccessMXBean.class), perSecond);
+                : new MqSession(proxy(ACCESS, route.port(), QueueAccessMXBean.class), route.member(), perSecond);
     }
 
     private <T> T proxy(String type, String port, Class<T> view) {

@@ -8,15 +8,20 @@ import io.github.backstop.console.jmx.PortRefusedException;
  *
  * @param connection equal for ports that reach the same provider as the same user
  * @param input      empty for a topic on IBM MQ
+ * @param member     the QMID of one member of the port's group; empty for the queue manager that the port has reached
  */
 public record PortRoute(String port, boolean wrapped, String connection, String input, String backoutQueue,
-        String deadLetterQueue) {
+        String deadLetterQueue, String member) {
     /** How many messages of a queue a port lists behind a wrapped adapter. */
     public static final int WRAPPED_LIMIT = 1000;
 
     /** Returns what the ports that can share a session have in common. */
     public String sessionKey() {
-        return wrapped ? port : connection;
+        return wrapped ? port : connection + member;
+    }
+
+    PortRoute on(String queueManagerId) {
+        return new PortRoute(port, wrapped, connection, input, backoutQueue, deadLetterQueue, queueManagerId);
     }
 
     public PortRefusedException unsupported(String feature) {

@@ -13,6 +13,8 @@ public interface QueueAccessMXBean {
 
     String open(double perSecond);
 
+    String openOnMember(String queueManagerId, double perSecond);
+
     void close(String session);
 
     QueueManagerInfo queueManager(String session);

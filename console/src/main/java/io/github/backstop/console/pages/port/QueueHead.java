@@ -2,13 +2,14 @@
 package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.ports.MemberView;
 import io.github.backstop.console.ports.Ports;
 import java.util.Arrays;
 import java.util.List;
 import javax.management.openmbean.CompositeData;
 
 /** The first messages of one of a port's queues. */
-public record QueueHead(Visit visit, String place, List<Row> rows) {
+public record QueueHead(Visit visit, String place, List<Row> rows, List<String> warnings) {
 
     public static final int SIZE = 50;
 
@@ -24,7 +25,7 @@ public record QueueHead(Visit visit, String place, List<Row> rows) {
     }
 
     static QueueHead of(Visit visit, String place, Ports ports) {
-        return new QueueHead(visit, place, Arrays.stream(ports.messages(visit.get("name"), place, SIZE)).map(Row::of)
-                .toList());
+        List<Row> rows = Arrays.stream(ports.messages(visit.get("name"), place, SIZE)).map(Row::of).toList();
+        return new QueueHead(visit, place, rows, MemberView.notListed(ports.members(visit.get("name"))));
     }
 }

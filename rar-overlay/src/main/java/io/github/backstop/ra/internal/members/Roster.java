@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -32,6 +33,8 @@ final class Roster implements MembersMXBean {
     private final SourceQueue primaryQueue;
     private final Misses misses = new Misses();
     private volatile Runnable listener = () -> { };
+    /** Takes the id and the text of an entry for the port's history. */
+    private volatile BiConsumer<String, String> history = (id, text) -> { };
 
     // guarded by this
     private final Map<String, Known> known = new LinkedHashMap<>();
@@ -47,6 +50,8 @@ final class Roster implements MembersMXBean {
         /** Whether the problem is only that it does not answer, so that an answer ends it. */
         boolean unreachable;
         boolean announced;
+        /** Why the last survey got no answer. A consumer notices a frozen host only after its heartbeat. */
+        String unanswered = "";
 
         Known(Member member) {
             this.member = member;
@@ -66,6 +71,7 @@ final class Roster implements MembersMXBean {
 
     /** Shows the members in JMX until the port closes. A failure is only logged, so that the port still starts. */
     void register(ListenerPort owner) {
+        history = owner.health()::memberChanged;
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         try {
             ObjectName name = new ObjectName("io.github.backstop:type=Members,name=" + ObjectName.quote(port));
@@ -103,8 +109,7 @@ final class Roster implements MembersMXBean {
             found = connections.survey();
         } catch (JMSException e) {
             synchronized (this) {
-                known.values().stream().filter(one -> one.readers == 0)
-                        .forEach(one -> unavailable(one, MqFailure.of(e).text(), true));
+                known.values().forEach(one -> noAnswer(one, MqFailure.of(e).text()));
             }
             throw e;
         }
@@ -121,20 +126,44 @@ final class Roster implements MembersMXBean {
                     .filter(status -> status.failure().isPresent() || one.readers > 0
                             || status.queueManagerId().equals(one.member.queueManagerId())).toList();
             if (own.isEmpty()) {
-                MemberMessage.LEFT.log(port, one.label());
+                announce(MemberMessage.LEFT, one.label());
                 known.remove(one.member.queueManagerId());
                 continue;
             }
             one.addresses.retainAll(own.stream().map(AddressStatus::address).toList());
-            if (one.readers == 0 && !answering.contains(one.member)) {
-                unavailable(one, describe(own), true);
-            } else if (one.unreachable) {
-                one.problem = "";
+            if (answering.contains(one.member)) {
+                answered(one);
+            } else {
+                noAnswer(one, describe(own));
             }
         }
         noteStrangers(found);
         choosePrimary();
         return answering;
+    }
+
+    private void answered(Known one) {
+        if (one.readers > 0 && !one.unanswered.isEmpty()) {
+            announce(MemberMessage.ANSWERS, one.label());
+        }
+        one.unanswered = "";
+        if (one.unreachable) {
+            one.problem = "";
+        }
+    }
+
+    private void noAnswer(Known one, String why) {
+        String reason = why.isEmpty() ? "another queue manager answers at its address" : why;
+        if (one.readers == 0) {
+            unavailable(one, reason, true);
+        } else if (one.unanswered.isEmpty()) {
+            announce(MemberMessage.NO_ANSWER, one.label(), reason);
+        }
+        one.unanswered = reason;
+    }
+
+    private void announce(MemberMessage message, Object... facts) {
+        history.accept(message.id(), message.log(port, facts));
     }
 
     private Member enrol(AddressStatus status) {
@@ -157,7 +186,7 @@ final class Roster implements MembersMXBean {
                 String addresses = entry.stream().map(AddressStatus::address).collect(Collectors.joining(", "));
                 now.put(addresses, describe(entry));
                 if (!strangers.containsKey(addresses)) {
-                    MemberMessage.UNAVAILABLE.log(port, "at " + addresses, describe(entry));
+                    announce(MemberMessage.UNAVAILABLE, "at " + addresses, describe(entry));
                 }
             }
         }
@@ -194,7 +223,7 @@ final class Roster implements MembersMXBean {
         one.readers++;
         one.problem = "";
         if (!one.announced) {
-            MemberMessage.READING.log(port, one.label());
+            announce(MemberMessage.READING, one.label());
         }
         one.announced = true;
         choosePrimary();
@@ -211,7 +240,7 @@ final class Roster implements MembersMXBean {
 
     private void unavailable(Known one, String problem, boolean unreachable) {
         if (one.problem.isEmpty()) {
-            MemberMessage.UNAVAILABLE.log(port, one.label(), problem);
+            announce(MemberMessage.UNAVAILABLE, one.label(), problem);
         }
         one.problem = problem;
         one.unreachable = unreachable;
@@ -224,11 +253,23 @@ final class Roster implements MembersMXBean {
         return one != null && one.member.equals(member) ? one : new Known(member);
     }
 
-    /** Names the members whose messages wait; empty if there are none. */
+    /** Names the members whose messages wait, or may; empty if there are none. */
     String problem() {
-        return getMembers().stream().filter(member -> !member.problem().isEmpty())
+        return getMembers().stream().filter(member -> !(member.problem() + member.unanswered()).isEmpty())
                 .map(member -> "member " + (member.queueManager() + " at ").stripLeading() + member.addresses()
-                        + " is not read: " + member.problem()).collect(Collectors.joining("; "));
+                        + (member.problem().isEmpty() ? " gives no new connection: " + member.unanswered()
+                                : " is not read: " + member.problem())).collect(Collectors.joining("; "));
+    }
+
+    @Override
+    public void refresh() {
+        if (getMembers().stream().noneMatch(member -> member.state().equals("READING"))) {
+            try {
+                survey();
+            } catch (JMSException ignored) {
+                // the members show it
+            }
+        }
     }
 
     @Override
@@ -237,9 +278,10 @@ final class Roster implements MembersMXBean {
         for (Known one : known.values()) {
             String wanted = one.readers > 0 ? "READING" : "IDLE";
             all.add(new MemberStatus(one.member.name(), one.member.queueManagerId(), String.join(", ", one.addresses),
-                    one.problem.isEmpty() ? wanted : "UNAVAILABLE", one.problem, one == primary));
+                    one.problem.isEmpty() ? wanted : "UNAVAILABLE", one.problem, one.unanswered, one == primary));
         }
-        strangers.forEach((addresses, why) -> all.add(new MemberStatus("", "", addresses, "UNAVAILABLE", why, false)));
+        strangers.forEach((addresses, why) ->
+                all.add(new MemberStatus("", "", addresses, "UNAVAILABLE", why, why, false)));
         return all;
     }
 }
