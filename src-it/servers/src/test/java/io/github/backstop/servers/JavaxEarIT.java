@@ -99,7 +99,8 @@ class JavaxEarIT {
 
         try (ServerProcess server = new Liberty().launch(site)) {
             rejectsAMessage(server, httpPort);
-            assertThat(server.output()).contains("BSTP2408W", "maximumRetries=5 (admin object)");
+            assertThat(site.directory().resolve(Liberty.SERVER + "logs/messages.log")).content()
+                    .contains("BSTP2408W", "maximumRetries=5 (admin object)");
         }
     }
 
