@@ -78,6 +78,33 @@ class VerdictsTest {
         assertThat(input.migrate(input.write("server.xml", LIBERTY.formatted("", name)))).contains("BSTP2407W", remedy);
     }
 
+    @ParameterizedTest
+    @CsvSource({"org.apache.openjpa.persistence.PersistenceProviderImpl, ''", "org.hibernate.jpa.Provider, WildFly",
+        "org.eclipse.persistence.jpa.PersistenceProvider, Payara Liberty", "shop.Own, Payara WildFly Liberty"})
+    void aPersistenceProviderMustBeInTheServerOrTheArchive(String provider, String servers) throws Exception {
+        input.migrate(war("java.util.List", "WEB-INF/classes/META-INF/persistence.xml",
+                "<persistence><persistence-unit><provider>%s</provider></persistence-unit></persistence>"
+                        .formatted(provider)));
+
+        assertThat(String.join(" ", input.runsOn())).isEqualTo(servers);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"com.ibm.json.java.JSONObject", "com.ibm.ivj.ejb.runtime.AbstractAccessBean"})
+    void aLibraryCanNeedOtherPackagesThatCameWithWebSphere(String name) throws Exception {
+        assertThat(input.migrate(war("java.util.List", "WEB-INF/lib/a.jar", zip("b/Any.class", classUsing(name)))))
+                .contains("uses [" + name + "], which no new server has");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"default_host, Payara WildFly Liberty", "shop_host, Payara WildFly"})
+    void libertyNeedsTheVirtualHostOfAWebModule(String host, String servers) throws Exception {
+        input.migrate(war("java.util.List", "WEB-INF/ibm-web-bnd.xml",
+                "<web-bnd><virtual-host name='" + host + "'/></web-bnd>"));
+
+        assertThat(String.join(" ", input.runsOn())).isEqualTo(servers);
+    }
+
     @Test
     void aWildFlyThatHadTheNameKeepsIt() throws Exception {
         assertThat(input.migrate(input.write("mq.cli", """

@@ -41,6 +41,15 @@ final class ComponentReader {
         }
     }
 
+    /** Only Liberty reads this binding, and serves the module nowhere if it lacks the host. */
+    void virtualHost(XmlElement webBindings) {
+        String host = webBindings.get("virtual-host", "name") + webBindings.get("virtualHostName");
+        if (!host.isEmpty() && !host.equals("default_host")) {
+            changes.add(new Change(Set.of(TargetServer.LIBERTY), webBindings.source().file(), "is bound to the virtual "
+                    + "host " + host + "; add a virtualHost with that id, or bind it to default_host"));
+        }
+    }
+
     Components read(ModuleFiles files, boolean modern) {
         Map<String, String> superclasses = new HashMap<>();
         files.classes.forEach(type -> superclasses.put(type.name(), type.superclass()));

@@ -70,6 +70,9 @@ final class ModuleReader {
                 Optional.of(declared.get(name))));
         XmlElement webBindings = binding("ibm-web-bnd", web, "2.5", "web-bnd", "WebAppBinding").orElse(none());
         references.destinations(webBindings);
+        if (origin != Origin.Type.LIBERTY) { // which keeps its own virtual hosts
+            components.virtualHost(webBindings);
+        }
         references.read("", "", webBindings, web);
         Set<String> unbound = new TreeSet<>(activation.keySet());
         beans.forEach(bean -> unbound.remove(bean.bean()));

@@ -27,7 +27,8 @@ public final class ApiUsage {
             + "|com/(sun|google|fasterxml|atomikos)|net/(sf|bytebuddy)|ch/qos|io/(netty|micrometer)|oracle)/.*");
     private static final Pattern PLATFORM = Pattern.compile("(javax|jakarta)[./]((?:[a-z]+[./]){1,5})([A-Z]\\w*|\\*)");
     private static final Pattern VENDOR = Pattern.compile("(?:com[./]ibm[./](?:websphere(?![./]samples)|wsspi|ws|ejs"
-            + "|misc|rmi|jsse2?|mq|jms|jakarta|msg)|commonj|org[./]springframework[./]scheduling[./]commonj)"
+            + "|ivj|json[./]java|misc|rmi|jsse2?|mq|jms|jakarta|msg)|commonj"
+            + "|org[./]springframework[./]scheduling[./]commonj)"
             + "(?:[./][a-z]\\w*){0,12}[./](?:[A-Z]\\w*|\\*)"
             + "|org[./](?:springframework|hibernate)(?:[./][a-z]\\w*){0,12}[./]WebSphere\\w+"
             + "|sun[./]misc[./]BASE64\\w+");

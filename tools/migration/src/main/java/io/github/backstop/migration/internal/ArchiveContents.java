@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,9 +47,9 @@ public final class ArchiveContents {
     private record Descriptor(String prefix, String path, Path file, Element root, List<String> repairs) { }
 
     /** A class whose repairs depend on the beans that use it. */
-    private record AnnotatedClass(String path, Path file, byte[] bytes) { }
+    private record AnnotatedClass(String path, Path file) { }
 
-    private final List<AnnotatedClass> annotatedClasses = new ArrayList<>();
+    private final Map<AnnotatedClass, byte[]> annotatedClasses = new LinkedHashMap<>();
     private final ClassIndex index = new ClassIndex();
     private final List<ApplicationBeans.RemoteBean> remoteBeans = new ArrayList<>();
     private final List<Descriptor> descriptors = new ArrayList<>();
@@ -112,7 +113,7 @@ public final class ArchiveContents {
     public void addClass(Path file, String prefix, String entry, byte[] bytes) {
         ClassOutline.read(file, bytes).ifPresent(type -> index.add(moduleOf(prefix), type));
         if (AnnotationRepair.mayApply(bytes)) {
-            annotatedClasses.add(new AnnotatedClass(prefix + entry, file, bytes));
+            annotatedClasses.put(new AnnotatedClass(prefix + entry, file), bytes);
         }
     }
 
@@ -133,9 +134,11 @@ public final class ArchiveContents {
         } else if (entry.matches("(META|WEB)-INF/beans\\.xml")) {
             discoveryMode(file, path, bytes);
         } else if (entry.endsWith("META-INF/persistence.xml")) {
-            XmlDocuments.children(XmlDocuments.parse(new ByteArrayInputStream(bytes)), "persistence-unit").stream()
-                    .flatMap(unit -> XmlDocuments.children(unit, "(non-)?jta-data-source").stream())
-                    .map(source -> source.getTextContent().strip()).filter(JndiNames::isGlobal)
+            List<Element> units = XmlDocuments.children(XmlDocuments.parse(new ByteArrayInputStream(bytes)),
+                    "persistence-unit");
+            units.forEach(unit -> libraries.provider(file, DescriptorRepair.text(unit, "provider")));
+            units.stream().flatMap(unit -> XmlDocuments.texts(unit, "(non-)?jta-data-source").stream())
+                    .filter(JndiNames::isGlobal)
                     .forEach(name -> dataSources.putIfAbsent(JndiNames.plain(name), file));
         } else if (entry.endsWith("-INF/jboss-deployment-structure.xml")) {
             String text = XmlDocuments.text(XmlDocuments.parse(new ByteArrayInputStream(bytes)));
@@ -181,14 +184,14 @@ public final class ArchiveContents {
         ApplicationBeans beans = new ApplicationBeans(all, index);
         changes.addAll(beans.changes());
         remoteBeans.addAll(beans.remote());
-        for (AnnotatedClass one : annotatedClasses) {
+        annotatedClasses.forEach((one, bytes) -> {
             try {
-                AnnotationRepair.apply(one.path(), one.file(), one.bytes(), beans.hasUnusedAttributes(one.file()))
+                AnnotationRepair.apply(one.path(), one.file(), bytes, beans.hasUnusedAttributes(one.file()))
                         .ifPresent(classRepairs::add);
             } catch (IOException e) {
                 unreadable(one.file(), e);
             }
-        }
+        });
         repairDescriptors(all);
         annotatedClasses.clear();
         index.clear();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.apache.bcel.classfile.ClassFormatException;
 import org.apache.bcel.classfile.ClassParser;
 import org.apache.bcel.generic.ConstantPoolGen;
 import org.w3c.dom.Element;
@@ -39,7 +38,7 @@ final class DatabaseSignOn {
                         .parse().getConstantPool());
                 withUser |= calls(constants, "Ljava/lang/String;Ljava/lang/String;");
                 withoutUser |= calls(constants, "");
-            } catch (IOException | ClassFormatException damaged) {
+            } catch (IOException | RuntimeException damaged) {
                 // the conversion reports that
             }
         }

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.bcel.classfile.ClassFormatException;
 import org.apache.bcel.classfile.Constant;
 import org.apache.bcel.classfile.ConstantClass;
@@ -40,6 +42,7 @@ final class Libraries {
     private final Set<String> modules = new HashSet<>();
     /** By nested archive: the first file that uses each package. */
     private final Map<String, Map<String, Path>> used = new TreeMap<>();
+    private final Map<String, Path> persistenceProviders = new TreeMap<>();
 
     void entry(String prefix, String entry) {
         if (entry.endsWith(".class")) {
@@ -70,6 +73,24 @@ final class Libraries {
                 use(file, prefix, all.item(i).getTextContent().strip().replace('.', '/'));
             }
         }
+    }
+
+    /** Notes the class that a persistence.xml names as its provider. */
+    void provider(Path file, String className) {
+        if (!className.isEmpty() && !ApiUsage.isVendor(className)) {
+            persistenceProviders.putIfAbsent(className, file);
+        }
+    }
+
+    private Stream<Change> missingProviders(Set<TargetServer> servers) {
+        return persistenceProviders.keySet().stream()
+                .filter(name -> !defined.contains(packageOf(name.replace('.', '/'))))
+                .map(name -> new Change(servers.stream().filter(server -> !name.startsWith(
+                        server == TargetServer.WILDFLY ? "org.hibernate." : "org.eclipse.persistence."))
+                        .collect(Collectors.toSet()), persistenceProviders.get(name), "names the provider "
+                        + ClassFile.oneLine(name) + ", which the new server does not have; remove that line, or add "
+                        + "the provider"))
+                .filter(change -> !change.servers().isEmpty());
     }
 
     private void use(Path file, String prefix, String name) {
@@ -111,8 +132,8 @@ final class Libraries {
                         .add(name.replace('/', '.').replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
             }
         }));
-        return missing.entrySet().stream().map(one -> new Change(one.getKey().lacking(), one.getKey().file(),
-                "uses the packages " + one.getValue() + ", which the archive does not have; add their library to it, "
-                        + "or to the new server")).toList();
+        return Stream.concat(missing.entrySet().stream().map(one -> new Change(one.getKey().lacking(),
+                one.getKey().file(), "uses the packages " + one.getValue() + ", which the archive does not have; add "
+                        + "their library to it, or to the new server")), missingProviders(servers)).toList();
     }
 }
