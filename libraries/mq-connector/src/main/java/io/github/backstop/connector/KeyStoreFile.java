@@ -27,6 +27,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 record KeyStoreFile(String property, String path, String password, String type) {
     private static final String JVM_KEY_STORE = "javax.net.ssl.keyStore";
+    private static final int LARGEST_MIB = 16;
 
     static KeyStoreFile keys(PropertyValues values) {
         return new KeyStoreFile(SecurityProperties.KEY_STORE.name(), values.get(SecurityProperties.KEY_STORE),
@@ -109,6 +110,9 @@ record KeyStoreFile(String property, String path, String password, String type) 
     }
 
     private KeyStore load() throws IOException, GeneralSecurityException {
+        if (Files.size(Path.of(path)) > LARGEST_MIB << 20) {
+            throw unusable("it is larger than " + LARGEST_MIB + " MiB, the limit for a key store");
+        }
         KeyStore store = KeyStore.getInstance(type.isEmpty() ? KeyStore.getDefaultType() : type);
         try (InputStream in = Files.newInputStream(Path.of(path))) {
             store.load(in, password.isEmpty() ? null : password.toCharArray());

@@ -3,11 +3,14 @@ package io.github.backstop.connector;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.connector.internal.ChannelTable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,5 +33,14 @@ class OversizeTableTest {
         MqConnector connector = new MqConnector(properties);
 
         assertThatThrownBy(connector::baseConnection).hasMessageContainingAll("ccdt.json", "larger than 16 MiB");
+    }
+
+    @Test
+    void soIsASmallerOneWhoseObjectsWouldFillTheHeap(@TempDir Path directory) throws IOException {
+        Path table = Files.writeString(directory.resolve("ccdt.json"),
+                "{\"channel\":[" + "{},".repeat(500_000) + "{}]}");
+
+        assertThatThrownBy(() -> ChannelTable.read(table.toUri().toURL()))
+                .hasMessage("larger than 500000 objects and arrays, the limit for a channel table");
     }
 }

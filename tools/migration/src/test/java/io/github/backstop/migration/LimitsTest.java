@@ -3,10 +3,13 @@ package io.github.backstop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +56,30 @@ class LimitsTest {
     void aLargeXmlFileIsRefused() throws Exception {
         sparse("resources.xml", 83_000_000);
         assertRefusedWithSmallHeap("resources.xml: larger than the limit of 32 MiB");
+    }
+
+    @Test
+    void aScriptWithTooManyCommandsIsRefused(@TempDir Path directory) throws IOException {
+        Path script = Files.writeString(directory.resolve("a.cli"), "deploy a.war\n".repeat(50_001));
+
+        assertThat(refusalOf(script)).endsWith("a.cli: exceeds the limit of 50000 commands");
+    }
+
+    @Test
+    void theFilesOfALibertyServerShareOneLimit(@TempDir Path directory) throws IOException {
+        String half = "<a>" + "<b/>".repeat(100_000) + "</a>";
+        Files.writeString(directory.resolve("more.xml"), "<server>" + half + "</server>");
+        Path server = Files.writeString(directory.resolve("server.xml"),
+                "<server><include location='more.xml'/>" + half + "</server>");
+
+        assertThat(refusalOf(server)).endsWith("exceeds the limit of 200000 elements in all its files");
+    }
+
+    private String refusalOf(Path input) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        assertThat(Main.run(List.of(input.toString(), cell.output.toString()), out, out)).isEqualTo(Main.UNREADABLE);
+        return said.toString(StandardCharsets.UTF_8).strip();
     }
 
     @Test

@@ -22,6 +22,8 @@ import org.json.JSONObject;
  */
 public final class ChannelTable {
     private static final int LARGEST = 16 << 20;
+    /** A parser needs about 100 bytes for each, however short its text is. */
+    private static final int MOST_STRUCTURES = 500_000;
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(15);
     private static final int DEFAULT_PORT = 1414;
     private static final String CHANNELS = "channel";
@@ -45,8 +47,8 @@ public final class ChannelTable {
     public static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        TooLargeException() {
-            super("larger than " + (LARGEST >> 20) + " MiB, the limit for a channel table");
+        TooLargeException(String limit) {
+            super("larger than " + limit + ", the limit for a channel table");
         }
     }
 
@@ -66,11 +68,14 @@ public final class ChannelTable {
         try (InputStream in = connection.getInputStream()) {
             byte[] bytes = in.readNBytes(LARGEST + 1);
             if (bytes.length > LARGEST) {
-                throw new TooLargeException();
+                throw new TooLargeException((LARGEST >> 20) + " MiB");
             }
             String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             if (text.indexOf('\0') >= 0) {
                 throw new CharacterCodingException();
+            }
+            if (text.chars().filter(c -> c == '{' || c == '[').count() > MOST_STRUCTURES) {
+                throw new TooLargeException(MOST_STRUCTURES + " objects and arrays");
             }
             return new ChannelTable(text);
         }

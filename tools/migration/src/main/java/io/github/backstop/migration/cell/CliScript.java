@@ -28,6 +28,7 @@ final class CliScript {
     private final WildFlyModel model = new WildFlyModel();
     private final Map<String, String> variables = new HashMap<>();
     private List<String> current = List.of();
+    private int commands;
 
     private CliScript() { }
 
@@ -62,7 +63,9 @@ final class CliScript {
         String[] words = text.split("[ (]", 2);
         if (text.isEmpty() || CONTROL.matcher(words[0]).matches()) {
             return;
-        } else if (words[0].equals("if")) {
+        }
+        Limits.checkCount(source.file(), ++commands, Limits.SCRIPT_COMMANDS, "commands");
+        if (words[0].equals("if")) {
             if (!text.matches("if *\\( *outcome *[!=]= *\"?(success|failed)\"? *\\).*")) {
                 model.problems.put(source, "has a condition that only a server can decide, so all its branches are "
                         + "read; check the result");

@@ -41,6 +41,7 @@ final class LibertyConfig {
     private final Map<String, String> defaults = new HashMap<>();
     private final Map<String, String> environment = new HashMap<>();
     private final Map<String, String> resolved = new HashMap<>();
+    private int elementsRead;
 
     LibertyConfig(Path file, XmlElement root) throws UnreadableCellException {
         directory = file.toAbsolutePath().normalize().getParent();
@@ -75,6 +76,8 @@ final class LibertyConfig {
     }
 
     private void add(Path base, XmlElement root, String onConflict) throws UnreadableCellException {
+        elementsRead += size(root);
+        Limits.checkCount(directory, elementsRead, Limits.XML_ELEMENTS, "elements in all its files");
         for (XmlElement element : root.children) {
             if (element.name().equals("include")) {
                 String location = element.get("location");
@@ -90,6 +93,10 @@ final class LibertyConfig {
                 define(element, onConflict);
             }
         }
+    }
+
+    private static int size(XmlElement element) {
+        return 1 + element.children.stream().mapToInt(LibertyConfig::size).sum();
     }
 
     private Optional<Path> existing(Path base, String location) {

@@ -12,6 +12,7 @@ final class Limits {
     static final int FILE_BYTES = 32 * MIB;
     static final int XML_ELEMENTS = 200_000;
     static final int XML_ATTRIBUTES = 1_000_000;
+    static final int SCRIPT_COMMANDS = 50_000;
     static final long ARCHIVE_BYTES = 2048L * MIB;
     static final int ARCHIVE_ENTRIES = 1_000_000;
     static final int ARCHIVE_DEPTH = 8;
