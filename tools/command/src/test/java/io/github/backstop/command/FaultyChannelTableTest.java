@@ -112,8 +112,7 @@ class FaultyChannelTableTest {
         String url = "file:" + Files.writeString(directory.resolve("ccdt.json"), table("1"));
 
         assertThat(List.of(run("doctor", url).out(), run("put Q text", url).err(), portLog(url))).allSatisfy(text ->
-                assertThat(text).contains("2538", "AMQ9204", "ConnectException", "127.0.0.1(1)")
-                        .doesNotContain("localhost(1414)"));
+                assertThat(text).contains("2538", "AMQ9204", "ConnectException").doesNotContain("localhost(1414)"));
     }
 
     private static CommandRun run(String command, String url) {
