@@ -43,20 +43,22 @@ final class MarkingFinder implements Finder {
     private static final int MOST_RENEWED = 32;
     /** After passing so many messages that it cannot deliver, the finder sends a session to look behind them. */
     private static final int MOST_PASSED = 32;
+    /** Up to this backout count a session keeps a consumer for each, because one for an id costs four round trips. */
+    private static final int HIGHEST_KEPT_COUNT = 5;
     /** Before a message that could not be delivered or moved is looked at again. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /**
      * How a session gets a marked message. For a new message each way follows a miss of the one before. Its id alone
      * comes last, because another session may receive it and fail in the meantime, and it would then skip its delay.
-     * Without a delay, any message with the same backout count will do for a redelivery.
+     * Without a delay, any message with the same backout count will do for a redelivery. One with any count
+     * would not: it may be waiting for the mover.
      */
     private enum Get { FIRST_NEW, NEW_BY_ID, FIRST_WITH_COUNT, BY_ID }
 
     private final DeliveryLoop loop;
     private final QueueAccess access;
     private final RedeliveryTimes times;
-    private final RedeliveryConsumers redeliveries;
     private final Supplier<Optional<List<String>>> selectors;
     private final Set<MarkedMessage> inFlight = ConcurrentHashMap.newKeySet();
     private DescriptorBrowser browser;
@@ -71,7 +73,6 @@ final class MarkingFinder implements Finder {
         this.access = access;
         this.times = times;
         this.selectors = selectors;
-        redeliveries = new RedeliveryConsumers(loop.source());
     }
 
     @Override
@@ -147,7 +148,7 @@ final class MarkingFinder implements Finder {
         } else if (found.backoutCount() == 0) {
             return justMarked ? Get.FIRST_NEW : Get.NEW_BY_ID;
         }
-        return justMarked && !hasDelay() && found.backoutCount() <= RedeliveryConsumers.HIGHEST_COUNT
+        return justMarked && !hasDelay() && found.backoutCount() <= HIGHEST_KEPT_COUNT
                 ? Get.FIRST_WITH_COUNT : Get.BY_ID;
     }
 
@@ -231,7 +232,8 @@ final class MarkingFinder implements Finder {
                 }
                 received = switch (way) {
                     case FIRST_NEW -> loop.direct().receive(session);
-                    case FIRST_WITH_COUNT -> redeliveries.receiveLike(message, session);
+                    case FIRST_WITH_COUNT -> session.keptConsumer(
+                            SharedMessageIds.withCount(message, loop.source().selector())).receiveNoWait();
                     case NEW_BY_ID, BY_ID -> getById(session);
                 };
                 return received;

@@ -7,6 +7,8 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 
 /** A JMS session of a delivery loop. Used by one thread at a time. */
@@ -17,6 +19,7 @@ public final class PooledSession {
     private final Lender lender; // in front of the resource
     private final boolean local;
     private final MessageSource source;
+    private final Map<String, MessageConsumer> kept = new HashMap<>(); // by selector
     private MessageConsumer consumer;
     private String selector; // of the consumer
     private boolean hasBuffers;
@@ -101,6 +104,16 @@ public final class PooledSession {
             selector = wanted;
         }
         return consumer;
+    }
+
+    /** Returns a further consumer with this selector, which stays open as long as the session. */
+    public MessageConsumer keptConsumer(String wanted) throws JMSException {
+        MessageConsumer open = kept.get(wanted);
+        if (open == null) {
+            open = source.destination().consumer(session, wanted);
+            kept.put(wanted, open);
+        }
+        return open;
     }
 
     /** Returns null if the session has no consumer of its own. */

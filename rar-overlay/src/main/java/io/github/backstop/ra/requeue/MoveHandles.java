@@ -16,7 +16,7 @@ final class MoveHandles implements AutoCloseable {
     private final Mover mover;
     private String deadLetterQueue; // null until asked for
 
-    /** The cursor is closed with these handles. */
+    /** The cursor remains the caller's to close. */
     MoveHandles(MQQueueManager manager, QueueCursor cursor) {
         this.manager = manager;
         this.cursor = cursor;
@@ -42,6 +42,5 @@ final class MoveHandles implements AutoCloseable {
     @Override
     public void close() {
         mover.close();
-        cursor.close();
     }
 }

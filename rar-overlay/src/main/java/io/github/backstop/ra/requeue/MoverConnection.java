@@ -49,7 +49,7 @@ final class MoverConnection implements AutoCloseable {
                 try {
                     return moveAndKeep(move);
                 } catch (MQException e) {
-                    if (e.getReason() != CMQC.MQRC_OBJECT_CHANGED && e.getReason() != CMQC.MQRC_Q_DELETED) {
+                    if (!MqFailure.of(e).isStaleHandle()) {
                         throw e;
                     }
                 }
@@ -94,6 +94,7 @@ final class MoverConnection implements AutoCloseable {
         release.cancel();
         if (handles != null) {
             handles.close();
+            handles.cursor().close();
             handles = null;
         }
     }

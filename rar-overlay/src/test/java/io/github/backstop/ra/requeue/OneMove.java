@@ -20,11 +20,12 @@ public final class OneMove {
      * @return whether the message was moved, not kept or not found
      */
     public static boolean of(MQQueueManager connection, byte[] messageId, String backoutQueue) throws MQException {
-        try (MoveHandles handles = new MoveHandles(connection, QueueCursor.open(connection, "Q1", QueueCursor.INPUT))) {
+        try (QueueCursor cursor = QueueCursor.open(connection, "Q1", QueueCursor.INPUT);
+                MoveHandles handles = new MoveHandles(connection, cursor)) {
             LadderRoute route = new LadderRoute(handles, new SourceQueue("port", "QM1", "Q1"),
                     MoveOrder.poison(new RequeueRule(1, backoutQueue), false), FailureDetails.NONE,
                     (put, queue, why) -> { });
-            return handles.cursor().next(messageId, 0, 0).isPresent()
+            return cursor.next(messageId, 0, 0).isPresent()
                     && route.move().orElse(null) instanceof Step.Commit;
         }
     }
