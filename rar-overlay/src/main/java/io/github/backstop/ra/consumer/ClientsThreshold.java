@@ -10,7 +10,6 @@ import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.inbound.MessageSource;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
-import io.github.backstop.ra.requeue.QueueInquiry;
 
 /**
  * BOTHRESH, by which the session of IBM's client moves a message in the get, whatever the port says (A5): the port's
@@ -27,7 +26,7 @@ record ClientsThreshold(MessageSource source, PortSettings settings) {
         String name = source.queue().name();
         RequeueRule queue;
         try {
-            queue = QueueInquiry.rule(connection, name);
+            queue = source.queue().origin().rule(connection);
         } catch (MQException e) {
             // so will the client's own inquiry be refused, and it gives the message to nobody (I1)
             AdapterMessage.INQUIRY_FAILED.log(source.port(), name, MqFailure.of(e).text());

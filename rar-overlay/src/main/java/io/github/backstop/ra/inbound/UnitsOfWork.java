@@ -2,13 +2,10 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import com.ibm.mq.MQQueueManager;
 import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
-import io.github.backstop.ra.requeue.QueueInquiry;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -71,7 +68,7 @@ final class UnitsOfWork {
     synchronized OptionalInt threshold() {
         if (threshold == null) {
             try {
-                int queue = ContextLoader.callAsAdapter(this::inquire);
+                int queue = loop.source().queue().origin().rule(loop.source().connections()).threshold();
                 threshold = OptionalInt.of(IntStream.of(queue, loop.settings().backoutThreshold())
                         .filter(value -> value > 0).min().orElse(0));
             } catch (MQException e) { // the check of the port's queues warns of it
@@ -81,16 +78,6 @@ final class UnitsOfWork {
             }
         }
         return threshold;
-    }
-
-    private int inquire() throws MQException {
-        PortQueue queue = loop.source().queue();
-        MQQueueManager manager = queue.origin().connect(loop.source().connections());
-        try {
-            return QueueInquiry.rule(manager, queue.name()).threshold();
-        } finally {
-            manager.disconnect();
-        }
     }
 
     /** Returns the most messages in one container transaction. */

@@ -2,7 +2,6 @@
 package io.github.backstop.ra.nonasf;
 
 import com.ibm.mq.MQException;
-import com.ibm.mq.MQQueueManager;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.InboundMessage;
 import io.github.backstop.ra.inbound.JmsLookup;
@@ -12,7 +11,6 @@ import io.github.backstop.ra.inbound.PortDestination;
 import io.github.backstop.ra.inbound.PortQueue;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
-import io.github.backstop.ra.requeue.QueueInquiry;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -79,13 +77,7 @@ final class PoisonSweep {
     }
 
     private Target examine(PortQueue queue, String selector) throws MQException {
-        MQQueueManager manager = queue.origin().connect(loop.source().connections());
-        int threshold;
-        try {
-            threshold = QueueInquiry.rule(manager, queue.name()).threshold();
-        } finally {
-            manager.disconnect();
-        }
+        int threshold = queue.origin().rule(loop.source().connections()).threshold();
         return new Target(queue, selector, threshold, threshold > 0
                 && (selector == null || !INDEXED.matcher(selector).matches())
                 && accepts(queue, below(threshold, selector)));

@@ -59,7 +59,7 @@ public final class PlacesCheck {
                     }
                     checkLimit(manager, "maximumRetries", settings.maximumRetries());
                     if (!neverMoves) {
-                        RequeueRule queue = QueueInquiry.rule(manager, source.baseName());
+                        RequeueRule queue = source.rule(manager);
                         activation.queueThreshold(queue.threshold());
                         check(manager, settings, RequeueRule.of(settings, queue));
                     }

@@ -60,7 +60,7 @@ final class PutBacks {
      */
     RequeueRule check(PortSettings settings, boolean warns) throws MQException {
         return connection.call(manager -> {
-            RequeueRule queue = QueueInquiry.rule(manager, source.name());
+            RequeueRule queue = source.rule(manager);
             List<RequeueRule> rules = Stream.of(queue, RequeueRule.of(settings, queue))
                     .filter(rule -> rule.threshold() > 0).toList();
             if (queue.threshold() == 1) {

@@ -5,6 +5,8 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -28,6 +30,7 @@ public final class SourceQueue {
     private volatile String base = "";
     private volatile String consumedAt = "";
     private volatile boolean shared;
+    private volatile RequeueRule rule; // null until it is needed
 
     /**
      * @param port         for logs
@@ -68,6 +71,33 @@ public final class SourceQueue {
         base = "";
         consumedAt = "";
         shared = false;
+        rule = null;
+    }
+
+    /** Returns the queue's BOTHRESH and BOQNAME as of this start. Only the first caller makes a connection. */
+    public RequeueRule rule(MqConnections connections) throws MQException {
+        RequeueRule known = rule;
+        if (known != null) {
+            return known;
+        }
+        return ContextLoader.callAsAdapter(() -> {
+            MQQueueManager manager = connect(connections);
+            try {
+                return rule(manager);
+            } finally {
+                manager.disconnect();
+            }
+        });
+    }
+
+    /** As {@link #rule(MqConnections)}, for a caller that has a connection. */
+    public RequeueRule rule(MQQueueManager connection) throws MQException {
+        RequeueRule known = rule;
+        if (known == null) {
+            known = QueueInquiry.rule(connection, queue);
+            rule = known;
+        }
+        return known;
     }
 
     /** The port's consumer has found that other handles may get from the queue beside it. */
