@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.sending;
 
+import com.ibm.mq.jakarta.jms.MQDestination;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Destination;
@@ -64,7 +65,8 @@ public final class Lender implements XAResource {
     // ---- reply queues
 
     ClientProducer open(Destination destination) throws JMSException {
-        return producers.borrow(session, connection.owns(destination) ? null : destination);
+        return destination instanceof MQDestination queue && connection.owns(queue)
+                ? connection.verified().producer(session, queue, producers) : producers.borrow(session, destination);
     }
 
     void returned() {

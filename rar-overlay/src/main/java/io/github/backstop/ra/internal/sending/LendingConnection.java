@@ -13,14 +13,15 @@ import jakarta.jms.TemporaryQueue;
 import java.util.Objects;
 
 /** What a port's connection has reached, and as whom. The names are empty if the client does not know them. */
-public record LendingConnection(String port, ConnectionSettings settings, String queueManager, String queueManagerId) {
+public record LendingConnection(String port, ConnectionSettings settings, String queueManager, String queueManagerId,
+                                VerifiedQueues verified) {
 
     public static LendingConnection of(String port, ConnectionSettings settings, Connection connection)
             throws JMSException {
         String name = connection instanceof JmsReadablePropertyContext properties
                 ? properties.getStringProperty(WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER) : null;
         return new LendingConnection(port, settings, Objects.requireNonNullElse(name, "").strip(),
-                MqConnections.queueManagerId(connection));
+                MqConnections.queueManagerId(connection), new VerifiedQueues());
     }
 
     /** Equal settings can lead to different members of a group. */
