@@ -30,10 +30,6 @@ class LocalBacklogTest extends ReplyingSite {
         });
     }
 
-    private boolean isLocal() {
-        return calls(Verb.XA_START).size() == calls(Verb.XA_END).size();
-    }
-
     @ParameterizedTest
     @CsvSource({"ASF, false, 2", "MARKING, false, 2", "ASF, true, 3"})
     void aMessageCostsAGetAndACommit(Consumers consumer, boolean replies, int roundTrips) throws Exception {

@@ -18,6 +18,7 @@ import io.github.backstop.ra.server.Wire;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
 import java.lang.reflect.Proxy;
@@ -34,12 +35,14 @@ import org.junit.jupiter.api.AfterEach;
 /** A site behind a proxy whose beans have a connection factory, the queue OUT and a stand-in for a database. */
 abstract class ReplyingSite {
 
-    final Site site = new Site("""
+    static final String QUEUES = """
             DEFINE QLOCAL(BOQ)
             DEFINE QLOCAL(OUT)
             DEFINE QLOCAL(OTHER)
-            DEFINE QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ)""");
-    final Wire wire = new Wire(site.queueManager().port());
+            DEFINE QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ)""";
+
+    final Site site;
+    final Wire wire;
     final BackstopManagedConnectionFactory managed = new BackstopManagedConnectionFactory();
     final List<String> rows = new CopyOnWriteArrayList<>();
     private final EnlistingPool pool = new EnlistingPool();
@@ -48,6 +51,12 @@ abstract class ReplyingSite {
     final ConnectionFactory factory;
 
     ReplyingSite() {
+        this(new Site(QUEUES));
+    }
+
+    ReplyingSite(Site site) {
+        this.site = site;
+        wire = new Wire(site.queueManager().port());
         site.server().offer(TestRegistry.OPEN);
         site.adapter().setPort(String.valueOf(wire.port()));
         site.adapter().setQueueWatchInterval("0");
@@ -99,9 +108,15 @@ abstract class ReplyingSite {
 
     /** Opens a connection, a session and a producer for each reply, as most beans do. */
     void reply(String queue, String text) throws JMSException {
+        reply(queue, text, () -> { });
+    }
+
+    void reply(String queue, String text, Runnable beforeSend) throws JMSException {
         try (Connection connection = factory.createConnection()) {
             Session session = connection.createSession();
-            session.createProducer(session.createQueue(queue)).send(session.createTextMessage(text));
+            MessageProducer producer = session.createProducer(session.createQueue(queue));
+            beforeSend.run();
+            producer.send(session.createTextMessage(text));
         }
     }
 
@@ -126,6 +141,11 @@ abstract class ReplyingSite {
             costs.add(answersAtDelivery.get(i) - answersAtDelivery.get(i - deliveries));
         }
         return costs.stream().sorted().toList().get(costs.size() / 4);
+    }
+
+    /** Call it from a bean. Returns whether its delivery has no XA branch. */
+    boolean isLocal() {
+        return calls(Verb.XA_START).size() == calls(Verb.XA_END).size();
     }
 
     boolean isClosed(String queue) {

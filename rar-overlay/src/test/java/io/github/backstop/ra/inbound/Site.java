@@ -87,6 +87,12 @@ final class Site implements AutoCloseable {
         startQueueManager(port);
     }
 
+    /** Ends the queue manager, and starts this one on a free port. */
+    void replaceQueueManager(EmbeddedQueueManager.Builder successor) {
+        queueManager.close();
+        queueManager = successor.start();
+    }
+
     void startQueueManager(int port) {
         queueManager = EmbeddedQueueManager.named("QM1").mqsc(mqsc).port(port).start();
         queueManager.recorder().start();

@@ -20,6 +20,9 @@ public final class Wire implements AutoCloseable {
     private final ServerSocket listener;
     private final AtomicLong roundTrips = new AtomicLong();
     private volatile int target;
+    private final AtomicLong transfersLeft = new AtomicLong();
+    private volatile Runnable atCut;
+    private volatile boolean refusing;
     private volatile boolean silent;
     private volatile UnaryOperator<byte[]> rewrite = UnaryOperator.identity();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -55,6 +58,17 @@ public final class Wire implements AutoCloseable {
         end(clients.get(connection));
     }
 
+    /** Loses that transfer from now, counted from 1 in both directions, runs the action and ends all connections. */
+    public void cutAt(int transfer, Runnable action) {
+        atCut = action;
+        transfersLeft.set(transfer);
+    }
+
+    /** Ends each new connection at once, or stops doing so. */
+    public void refuse(boolean value) {
+        refusing = value;
+    }
+
     public int connections() {
         return clients.size();
     }
@@ -79,6 +93,10 @@ public final class Wire implements AutoCloseable {
         try {
             while (true) {
                 Socket client = listener.accept();
+                if (refusing) {
+                    end(client);
+                    continue;
+                }
                 open.add(client);
                 clients.add(client);
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
@@ -98,6 +116,11 @@ public final class Wire implements AutoCloseable {
         try (from; to) {
             byte[] buffer = new byte[8192];
             for (int read; (read = from.getInputStream().read(buffer)) >= 0;) {
+                if (transfersLeft.decrementAndGet() == 0) {
+                    atCut.run();
+                    cut();
+                    return;
+                }
                 if (!silent) {
                     passing.run();
                     to.getOutputStream().write(rewrite.apply(buffer), 0, read);
