@@ -68,6 +68,6 @@ final class Batch {
     }
 
     void requeue() {
-        members.values().forEach(PoisonGuard::requeue);
+        members.values().forEach(guard -> guard.requeue(loop));
     }
 }

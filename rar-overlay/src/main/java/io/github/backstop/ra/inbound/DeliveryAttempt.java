@@ -230,7 +230,7 @@ final class DeliveryAttempt {
         if (wentBack() && loop.access().exclusive()) {
             session.closeConsumer(); // it would lock the mover out
         }
-        guard.requeue();
+        guard.requeue(loop);
         if (batch != null) {
             batch.requeue();
         }

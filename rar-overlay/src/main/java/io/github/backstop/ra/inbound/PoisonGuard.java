@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.ra.overlay.GatedEndpoint;
+import io.github.backstop.ra.requeue.MoveOutcome;
 import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.Message;
 import java.util.Optional;
@@ -41,11 +42,17 @@ final class PoisonGuard {
     }
 
     /** Before the session asks for its next message: it would else get the one that is to be moved. */
-    public void requeue() {
+    public void requeue(DeliveryLoop loop) {
         if (heldBack) {
             requeue.moveHeldBack(current);
-        } else if (current != null) {
-            failure.ifPresent(failed -> requeue.afterFailure(current, failed));
+        } else if (current != null && failure.isPresent()
+                && requeue.afterFailure(current, failure.get()) == MoveOutcome.NOT_DUE && precedesClient(loop)) {
+            requeue.moveBeforeClient(current, failure.get());
         }
+    }
+
+    /** A stopping port moves nothing. With a free session, IBM's connection consumer has begun its move already. */
+    private static boolean precedesClient(DeliveryLoop loop) {
+        return loop.isAdmitting() && (!loop.type.loadsSessions() || loop.settings().maximumSessions() == 1);
     }
 }

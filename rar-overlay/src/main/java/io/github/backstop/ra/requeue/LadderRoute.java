@@ -59,11 +59,10 @@ final class LadderRoute implements Mover.Route {
             return CMQC.MQRC_NO_MSG_AVAILABLE;
         }
         PoisonedMessage message = PoisonedMessage.of(got);
-        Places places = new Places(source.name(), order.backoutQueue(), handles.deadLetterQueue());
         Writing writing = writing(message);
         List<Integer> reasons = new ArrayList<>();
         while (true) {
-            last = DispositionLadder.next(message.facts(order), places, order.reason(), reasons);
+            last = DispositionLadder.next(message.facts(order), places(reasons), order.reason(), reasons);
             if (!(last instanceof Step.Put put)) {
                 return last instanceof Step.Commit ? CMQC.MQRC_NONE : order.reason();
             }
@@ -75,6 +74,12 @@ final class LadderRoute implements Mover.Route {
                 return reason;
             }));
         }
+    }
+
+    /** Asks for the dead-letter queue only when the message may go there. */
+    private Places places(List<Integer> reasons) throws MQException {
+        boolean needed = order.backoutQueue().isBlank() || (!reasons.isEmpty() && reasons.get(0) != CMQC.MQRC_NONE);
+        return new Places(source.name(), order.backoutQueue(), needed ? handles.deadLetterQueue() : "");
     }
 
     /** MQ refuses JMS properties in a segment, and in a message that allows segmentation (2443). */

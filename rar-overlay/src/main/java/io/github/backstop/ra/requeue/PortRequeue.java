@@ -19,6 +19,7 @@ import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.RequeueAt;
+import io.github.backstop.port.settings.RequeueEngine;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -61,6 +62,7 @@ final class PortRequeue implements Requeue {
     private final FailureHistory history;
     private final PutBacks putBacks;
     private final MessageSearch search = new MessageSearch();
+    private final MoveShortcut shortcut;
     private final boolean moves;
 
     private volatile RequeueRule rule;
@@ -76,6 +78,7 @@ final class PortRequeue implements Requeue {
         record = activation.failures();
         history = new FailureHistory(record);
         putBacks = new PutBacks(origin.port(), origin.queue(), connection, record.counts());
+        shortcut = new MoveShortcut(origin.port(), origin.queue(), connections, connection);
         moves = EngineChoice.of(settings).isBackstop();
     }
 
@@ -162,6 +165,15 @@ final class PortRequeue implements Requeue {
         boolean byThreshold = !recounted && moves && settings.requeueAt() == RequeueAt.FAILURE;
         return verdict(message, message.deliveryCount() + 1, byThreshold) instanceof Verdict.Move due
                 ? move(message, due) : MoveOutcome.NOT_DUE;
+    }
+
+    @Override
+    public void moveBeforeClient(MessageReference message, FailedDelivery failure) {
+        // outage detection may yet want a message at the threshold back
+        if (!moves && settings.engine() == RequeueEngine.AUTO && !activation.isTrial() && !settings.outageDetection()
+                && !record.counts().of(MessageKey.of(failure)).own() && shortcut.move(message)) {
+            lastMovedId = message.messageId();
+        }
     }
 
     @Override

@@ -80,6 +80,9 @@ public interface Requeue extends AutoCloseable {
         return MoveOutcome.NOT_DUE;
     }
 
+    /** Makes the move that IBM's client would make at its next get of this failed message, if there is one. */
+    default void moveBeforeClient(MessageReference message, FailedDelivery failure) { }
+
     /** Returns whether the latest move was of a message with this id. */
     default boolean hasJustMoved(String messageId) {
         return false;

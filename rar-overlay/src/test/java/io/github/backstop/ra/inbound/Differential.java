@@ -44,6 +44,8 @@ final class Differential implements AutoCloseable {
     /** Who moves, and who finds messages. */
     enum Engine {
         IBM,
+        /** The default: the queue's rule, by which the port may move before IBM's client does. */
+        AUTO,
         BACKSTOP,
         /** BACKSTOP, and instead of IBM's connection consumer the port's own. */
         BACKSTOP_WITH_ITS_OWN_CONSUMER
@@ -102,7 +104,7 @@ final class Differential implements AutoCloseable {
         site.queueManager().mqsc(QUEUES);
         site.queueManager().discardMessages();
         site.queueManager().mqsc(scenario.setup());
-        if (engine == Engine.IBM) {
+        if (engine == Engine.IBM || engine == Engine.AUTO) {
             site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(" + threshold + ") BOQNAME('"
                     + (scenario.backoutQueue().isEmpty() ? " " : scenario.backoutQueue()) + "')");
         }
@@ -121,7 +123,9 @@ final class Differential implements AutoCloseable {
             if (engine == Engine.BACKSTOP_WITH_ITS_OWN_CONSUMER) {
                 spec.setEngine("BACKSTOP");
             }
-            if (engine != Engine.IBM) {
+            if (engine == Engine.IBM) {
+                spec.setEngine("IBM");
+            } else if (engine != Engine.AUTO) {
                 spec.setBackoutThreshold(String.valueOf(threshold));
                 spec.setBackoutRequeueQueue(scenario.backoutQueue());
             }

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.requeue;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.dlq.move.QueueCursor;
+import io.github.backstop.dlq.move.Target;
+import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.port.requeue.Step;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.requeue.FailureDetails;
+import java.util.Optional;
+
+/**
+ * Makes the move that IBM's client would make at its next get, on the port's kept connection. The client connects twice
+ * and opens its queues for each move. The move remains the client's in every other respect: it is not counted or
+ * logged, and whatever is unusual or goes wrong here is left to the client. Thread safe.
+ */
+final class MoveShortcut {
+    /** A longer message is not worth reading twice. */
+    private static final int LONGEST = 256 * 1024;
+    private static final int HIGHEST_PRIORITY = 9;
+
+    private final String port;
+    private final SourceQueue source;
+    private final MqConnections connections;
+    private final MoverConnection connection;
+    private volatile boolean confirmed;
+    private volatile boolean givenUp;
+
+    MoveShortcut(String port, SourceQueue source, MqConnections connections, MoverConnection connection) {
+        this.port = port;
+        this.source = source;
+        this.connections = connections;
+        this.connection = connection;
+    }
+
+    /** Call it after the message was rolled back. Returns whether it has been moved. */
+    boolean move(MessageReference failed) {
+        if (givenUp || !source.isShared() || !source.holds(failed)) {
+            return false;
+        }
+        try {
+            RequeueRule rule = source.rule(connections);
+            return rule.isPoison(failed.deliveryCount()) && isCurrent(rule)
+                    && connection.move(handles -> find(handles.cursor(), failed, rule) && route(handles, rule));
+        } catch (MQException | RuntimeException e) {
+            return giveUp(MqFailure.of(e).text());
+        }
+    }
+
+    /** The client has inquired since the start, and keeps its answer. After a change that could be either value. */
+    private boolean isCurrent(RequeueRule rule) throws MQException {
+        confirmed = confirmed || rule.equals(connection.call(manager -> QueueInquiry.rule(manager, source.name())));
+        return confirmed || giveUp("BOTHRESH or BOQNAME has changed since the port started");
+    }
+
+    private static boolean find(QueueCursor cursor, MessageReference failed, RequeueRule rule) throws MQException {
+        byte[] id = new MessageName(failed.messageId(), "").bytes();
+        cursor.rewind();
+        while (true) {
+            Optional<MQMessage> next = cursor.next(id, LONGEST, 0);
+            if (next.isEmpty()) {
+                return false;
+            }
+            MQMessage browsed = next.get();
+            if (rule.isPoison(browsed.backoutCount) && browsed.getTotalMessageLength() <= LONGEST
+                    && failed.isSameMessage(MessageTraits.reference("", "", browsed, cursor.currentToken()))) {
+                return isOrdinary(PoisonedMessage.of(browsed));
+            }
+        }
+    }
+
+    /** Leaves out every message for which docs/poison-messages.md lists a difference from IBM's client. */
+    private static boolean isOrdinary(PoisonedMessage message) {
+        MQMessage descriptor = message.descriptor();
+        return (descriptor.messageFlags & (CMQC.MQMF_SEGMENT | CMQC.MQMF_LAST_SEGMENT)) == 0
+                && descriptor.priority <= HIGHEST_PRIORITY
+                && (descriptor.report & (CMQC.MQRO_EXCEPTION | CMQC.MQRO_DISCARD_MSG)) == 0
+                && JmsView.of(message).filter(view -> view.isComplete() || (view.header() == null && !view.isTiny()))
+                        .isPresent();
+    }
+
+    private boolean route(MoveHandles handles, RequeueRule rule) throws MQException {
+        String first = rule.backoutQueue().isEmpty() ? handles.deadLetterQueue() : rule.backoutQueue();
+        // Opened before the get, whose backout would raise the message's count.
+        if (first.isEmpty() || handles.mover().check(Target.local(first)) != CMQC.MQRC_NONE) {
+            return giveUp("queue '" + first + "' cannot be opened");
+        }
+        Optional<Step> end = new LadderRoute(handles, source, MoveOrder.poison(rule, true), FailureDetails.NONE,
+                (put, queue, why) -> AdapterMessage.PUT_REFUSED.debug(port, "a message", queue, why)).move();
+        return end.isPresent() && (!(end.get() instanceof Step.Keep keep) || giveUp(keep.why()));
+    }
+
+    /** Until the next start or reconnection. Returns false. */
+    private boolean giveUp(String why) {
+        givenUp = true;
+        AdapterMessage.PROVIDER_ERROR.debug(port, "all moves are left to IBM's client: " + why);
+        return false;
+    }
+}
