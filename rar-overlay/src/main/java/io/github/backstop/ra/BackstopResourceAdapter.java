@@ -2,6 +2,7 @@
 package io.github.backstop.ra;
 
 import io.github.backstop.formats.internal.BuildVersion;
+import io.github.backstop.port.internal.platform.PlatformCheck;
 import io.github.backstop.port.management.ExplanationRegistration;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.settings.InvalidPropertyException;
@@ -15,8 +16,6 @@ import io.github.backstop.ra.delegate.DelegateSource;
 import io.github.backstop.ra.internal.lifecycle.PortLifecycle;
 import io.github.backstop.ra.internal.lifecycle.Restorer;
 import io.github.backstop.ra.internal.log.RepeatedWarnings;
-import io.github.backstop.ra.internal.platform.BeanName;
-import io.github.backstop.ra.internal.platform.PlatformCheck;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.outbound.TransactionRegistrySource;
 import io.github.backstop.ra.xa.BranchCompleter;
@@ -93,7 +92,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     /** As much of a start as ports need. */
     void startPorts(BootstrapContext context) {
         AdapterMessage.VERSION.log(BuildVersion.text());
-        platform.adapterStarts(context);
+        platform.adapterStarts(BackstopResourceAdapter.class, context);
         threads = new ServerThreads(context);
         adapters = new DelegateAdapters(context);
         explanation = ExplanationRegistration.open();
@@ -123,10 +122,10 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
      */
     @Override
     public void endpointActivation(MessageEndpointFactory factory, ActivationSpec spec) throws ResourceException {
-        String bean = BeanName.of(factory);
+        String bean = PortNames.bean(factory).text();
         try {
             UnsupportedHosts.refuse(factory);
-            platform.beanActivates(factory);
+            platform.beanActivates(PortNames.bean(factory));
             activate(factory, spec, Optional.empty());
         } catch (InvalidPropertyException e) {
             // some servers swallow the exception, so it is logged as well
@@ -151,7 +150,8 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             lifecycle.activating(factory);
         }
         if (backstop.built() == null) { // a built adapter has its provider's properties too
-            ConfigurationWarnings.logMisspellings(BeanName.of(factory), factory.getEndpointClass(), backstop);
+            ConfigurationWarnings.logMisspellings(PortNames.bean(factory).text(), factory.getEndpointClass(),
+                    backstop);
         }
         Map<String, String> found = AdministeredObjects.found(backstop);
         ActivationConfig config = ActivationConfig.of(backstop, this, found);

@@ -34,7 +34,6 @@ import io.github.backstop.ra.inbound.Succession;
 import io.github.backstop.ra.internal.lifecycle.ActiveBean;
 import io.github.backstop.ra.internal.lifecycle.StalledConsumer;
 import io.github.backstop.ra.internal.members.GroupPort;
-import io.github.backstop.ra.internal.platform.BeanName;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -100,7 +99,7 @@ final class EndpointActivation implements ActiveBean {
         this.all = all;
         redeployment = Redeployment.of(factory);
         config.portSettings(Map.of()); // refuses what is wrong in the specification now, not at the first start
-        String application = BeanName.of(factory);
+        String application = PortNames.bean(factory).text();
         String name = PortNames.of(factory, config, all.stream().map(EndpointActivation::portName).toList());
         Optional<EndpointActivation> neighbour = all.stream().filter(other -> other.portName().equals(name))
                 .findFirst();

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.port.internal.platform.BeanName;
 import io.github.backstop.port.retention.StateFile;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.ra.config.ActivationConfig;
-import io.github.backstop.ra.internal.platform.BeanName;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.List;
 import java.util.Optional;
@@ -14,18 +14,22 @@ import java.util.Optional;
 final class PortNames {
     private PortNames() { }
 
+    static BeanName bean(MessageEndpointFactory factory) {
+        return new BeanName(factory, factory.getActivationName(), factory.getEndpointClass());
+    }
+
     static String of(MessageEndpointFactory factory, ActivationConfig config, List<String> taken) {
         if (!config.listenerPort().isBlank()) {
             return config.listenerPort();
         }
-        if (BeanName.isAnonymous(factory)) {
+        if (bean(factory).isAnonymous()) {
             throw new InvalidPropertyException(PortProperties.LISTENER_PORT.name(), "",
                     "a name is required, as the server names neither activation nor bean");
         }
-        String bean = BeanName.of(factory);
+        String bean = bean(factory).text();
         String name = bean;
         // a deployment descriptor can declare one class as several beans, which WildFly's name does not tell apart
-        for (int n = 1; BeanName.isGeneric(factory) && taken.contains(name); n++) {
+        for (int n = 1; bean(factory).isGeneric() && taken.contains(name); n++) {
             name = bean + "/" + config.destination() + (n == 1 ? "" : "/" + n);
         }
         return name;
@@ -34,7 +38,7 @@ final class PortNames {
     /** The first release named an unnamed port on WildFly after the activation, and saved its state under that. */
     static Optional<StateFile> stateFile(MessageEndpointFactory factory, ActivationConfig config, String port) {
         Optional<StateFile> file = config.stateDirectory().map(directory -> new StateFile(directory, port));
-        if (config.listenerPort().isBlank() && BeanName.isGeneric(factory)) {
+        if (config.listenerPort().isBlank() && bean(factory).isGeneric()) {
             file.ifPresent(state -> state.takeOver(factory.getActivationName()));
         }
         return file;

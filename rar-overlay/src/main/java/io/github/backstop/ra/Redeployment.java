@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.ra.internal.platform.BeanName;
+import io.github.backstop.port.internal.platform.BeanName;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ final class Redeployment {
         if (!BeanName.isOnPayara()) {
             return INSTEAD;
         }
-        Optional<String> application = BeanName.application(factory);
+        Optional<String> application = PortNames.bean(factory).application();
         String name = application.orElse("APPLICATION");
         return INSTEAD + ": asadmin disable " + name + "; asadmin enable " + name
                 + (application.isPresent() ? "" : " (its name: asadmin list-applications)");

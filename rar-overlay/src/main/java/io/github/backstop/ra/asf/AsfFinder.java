@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.asf;
 
+import io.github.backstop.port.internal.platform.DispatchThread;
 import io.github.backstop.ra.inbound.ConsumerWatch;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
+import io.github.backstop.ra.inbound.InboundMessage;
 import io.github.backstop.ra.inbound.PooledSession;
-import io.github.backstop.ra.internal.platform.DispatchThread;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.JMSException;
 import jakarta.jms.ServerSession;
@@ -21,7 +22,7 @@ final class AsfFinder implements Finder, ServerSessionPool {
 
     AsfFinder(DeliveryLoop loop) {
         this.loop = loop;
-        thread = new DispatchThread(loop.source().port());
+        thread = new DispatchThread(name -> InboundMessage.UNKNOWN_THREAD.log(loop.source().port(), name));
     }
 
     @Override

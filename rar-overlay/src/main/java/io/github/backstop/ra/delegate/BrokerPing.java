@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.ra.internal.platform.ActiveMqInternals;
+import io.github.backstop.port.internal.platform.ActiveMqInternals;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
@@ -48,10 +49,22 @@ record BrokerPing(DelegateSource source) {
                 request(connection.createSession(false, Session.AUTO_ACKNOWLEDGE));
             } catch (JMSException e) {
                 if (ActiveMqInternals.isDeadConnection(e)) {
-                    ActiveMqInternals.evict(connection, e);
+                    evict(connection, e);
                 }
                 throw e;
             }
+        }
+    }
+
+    /**
+     * ActiveMQ reports a failure once. If the pool was not listening yet, as when a proxy accepts a connection and
+     * drops it, the pool hands that connection out long after the broker is back. This repeats the report.
+     */
+    private static void evict(Connection connection, JMSException failure) {
+        try {
+            ((ExceptionListener) ActiveMqInternals.poolListener(connection)).onException(failure);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            failure.addSuppressed(e);
         }
     }
 

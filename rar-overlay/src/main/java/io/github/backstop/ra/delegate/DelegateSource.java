@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.port.internal.platform.ActiveMqInternals;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
@@ -12,7 +13,6 @@ import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DelegateSettings;
 import io.github.backstop.ra.config.JndiLookup;
-import io.github.backstop.ra.internal.platform.ActiveMqInternals;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.requeue.AnsweredSend;
 import jakarta.jms.ConnectionFactory;

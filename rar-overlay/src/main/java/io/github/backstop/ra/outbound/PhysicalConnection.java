@@ -2,7 +2,6 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.platform.ServerTransactions;
 import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
@@ -171,7 +170,7 @@ final class PhysicalConnection {
 
     /** Returns the thread's transaction, on a server that lets an adapter enlist a further resource. */
     Optional<Transaction> openTransaction() {
-        return ServerTransactions.enlisting(factory.transaction().key());
+        return EnlistingTransaction.of(factory.transaction().key());
     }
 
     /** The connection counts as being in a transaction until the loan ends. */

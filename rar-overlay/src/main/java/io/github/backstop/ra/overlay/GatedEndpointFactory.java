@@ -4,7 +4,6 @@ package io.github.backstop.ra.overlay;
 import io.github.backstop.port.DeliveryTarget;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.PortHealth;
-import io.github.backstop.ra.internal.platform.BeanProbe;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;

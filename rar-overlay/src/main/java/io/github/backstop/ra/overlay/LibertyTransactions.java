@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.ra.internal.platform.ServerTransactions;
+import io.github.backstop.port.internal.platform.ServerTransactions;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.transaction.HeuristicMixedException;
@@ -27,7 +27,8 @@ public final class LibertyTransactions {
     /** Returns a UserTransaction for the adapter's threads, which have no java:comp; empty on other servers. */
     public static Optional<UserTransaction> userTransaction() {
         // TransactionManager has every method of UserTransaction
-        return ServerTransactions.libertyManager().map(manager -> (UserTransaction) Proxy.newProxyInstance(
+        Optional<TransactionManager> liberty = ServerTransactions.libertyManager(TransactionManager.class);
+        return liberty.map(manager -> (UserTransaction) Proxy.newProxyInstance(
                 LibertyTransactions.class.getClassLoader(), new Class<?>[] {UserTransaction.class},
                 (proxy, method, arguments) -> {
                     try {
@@ -45,7 +46,7 @@ public final class LibertyTransactions {
      * transaction to roll back; the real one is then committed by Liberty's transaction manager, and logged as usual.
      */
     static void commitWithoutBean(MessageEndpoint endpoint) throws ResourceException {
-        TransactionManager manager = ServerTransactions.libertyManager().orElse(null);
+        TransactionManager manager = ServerTransactions.libertyManager(TransactionManager.class).orElse(null);
         try {
             if (manager == null || manager.getStatus() != Status.STATUS_ACTIVE) {
                 endpoint.afterDelivery();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.port.internal.platform.ServerTransactions;
 import io.github.backstop.port.policy.FailureCause;
-import io.github.backstop.ra.internal.platform.ServerTransactions;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;

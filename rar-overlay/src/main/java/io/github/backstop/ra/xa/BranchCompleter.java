@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.AdapterBean;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.platform.PayaraRecovery;
 import io.github.backstop.ra.xa.Decision.Outcome;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.platform.PayaraRecovery;
 import io.github.backstop.ra.loader.ContextLoader.Call;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.JMSException;

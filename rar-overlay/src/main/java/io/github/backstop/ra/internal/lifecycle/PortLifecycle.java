@@ -3,7 +3,7 @@ package io.github.backstop.ra.internal.lifecycle;
 
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
-import io.github.backstop.ra.internal.platform.DeactivationScope;
+import io.github.backstop.port.internal.platform.DeactivationScope;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.lifecycle;
 
-import io.github.backstop.ra.internal.platform.PayaraEvents;
+import io.github.backstop.port.internal.platform.PayaraEvents;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import java.util.ArrayList;
 import java.util.List;

@@ -148,6 +148,10 @@ public enum PrivateName {
         return target.getClass().getMethod(member, parameter).invoke(target, argument);
     }
 
+    public boolean isClassOf(Object object) {
+        return object.getClass().getName().equals(className);
+    }
+
     public String className() {
         return className;
     }

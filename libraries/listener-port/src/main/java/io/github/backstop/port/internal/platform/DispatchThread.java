@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.ra.inbound.InboundMessage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * The thread on which IBM's client runs a connection consumer. If the connection's socket breaks while that thread
@@ -16,12 +16,13 @@ public final class DispatchThread {
 
     private record Seen(Thread thread, String name) { }
 
-    private final String port;
+    private final Consumer<String> unknownName;
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile Seen last;
 
-    public DispatchThread(String port) {
-        this.port = port;
+    /** @param unknownName gets the first name that is not of the known form */
+    public DispatchThread(Consumer<String> unknownName) {
+        this.unknownName = unknownName;
     }
 
     /** Call it from the client's callback. */
@@ -31,7 +32,7 @@ public final class DispatchThread {
         boolean known = name.startsWith("DispatchThread");
         last = known ? new Seen(thread, name) : null;
         if (!known && !warned.getAndSet(true)) {
-            InboundMessage.UNKNOWN_THREAD.log(port, name);
+            unknownName.accept(name);
         }
     }
 

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
 import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
-import io.github.backstop.port.internal.platform.Product;
-import jakarta.resource.spi.BootstrapContext;
-import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,28 +19,30 @@ public final class PlatformCheck {
         server = Product.server(system);
     }
 
-    public void adapterStarts(BootstrapContext context) {
-        clientStarts(PlatformCheck.class);
+    /** Takes the adapter's class and the server's BootstrapContext. */
+    public void adapterStarts(Class<?> adapter, Object context) {
+        clientStarts(adapter);
         server.ifPresent(product -> {
-            boolean api = product.check(SeenFrom.ADAPTER, PlatformCheck.class);
+            boolean api = product.check(SeenFrom.ADAPTER, adapter);
             boolean connectors = product.check(SeenFrom.CONTEXT, context.getClass());
             namesMissing = !api || !connectors;
         });
     }
 
     /** An archive that is built around another provider's adapter has no IBM client. */
-    static void clientStarts(Class<?> beside) {
+    private static void clientStarts(Class<?> beside) {
         if (beside.getResource("/com/ibm/mq/MQException.class") != null) {
             Product.IBM_CLIENT.check(SeenFrom.ADAPTER, beside);
         }
     }
 
     /** The server's EJB container can be seen only once it activates a bean. */
-    public void beanActivates(MessageEndpointFactory factory) {
+    public void beanActivates(BeanName bean) {
         server.filter(product -> !beanSeen.getAndSet(true)).ifPresent(product -> {
-            Optional<String> unknown = BeanName.unknownForm(product, factory, system);
+            Optional<String> unknown = bean.unknownForm(product, system);
             unknown.ifPresent(product::warnOfBeanName);
-            if (product.check(SeenFrom.ENDPOINT_FACTORY, factory.getClass()) && unknown.isEmpty() && !namesMissing) {
+            if (product.check(SeenFrom.ENDPOINT_FACTORY, bean.factory().getClass()) && unknown.isEmpty()
+                    && !namesMissing) {
                 product.logComplete();
             }
         });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.internal.platform.PrivateName;
 import jakarta.resource.ResourceException;
@@ -12,13 +12,12 @@ import java.lang.reflect.Method;
  * and throw an unrelated exception once the message has been got, which would count against a good message. A delivery
  * without a message shows the same failure and costs nothing.
  */
-public final class BeanProbe {
+final class BeanProbe {
 
     private BeanProbe() { }
 
-    public static void run(MessageEndpointFactory factory, Method onMessage)
-            throws ResourceException, NoSuchMethodException {
-        if (!factory.getClass().getName().equals(PrivateName.PAYARA_ENDPOINT_FACTORY.className())) {
+    static void run(MessageEndpointFactory factory, Method onMessage) throws ResourceException, NoSuchMethodException {
+        if (!PrivateName.PAYARA_ENDPOINT_FACTORY.isClassOf(factory)) {
             return;
         }
         try {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.port.internal.platform.PrivateName;
 import java.lang.annotation.Annotation;
 
 /** Payara's recovery after a crash, which no standard API shows. */

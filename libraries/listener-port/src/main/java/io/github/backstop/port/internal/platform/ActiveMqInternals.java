@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.port.internal.platform.PrivateName;
-import jakarta.jms.Connection;
-import jakarta.jms.ExceptionListener;
-import jakarta.jms.JMSException;
-import jakarta.resource.spi.ResourceAdapter;
-import jakarta.resource.spi.work.Work;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -22,7 +16,7 @@ public final class ActiveMqInternals {
      * keeps its prefetched messages. A lock of our own would have to cover the whole deactivation, so one slow bean
      * would block every port's start.
      */
-    public static Optional<Object> activationLock(ResourceAdapter adapter) {
+    public static Optional<Object> activationLock(Object adapter) {
         Class<?> type = adapter.getClass();
         while (type != null && !type.getName().equals(PrivateName.ACTIVEMQ_CONSUMERS.className())) {
             type = type.getSuperclass(); // a built adapter extends the provider's
@@ -39,13 +33,13 @@ public final class ActiveMqInternals {
     }
 
     /** Returns whether this is the Work in which the adapter connects a consumer. */
-    public static boolean isConnecting(Work work) {
+    public static boolean isConnecting(Runnable work) {
         Class<?> owner = work.getClass().getEnclosingClass();
         return owner != null && owner.getName().equals(PrivateName.ACTIVEMQ_WORKER_RUNNING.className());
     }
 
     /** Closes the connection that such a Work has opened after its consumer was stopped. */
-    public static void disconnectIfStopped(Work work) throws ReflectiveOperationException {
+    public static void disconnectIfStopped(Runnable work) throws ReflectiveOperationException {
         Object worker = read(work, "this$0");
         // The worker disconnects under this lock, so a stop that is not seen here will see the connection.
         synchronized (work) {
@@ -59,21 +53,12 @@ public final class ActiveMqInternals {
     }
 
     public static boolean isDeadConnection(Exception failure) {
-        return failure.getClass().getName().equals(PrivateName.ACTIVEMQ_DEAD_CONNECTION.className());
+        return PrivateName.ACTIVEMQ_DEAD_CONNECTION.isClassOf(failure);
     }
 
-    /**
-     * ActiveMQ reports a failure once. If the pool was not listening yet, as when a proxy accepts a connection and
-     * drops it, the pool hands that connection out long after the broker is back. This repeats the report.
-     */
-    public static void evict(Connection connection, JMSException failure) {
-        try {
-            Object managed = connection.getClass().getMethod(PrivateName.ACTIVEMQ_POOLED_CONNECTION.member())
-                    .invoke(connection);
-            ((ExceptionListener) managed).onException(failure);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            failure.addSuppressed(e);
-        }
+    /** Returns the ExceptionListener by which the pool hears that this connection has failed. */
+    public static Object poolListener(Object connection) throws ReflectiveOperationException {
+        return PrivateName.ACTIVEMQ_POOLED_CONNECTION.call(connection);
     }
 
     private static Object read(Object owner, String name) throws ReflectiveOperationException {

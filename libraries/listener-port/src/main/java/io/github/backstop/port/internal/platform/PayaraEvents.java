@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.port.internal.platform.PlatformMessage;
-import io.github.backstop.port.internal.platform.PrivateName;
 import java.beans.PropertyChangeEvent;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;

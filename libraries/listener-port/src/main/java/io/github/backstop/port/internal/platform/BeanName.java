@@ -1,42 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.port.internal.platform.Product;
-import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
 import java.util.Properties;
 
-/** What a message-driven bean is called in the log and in the console; unique in the server. */
-public final class BeanName {
+/**
+ * What a message-driven bean is called in the log and in the console; unique in the server.
+ *
+ * @param factory    the server's MessageEndpointFactory
+ * @param activation the factory's name for the activation; may be null
+ * @param bean       its endpoint class; may be null
+ */
+public record BeanName(Object factory, String activation, Class<?> bean) {
 
     private static final String PAYARA_INSTANCE = "com.sun.aas.instanceName";
 
-    private BeanName() {
-    }
-
     /** The server's name for the activation, else the class of the bean, else the identity of the factory. */
-    public static String of(MessageEndpointFactory factory) {
-        String name = factory.getActivationName();
-        Class<?> bean = factory.getEndpointClass();
-        if (bean != null && isGeneric(factory)) {
+    public String text() {
+        if (bean != null && isGeneric()) {
             return inDeployment(bean.getClassLoader().getName(), bean.getName());
         }
-        if (name != null && !name.isBlank()) {
+        if (activation != null && !activation.isBlank()) {
             String instance = System.getProperty(PAYARA_INSTANCE);
-            return bean == null || instance == null ? name : readable(name, bean.getName(), instance);
+            return bean == null || instance == null ? activation : readable(activation, bean.getName(), instance);
         }
         return bean != null ? bean.getName()
                 : factory.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(factory));
     }
 
     /** Returns what the server calls the bean, if that is not of the form which this class reads. */
-    static Optional<String> unknownForm(Product server, MessageEndpointFactory factory, Properties system) {
-        Class<?> bean = factory.getEndpointClass();
-        String name = String.valueOf(factory.getActivationName());
+    Optional<String> unknownForm(Product server, Properties system) {
+        String name = String.valueOf(activation);
         String instance = system.getProperty(PAYARA_INSTANCE);
         boolean known = bean == null || switch (server) {
             case PAYARA -> instance != null && !readable(name, bean.getName(), instance).equals(name);
-            case WILDFLY -> isGeneric(factory)
+            case WILDFLY -> isGeneric()
                     && !inDeployment(bean.getClassLoader().getName(), bean.getName()).equals(bean.getName());
             default -> true;
         };
@@ -44,14 +42,13 @@ public final class BeanName {
     }
 
     /** Whether the host names neither the activation nor the bean, so that no name outlasts a restart. */
-    public static boolean isAnonymous(MessageEndpointFactory factory) {
-        String name = factory.getActivationName();
-        return factory.getEndpointClass() == null && (name == null || name.isBlank());
+    public boolean isAnonymous() {
+        return bean == null && (activation == null || activation.isBlank());
     }
 
     /** WildFly gives every activation the same name: that of the adapter, followed by the listener interface. */
-    public static boolean isGeneric(MessageEndpointFactory factory) {
-        return String.valueOf(factory.getActivationName()).endsWith("jakarta.jms.MessageListener");
+    public boolean isGeneric() {
+        return String.valueOf(activation).endsWith("jakarta.jms.MessageListener");
     }
 
     /** WildFly names a class loader deployment.shop.ear.orders.jar. The result has the same form as on Payara. */
@@ -70,9 +67,7 @@ public final class BeanName {
     }
 
     /** As Payara's commands have it; empty if that cannot be told. */
-    public static Optional<String> application(MessageEndpointFactory factory) {
-        String activation = factory.getActivationName();
-        Class<?> bean = factory.getEndpointClass();
+    public Optional<String> application() {
         String instance = System.getProperty(PAYARA_INSTANCE);
         return activation == null || bean == null || instance == null ? Optional.empty()
                 : application(activation, bean.getName(), instance);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.ra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.platform.PlatformCheck;
 import io.github.backstop.port.internal.platform.PrivateName;
 import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
 import io.github.backstop.port.internal.platform.Product;
@@ -40,9 +41,9 @@ class PlatformCheckTest {
         Properties system = new Properties();
         system.setProperty(property, "/srv");
         PlatformCheck check = new PlatformCheck(system);
-        check.adapterStarts(server);
-        check.beanActivates(bean);
-        check.beanActivates(bean);
+        check.adapterStarts(getClass(), server);
+        check.beanActivates(PortNames.bean(bean));
+        check.beanActivates(PortNames.bean(bean));
         return lines();
     }
 
@@ -85,11 +86,12 @@ class PlatformCheckTest {
 
     @Test
     void aClientWithoutItsTableParserIsFound() throws Exception {
-        PlatformCheck.clientStarts(getClass());
+        PlatformCheck check = new PlatformCheck(new Properties());
+        check.adapterStarts(getClass(), server);
         assertThat(lines()).isEmpty();
 
-        PlatformCheck.clientStarts(new Patching("", "", PrivateName.IBM_TABLE_PARSER.className())
-                .load(ActiveMQResourceAdapter.class));
+        check.adapterStarts(new Patching("", "", PrivateName.IBM_TABLE_PARSER.className())
+                .load(ActiveMQResourceAdapter.class), server);
 
         assertThat(lines()).singleElement().asString().contains("BSTP2100W", "IBM's client", "CCDT", "is refused");
     }
