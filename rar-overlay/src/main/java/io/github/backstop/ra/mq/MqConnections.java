@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import com.ibm.mq.jakarta.jms.MQTopic;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.AddressStatus;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.connector.internal.LoginHistory;
@@ -154,8 +155,13 @@ public final class MqConnections {
         return settings.table().isPresent() ? "of the table" : settings.channel();
     }
 
+    /** Its browsers do not read ahead, whatever DEFREADA says: they would report messages that have gone. */
     public static Queue queue(String name) throws JMSException {
-        return ContextLoader.callAsAdapter(() -> new MQQueue(name));
+        return ContextLoader.callAsAdapter(() -> {
+            MQQueue queue = new MQQueue(name);
+            queue.setReadAheadAllowed(WMQConstants.WMQ_READ_AHEAD_ALLOWED_DISABLED);
+            return queue;
+        });
     }
 
     /** @param topic string, may have wildcards */
