@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.requeue;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -26,6 +27,6 @@ enum RequeueMessage {
 
     void log(Object... facts) {
         LOG.log(id.endsWith("I") ? Level.INFO : Level.WARNING,
-                () -> id + " " + SafeText.line(String.format(pattern, facts)));
+                () -> id + " " + SafeText.line(String.format(pattern, Privacy.ofThisServer().exceptionsIn(facts))));
     }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.inbound;
 
 import io.github.backstop.port.event.JournalRecorder;
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
@@ -76,7 +77,8 @@ final class ClientLog implements Filter {
         }
         if (PORT.get() != null) {
             IbmClientLog.unparsed(entry).ifPresent(message ->
-                    report(PORT.get(), message.messageId(), message.cause(), fingerprint(message.putTime())));
+                    report(PORT.get(), message.messageId(), Privacy.ofThisServer().text(message.cause()),
+                            fingerprint(message.putTime())));
         }
         return previous == null || previous.isLoggable(entry);
     }
