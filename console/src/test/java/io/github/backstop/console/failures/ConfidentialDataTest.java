@@ -53,6 +53,16 @@ class ConfidentialDataTest extends Incident {
     }
 
     @Test
+    void aMaskDoesNotChangeWhereAResendGoes() throws Exception {
+        rules.set("mask pattern REFUNDS");
+        stoppedPort("REFUNDS");
+        stoppedPort("RETURNS");
+        sender.put("SHARED", Sender.jms("REFUNDS", "", "late"));
+
+        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::resendTarget).containsExactly("REFUNDS");
+    }
+
+    @Test
     void aNewRuleCoversOldEntriesAndOriginalsNeedTheirOwnRule() throws Exception {
         FailedMessage row = failOne();
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.journal.Failure;
 import io.github.backstop.console.journal.HistoryQuery;
 import io.github.backstop.console.journal.JournalEntry;
@@ -61,6 +62,30 @@ class TriageTest extends Incident {
                 .hasMessageContaining("it was sent to queue REFUNDS, not to RETURNS");
         assertThat(resends.resend("LP.REFUNDS", "BACKOUT", row.id(), "olga")).contains("to queue REFUNDS");
         eventually().until(processed::size, count -> count == 1);
+    }
+
+    @Test
+    void theThreeMxBeansNameAndShowADeadLetterAlike() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("DLQ", 2, hour -> Sender.withSharedId(Sender.dead(2053, "ORDERS", "QM1", hour,
+                Sender.jms("ORDERS", "<colour>red</colour>", "late"))));
+        Ports ports = new Ports(MBEANS);
+        DeadLetters letters = new DeadLetters(MBEANS);
+        List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::id).toList();
+
+        assertThat(ids).hasSize(2).doesNotHaveDuplicates();
+        assertThat(ports.messages("LP.ORDERS", "DEAD_LETTER", 10)).extracting(row -> row.get("messageId"))
+                .containsExactlyElementsOf(ids);
+        assertThat(letters.list("LP.ORDERS", "", 10)).extracting(row -> row.get("messageId"))
+                .containsExactlyElementsOf(ids);
+        String shown = letters.show("LP.ORDERS", ids.get(0), 0);
+        String ofThePort = ports.message("LP.ORDERS", "DEAD_LETTER", ids.get(0), 0).orElseThrow().get("fields")
+                .toString();
+        assertThat(contents.read(ids.get(0), 0, VIEWER).content().headers()).hasSizeGreaterThan(20)
+                .allSatisfy(field -> {
+                    assertThat(shown).contains(field.name() + ": " + field.value());
+                    assertThat(ofThePort).contains("key=" + field.name() + ", value=" + field.value());
+                });
     }
 
     @Test

@@ -4,9 +4,9 @@ package io.github.backstop.dlq;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.MoveResult;
-import io.github.backstop.dlq.move.Mover;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.dlq.move.Target;
 import io.github.backstop.dlq.rules.Action;
@@ -26,13 +26,11 @@ public final class DeadLetterQueue implements AutoCloseable {
     public static final int AS_DEFINED = CMQC.MQOO_INPUT_AS_Q_DEF;
 
     private final String name;
-    private final QueueCursor cursor;
-    private final Mover mover;
+    private final OperatorQueue queue;
 
     private DeadLetterQueue(MQQueueManager manager, String name, int options) throws MQException {
         this.name = name;
-        cursor = QueueCursor.open(manager, name, options | CMQC.MQOO_INQUIRE);
-        mover = new Mover(manager, cursor);
+        queue = new OperatorQueue(manager, name, options | CMQC.MQOO_INQUIRE);
     }
 
     /** @param input {@link #SHARED} or {@link #AS_DEFINED} */
@@ -56,12 +54,12 @@ public final class DeadLetterQueue implements AutoCloseable {
 
     /** Messages on it now. */
     public int depth() throws MQException {
-        return cursor.depth();
+        return queue.depth();
     }
 
     /** The next look begins with the first message. */
     public void rewind() {
-        cursor.rewind();
+        queue.rewind();
     }
 
     /**
@@ -71,18 +69,18 @@ public final class DeadLetterQueue implements AutoCloseable {
      * @return empty if there is none
      */
     public Optional<Letter> next(int milliseconds) throws MQException {
-        return cursor.next(null, HEAD, milliseconds).map(Letter::of);
+        return queue.next(HEAD, milliseconds).map(Letter::of);
     }
 
     /** The named message or, without a name, the next one. */
     Optional<Letter> find(Optional<MessageName> wanted, int length, Predicate<Letter> eligible) throws MQException {
-        return (wanted.isEmpty() ? cursor.next(null, length, 0)
-                : cursor.seek(wanted.get(), length, message -> eligible.test(Letter.of(message)))).map(Letter::of);
+        return (wanted.isEmpty() ? queue.next(length, 0)
+                : queue.find(wanted.get(), length, message -> eligible.test(Letter.of(message)))).map(Letter::of);
     }
 
     /** Returns the name that tells the last message seen from others with its MsgId. */
     public MessageName currentName() {
-        return cursor.currentName();
+        return queue.currentName();
     }
 
     /** Applies a rule's action to the last message seen. */
@@ -96,21 +94,20 @@ public final class DeadLetterQueue implements AutoCloseable {
     }
 
     Outcome delete() throws MQException {
-        MoveResult result = mover.delete();
+        MoveResult result = queue.delete();
         return Outcome.of(result, result instanceof MoveResult.Refused ? name : "nowhere");
     }
 
     Outcome moveTo(Target target, boolean keepHeader) throws MQException {
-        return Outcome.of(mover.moveTo(target, keepHeader), target.toString());
+        return Outcome.of(keepHeader ? queue.move(target) : queue.resend(target), target.toString());
     }
 
     void closeTargets() {
-        mover.close();
+        queue.closeTargets();
     }
 
     @Override
     public void close() throws MQException {
-        mover.close();
-        cursor.close();
+        queue.close();
     }
 }

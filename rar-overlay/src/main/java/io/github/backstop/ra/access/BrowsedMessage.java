@@ -110,7 +110,8 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
                 header.destinationQueue().strip(), header.destinationQueueManager().strip())).orElse(null);
         String fingerprint = MessageTraits.fingerprint(letter.descriptor()).text();
         return new ScannedMessage(name.toString(), name.messageId(), fingerprint,
-                correlationId(), time(), length(), walk.format(), MessageOrigin.queueOf(property("jms.Dst")).orElse(""),
+                correlationId(), time(), length(), walk.format(),
+                MessageOrigin.jmsDestination(letter.descriptor(), letter.data()).orElse(""),
                 dead, property("usr.backstop_exception"), property("usr.backstop_at").split(" at ", 2)[0],
                 property("usr.backstop_message"), matches);
     }

@@ -108,15 +108,15 @@ public final class QueueAccess implements QueueAccessMXBean {
 
     @Override
     public int depth(String session, String queue) {
-        return sessions.call(session, open -> open.browsing(queue).cursor().depth());
+        return sessions.call(session, open -> open.browsing(queue).messages().depth());
     }
 
     @Override
     public boolean seek(String session, String queue, String name) {
         return sessions.call(session, open -> {
-            boolean found = !name.isEmpty() && open.browsing(queue).find(parse(name)).isPresent();
+            boolean found = !name.isEmpty() && open.browsing(queue).messages().findNext(parse(name)).isPresent();
             if (!found) {
-                open.browsing(queue).cursor().rewind();
+                open.browsing(queue).messages().rewind();
             }
             return found;
         });
@@ -129,7 +129,7 @@ public final class QueueAccess implements QueueAccessMXBean {
 
     @Override
     public List<String> names(String session, String queue, String messageId) {
-        return sessions.call(session, open -> open.browsing(queue).names(parse(messageId)));
+        return sessions.call(session, open -> open.browsing(queue).messages().names(parse(messageId)));
     }
 
     @Override

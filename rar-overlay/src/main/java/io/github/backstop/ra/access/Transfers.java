@@ -4,9 +4,9 @@ package io.github.backstop.ra.access;
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.Reasons;
+import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.MoveResult;
-import io.github.backstop.dlq.move.Mover;
 import io.github.backstop.dlq.move.Target;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.MessageDescriptorExtension;
@@ -17,7 +17,7 @@ import io.github.backstop.ra.access.QueueAccessMXBean.TransferResult;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Carries out an operator's request for one message with the {@link Mover}. */
+/** Carries out an operator's request for one message with the {@link OperatorQueue}. */
 final class Transfers {
     private static final String EDIT_PROPERTY = "backstop.messages.edit";
 
@@ -29,17 +29,22 @@ final class Transfers {
         if (!transfer.dryRun() && !session.awaitTurn()) {
             return new TransferResult(Status.CANCELLED, "");
         }
-        OpenQueue queue = transfer.dryRun() ? session.browsing(transfer.queue()) : session.getting(transfer.queue());
-        if (queue.find(name).isEmpty()) {
+        OperatorQueue queue = (transfer.dryRun() ? session.browsing(transfer.queue())
+                : session.getting(transfer.queue())).messages();
+        if (queue.findNext(name).isEmpty()) {
             return new TransferResult(Status.GONE, "");
         }
         boolean delete = transfer.action() == Action.DELETE;
         if (transfer.dryRun()) {
-            int reason = delete ? CMQC.MQRC_NONE : queue.mover().check(target);
+            int reason = delete ? CMQC.MQRC_NONE : queue.check(target);
             return reason == CMQC.MQRC_NONE ? new TransferResult(Status.DONE, "") : refused(transfer, reason);
         }
-        return result(delete ? queue.mover().delete() : queue.mover().moveTo(target, transfer.action() == Action.MOVE),
-                transfer.action().name().toLowerCase(Locale.ROOT), transfer);
+        MoveResult result = switch (transfer.action()) {
+            case RESEND -> queue.resend(target);
+            case MOVE -> queue.move(target);
+            case DELETE -> queue.delete();
+        };
+        return result(result, transfer.action().name().toLowerCase(Locale.ROOT), transfer);
     }
 
     static TransferResult edit(QueueSession session, MessageName name, Transfer transfer, byte[] body)
@@ -58,7 +63,7 @@ final class Transfers {
         if (message.get().walk().isDamaged() || isSegment(message.get())) {
             return new TransferResult(Status.REFUSED, "a segment or a message with a damaged header cannot be edited");
         }
-        return result(queue.mover().resendWithBody(target(transfer), body), "edit and resend", transfer);
+        return result(queue.messages().resendWithBody(target(transfer), body), "edit and resend", transfer);
     }
 
     private static boolean isSegment(BrowsedMessage message) {

@@ -2,12 +2,12 @@
 package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
+import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.FormatException;
-import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.port.internal.origin.OriginEvidence;
 import io.github.backstop.port.message.MessageRefusedException;
@@ -34,16 +34,17 @@ public record MessageOrigin(MQQueueManager manager, String input, String backout
                 .map(header -> header.destinationQueue().strip());
     }
 
-    /** Returns the queue in a JMS destination's URI; empty for a topic. */
-    public static Optional<String> queueOf(String destination) {
-        return Optional.of(QUEUE_URI.matcher(destination)).filter(Matcher::matches).map(uri -> uri.group(1));
+    private static Optional<String> jmsDestination(PoisonedMessage message) {
+        return jmsDestination(message.descriptor(), message.data());
     }
 
-    private static Optional<String> jmsDestination(PoisonedMessage message) {
+    /** Returns the queue in {@code jms.Dst}, which no privacy rule masks here; empty for a topic. */
+    public static Optional<String> jmsDestination(MQMessage descriptor, byte[] data) {
         try {
-            return HeaderWalk.of(message.format(), message.representation(), message.data()).header(Format.RF_HEADER_2)
-                    .flatMap(header -> RulesAndFormattingHeader2.read(header.in(message.data())).folder("jms"))
-                    .map(folder -> folder.text("Dst")).flatMap(MessageOrigin::queueOf);
+            return MessageCopies.headers(descriptor, data).header(Format.RF_HEADER_2)
+                    .flatMap(header -> RulesAndFormattingHeader2.read(header.in(data)).folder("jms"))
+                    .map(folder -> folder.text("Dst")).map(QUEUE_URI::matcher).filter(Matcher::matches)
+                    .map(uri -> uri.group(1));
         } catch (FormatException damaged) {
             return Optional.empty();
         }

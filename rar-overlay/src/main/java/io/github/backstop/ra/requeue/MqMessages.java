@@ -6,6 +6,7 @@ import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.internal.authority.Feature;
 import io.github.backstop.connector.internal.authority.Resource;
+import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.move.AmbiguousMessageException;
 import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.dlq.move.MessageName;
@@ -98,10 +99,10 @@ public final class MqMessages implements QueuedMessages {
         List<MessagePlace> places = verb == MessageVerb.RESEND ? List.of(place, MessagePlace.INPUT) : List.of(place);
         return on(Feature.ACTIONS, places, manager -> {
             QueueView view = view(manager, place);
-            try (QueueCursor cursor = QueueCursor.open(manager, view.queue(), QueueCursor.INPUT)) {
-                PoisonedMessage message = PoisonedMessage.of(view.find(cursor, id, 0)
+            try (OperatorQueue open = new OperatorQueue(manager, view.queue(), QueueCursor.INPUT)) {
+                PoisonedMessage message = PoisonedMessage.of(view.find(open, id, 0)
                         .orElseThrow(() -> OperatorsMove.notThere(view.queue())));
-                OperatorsMove move = new OperatorsMove(port, manager, cursor, view.queue());
+                OperatorsMove move = new OperatorsMove(port, manager, open.cursor(), view.queue());
                 return switch (verb) {
                     case MOVE -> move.move(source, backoutQueue(manager));
                     case SKIP -> move.skip();

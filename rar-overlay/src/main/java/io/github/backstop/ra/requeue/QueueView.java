@@ -4,26 +4,23 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * One queue as an operator sees it: those of its messages that concern the port. Not thread safe.
  *
- * @param concerns which messages; it is asked with their first {@value #HEAD} bytes
+ * @param concerns which messages; it is asked with their first {@value OperatorQueue#HEAD} bytes
  */
 record QueueView(MQQueueManager manager, String queue, Predicate<PoisonedMessage> concerns) {
-    /** Bytes: enough for an MQDLH in front, and for the MQRFH2 of most messages. */
-    private static final int HEAD = 4096;
     /** Bytes beside the body: more headers than anybody reads. */
     private static final int MOST_HEADERS = 65_536;
 
@@ -47,31 +44,25 @@ record QueueView(MQQueueManager manager, String queue, Predicate<PoisonedMessage
 
     /** @param origin says where a message came from */
     List<QueuedMessage> browse(int most, Function<PoisonedMessage, String> origin) throws MQException {
-        List<MessageFacts> found = new ArrayList<>();
-        List<MessageName> names = new ArrayList<>();
-        try (QueueCursor cursor = QueueCursor.open(manager, queue, QueueCursor.BROWSE)) {
-            Optional<MQMessage> next = cursor.next(null, HEAD, 0);
-            while (next.isPresent() && found.size() < most) {
-                if (concerns.test(PoisonedMessage.of(next.get()))) {
-                    found.add(MessageFacts.of(next.get()));
-                    names.add(cursor.currentName());
-                }
-                next = cursor.next(null, HEAD, 0);
-            }
-        }
-        return IntStream.range(0, found.size()).mapToObj(i -> found.get(i).summary(names.get(i).within(names),
-                origin.apply(found.get(i).message()))).toList();
+        return OperatorQueue.list(manager, queue, this::shows, most).stream().map(listed -> {
+            MessageFacts facts = MessageFacts.of(listed.message());
+            return facts.summary(listed.id(), origin.apply(facts.message()));
+        }).toList();
     }
 
     Optional<MessageContent> read(MessageName name, int longestBody) throws MQException {
-        try (QueueCursor cursor = QueueCursor.open(manager, queue, QueueCursor.BROWSE)) {
-            return find(cursor, name, longestBody)
+        try (OperatorQueue open = new OperatorQueue(manager, queue, QueueCursor.BROWSE)) {
+            return find(open, name, longestBody)
                     .map(seen -> MessageFacts.of(seen).content(name.toString(), longestBody));
         }
     }
 
     /** Leaves the cursor on the message; empty if it is not there, or somebody works on it. */
-    Optional<MQMessage> find(QueueCursor cursor, MessageName name, int longestBody) throws MQException {
-        return cursor.seek(name, MOST_HEADERS + longestBody, seen -> concerns.test(PoisonedMessage.of(seen)));
+    Optional<MQMessage> find(OperatorQueue open, MessageName name, int longestBody) throws MQException {
+        return open.find(name, MOST_HEADERS + longestBody, this::shows);
+    }
+
+    private boolean shows(MQMessage message) {
+        return concerns.test(PoisonedMessage.of(message));
     }
 }

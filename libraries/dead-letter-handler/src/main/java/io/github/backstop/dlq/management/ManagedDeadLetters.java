@@ -19,22 +19,20 @@ import io.github.backstop.dlq.RedriveOrder;
 import io.github.backstop.dlq.RedriveProgress;
 import io.github.backstop.dlq.RulesFile;
 import io.github.backstop.dlq.Standing;
-import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.rules.InvalidRulesException;
 import io.github.backstop.dlq.rules.Pattern;
 import io.github.backstop.dlq.rules.RulesTable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** One dead-letter queue, on a connection that is made for each piece of work. Thread-safe. */
 public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
@@ -76,22 +74,10 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             throw new IllegalArgumentException("most " + most + ": 1 to " + MOST + " is allowed");
         }
         Pattern pattern = RedriveOrder.of(filter, "", 0, 0, true).filter();
-        return on((manager, queue) -> {
-            List<Letter> found = new ArrayList<>();
-            List<MessageName> names = new ArrayList<>();
-            try (DeadLetterQueue letters = DeadLetterQueue.browse(manager, queue)) {
-                Optional<Letter> next = letters.next(0);
-                while (next.isPresent() && found.size() < most) {
-                    if (next.get().header().isPresent() && pattern.matches(next.get().facts())) {
-                        found.add(next.get());
-                        names.add(letters.currentName());
-                    }
-                    next = letters.next(0);
-                }
-            }
-            return IntStream.range(0, found.size()).mapToObj(i -> OpenDeadLetter.of(found.get(i),
-                    names.get(i).within(names))).toArray(OpenDeadLetter[]::new);
-        });
+        Predicate<Letter> wanted = letter -> letter.header().isPresent() && pattern.matches(letter.facts());
+        return on((manager, queue) -> OperatorQueue.list(manager, queue, seen -> wanted.test(Letter.of(seen)), most))
+                .stream().map(listed -> OpenDeadLetter.of(Letter.of(listed.message()), listed.id()))
+                .toArray(OpenDeadLetter[]::new);
     }
 
     @Override
