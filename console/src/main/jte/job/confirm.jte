@@ -34,7 +34,7 @@
           @endfor
           @if(page.verb().equals("resend"))@template.job.targets(page.plan().targets())@endif
         </dl>
-        @template.job.options(page.verb(), page.plan(), page.undoPeriod())
+        @template.job.options(page.verb(), page.plan(), page.visit().requester().anyQueue(), page.undoPeriod())
         <output hidden></output>
         <p class="buttons">
           @if(export)

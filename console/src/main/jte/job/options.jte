@@ -5,6 +5,7 @@
 @import java.util.Optional
 @param String verb
 @param JobPlan plan
+@param boolean anyQueue
 @param Optional<Duration> undoPeriod
 @if(verb.equals("export"))
   <p>The file contains headers and bodies. The messages stay on their queues.</p>
@@ -28,7 +29,10 @@
     <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>
   @else
     <p>Fix the cause first. A resend of more than 10 messages to a queue stops if they keep failing.</p>
-    @if(plan.needsTarget() > 0)
+    @if(plan.needsTarget() > 0 && !anyQueue)
+      <p class="notice warn">The origin of ${Format.count(plan.needsTarget(), "message")} is unknown.
+        Only an operator of all ports can name a target.</p>
+    @elseif(plan.needsTarget() > 0)
       <p class="notice warn">The origin of ${Format.count(plan.needsTarget(), "message")} is unknown.
         @if(!plan.candidates().isEmpty())Possible origins: ${String.join(", ", plan.candidates())}.@endif</p>
       <label class="field">Target queue for messages of unknown origin

@@ -10,6 +10,7 @@ import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
+import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ public record PortGuard(FailedMessages messages, BulkJobs jobs, Caller caller) {
     /** For a request that shows nothing of any port, or leaves out those that the caller does not see. */
     public static final List<String> OWN_PORTS = List.of();
 
+    /** Stands for a port that the caller neither sees nor has named, so that a refusal does not tell its name. */
+    private static final String OTHER_PORT = "*";
     private static final String ATTRIBUTE = PortGuard.class.getName();
 
     public static PortGuard of(HttpServletRequest request) {
@@ -48,8 +51,9 @@ public record PortGuard(FailedMessages messages, BulkJobs jobs, Caller caller) {
 
     private void require(List<String> ports, Predicate<String> allowed, String role) {
         ports.stream().filter(allowed.negate()).findFirst().ifPresent(port -> {
-            throw new SecurityException("This needs " + role + " on " + (port.isEmpty() ? "all ports" : "port " + port)
-                    + ". " + caller.user() + " is " + caller.roles().description() + ".");
+            String where = port.isEmpty() ? "all ports" : port.equals(OTHER_PORT) ? "another port" : "port " + port;
+            throw new SecurityException("This needs " + role + " on " + where + ". " + caller.user() + " is "
+                    + caller.roles().description() + ".");
         });
     }
 
@@ -58,22 +62,32 @@ public record PortGuard(FailedMessages messages, BulkJobs jobs, Caller caller) {
         return ports.isEmpty() ? ALL_PORTS : ports;
     }
 
-    /** A port shows only its own dead letters, but its whole backout queue, which other ports may share. */
+    /** A port shows its whole backout queue, which other ports may share, and the dead letters meant for that. */
     public List<String> place(String port, List<String> places) {
-        if (!caller.sees(port) || places.stream().noneMatch(place -> place.strip().equalsIgnoreCase("BACKOUT"))) {
+        List<String> names = places.stream().map(place -> place.strip().toUpperCase(Locale.ROOT)).toList();
+        boolean backout = names.contains("BACKOUT");
+        if (!caller.sees(port) || !(backout || names.contains("DEAD_LETTER"))) {
             return List.of(port);
         }
-        return named(backoutUsers(queue -> queue.ports().contains(port)).toList());
+        List<String> users = backoutUsers(queue -> queue.ports().contains(port)).map(this::unnamed).toList();
+        // a port that has been read and has no backout queue shares nothing
+        return users.isEmpty() && !backout && messages.overview().ports().containsKey(port) ? List.of(port)
+                : named(users);
+    }
+
+    private String unnamed(String port) {
+        return port.isEmpty() || caller.sees(port) ? port : OTHER_PORT;
     }
 
     /** For failed messages that are selected by id, or else by conditions of which the port is one. */
     public List<String> selection(List<String> ids, List<String> ports) {
         return ids.isEmpty() ? named(ports)
-                : named(Stream.concat(ports.stream(), messages.find(ids).map(this::owner)).distinct().toList());
+                : named(Stream.concat(ports.stream(), messages.find(ids).map(this::owner).map(this::unnamed))
+                        .distinct().toList());
     }
 
     public List<String> job(String id) {
-        return portsOf(jobs.status(id), caller);
+        return portsOf(jobs.status(id), caller).stream().map(this::unnamed).toList();
     }
 
     /** A job's audit is as open as the job, for as long as that is stored. */

@@ -57,6 +57,6 @@ public class ConsoleApi extends Application {
 
     static Requester requester(HttpServletRequest request) {
         Caller caller = Caller.of(request);
-        return new Requester(caller.at(request), caller.operator());
+        return new Requester(caller.at(request), caller.operator(), caller.operatesAll());
     }
 }

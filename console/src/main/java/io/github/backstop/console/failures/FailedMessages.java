@@ -2,6 +2,7 @@
 package io.github.backstop.console.failures;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Counts, groups, lists and searches failed messages. Thread safe. */
@@ -9,6 +10,9 @@ public interface FailedMessages {
     int MAX_PAGE_SIZE = 1000;
 
     FailureOverview overview();
+
+    /** Returns the warnings of {@link Freshness} that concern these ports. */
+    List<String> warnings(Predicate<String> ports);
 
     /** Returns the groups of one port or, for an empty name, of all. The largest comes first. */
     FailureGroups groups(String port);
@@ -24,7 +28,7 @@ public interface FailedMessages {
      */
     MessagePage page(MessageQuery query, String cursor, int size, Requester requester);
 
-    /** Returns the messages with these ids, from the index. Throws NoSuchElementException if there is none. */
+    /** Returns all messages that these ids could mean. Throws NoSuchElementException if there is none. */
     Stream<FailedMessage> find(List<String> ids);
 
     /** Stops a search. Its matches so far remain. */

@@ -23,14 +23,14 @@ public record FailureOverview(Map<String, PortCounts> ports, List<QueueCounts> q
     }
 
     /** Returns what these ports alone would count, with no queue's name. */
-    public FailureOverview only(Predicate<String> wanted) {
+    public FailureOverview only(Predicate<String> wanted, List<String> warnings) {
         Map<String, PortCounts> own = new TreeMap<>(ports);
         own.keySet().removeIf(wanted.negate());
         List<String> names = List.copyOf(own.keySet());
         return new FailureOverview(own, List.of(
                 new QueueCounts("", "", false, own.values().stream().mapToLong(PortCounts::backedOut).sum(), names),
                 new QueueCounts("", "", true, own.values().stream().mapToLong(PortCounts::deadLettered).sum(), names)),
-                freshness);
+                new Freshness(freshness.checkedAt(), freshness.indexing(), warnings));
     }
 
     public long total() {

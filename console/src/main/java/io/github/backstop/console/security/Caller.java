@@ -38,6 +38,10 @@ public record Caller(String user, boolean operator, PortRoles roles) {
         return roles.sees(port);
     }
 
+    public boolean operatesAll() {
+        return roles.operates(PortRoles.ALL);
+    }
+
     public String role() {
         return operator ? OPERATOR_ROLE : VIEWER_ROLE;
     }

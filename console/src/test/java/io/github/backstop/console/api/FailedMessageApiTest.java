@@ -97,7 +97,7 @@ class FailedMessageApiTest {
         API.send(ApiRuntime.request("GET /failed-message?id=m1&body=99").as(Http.VIEWER));
 
         assertThat(API.failures.asked)
-                .containsExactly("read[m1, 0, Requester[name=victor at 192.0.2.7, operator=false]]");
+                .containsExactly("read[m1, 0, Requester[name=victor at 192.0.2.7, operator=false, anyQueue=false]]");
     }
 
     @ParameterizedTest

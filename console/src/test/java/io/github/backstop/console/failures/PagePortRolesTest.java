@@ -2,13 +2,16 @@
 package io.github.backstop.console.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.console.pages.PagePortFilters;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.qmgr.record.Verb;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A user who operates LP.ORDERS and LP.REFUNDS, views LP.STOCK, and has no role on LP.RETURNS. */
@@ -46,6 +49,7 @@ class PagePortRolesTest extends Incident {
         String foreign = idOf("LP.RETURNS");
 
         assertRole(Caller.OPERATOR_ROLE, "/port?name=LP.ORDERS", "/port/messages?name=LP.ORDERS&place=BACKOUT",
+                "/port/messages?name=LP.ORDERS&place=DEAD_LETTER",
                 "/failures?port=LP.REFUNDS", "/message?id=" + own, "/confirm?verb=delete&id=" + own,
                 "/confirm?port=LP.ORDERS");
         assertRole(Caller.VIEWER_ROLE, "", "/explain", "/port?name=LP.STOCK", "/history?port=LP.STOCK");
@@ -58,7 +62,55 @@ class PagePortRolesTest extends Incident {
         }
         assertThat(open("/message?id=ID:00").status).isEqualTo(404);
         assertThat(open("/failures").body.toString()).contains("failures?port=LP.ORDERS").doesNotContain("LP.RETURNS");
-        assertThat(messages.overview().only(PAULA::sees).total()).isEqualTo(2);
+        assertThat(messages.overview().only(PAULA::sees, List.of()).total()).isEqualTo(2);
+    }
+
+    @Test
+    void aRefusalNamesNoPortOrQueueThatTheUserHasNotNamed() throws Exception {
+        for (String queue : List.of("REFUNDS", "RETURNS")) {
+            stoppedPort(queue);
+            sender.put("SHARED", Sender.withSharedId(Sender.jms(queue, "", "sold out")));
+        }
+        FailedMessage foreign = list(MessageQuery.of("LP.RETURNS", "")).get(0);
+
+        for (String page : List.of("/port/messages?name=LP.REFUNDS&place=BACKOUT", "/message?id=" + foreign.id(),
+                "/port/message?name=LP.REFUNDS&place=dead_letter", "/message?id=" + foreign.messageId())) {
+            assertThat(open(page).body.toString()).as(page).contains("needs a role on another port")
+                    .doesNotContain("RETURNS", "SHARED");
+        }
+    }
+
+    @Test
+    void warningsNameOnlyTheQueuesOfThePortsAskedFor() throws Exception {
+        stoppedPort("ORDERS");
+        stoppedPort("RETURNS");
+        messages.refresh();
+        stoppedPort("UNDEFINED");
+        queueManager.faults().fail(Verb.MQOPEN, "SHARED.ALIAS", 2035);
+        messages.refresh();
+        assertThat(messages.overview().freshness().warnings().toString()).contains("SHARED", "LP.UNDEFINED");
+        assertThat(messages.groups("LP.RETURNS").freshness().warnings()).singleElement().asString().contains("SHARED");
+
+        MessageQuery own = MessageQuery.of("LP.ORDERS", "");
+        assertThat(messages.warnings(PAULA::sees)).isEmpty();
+        assertThat(messages.groups("LP.ORDERS").freshness().warnings()).isEmpty();
+        assertThat(messages.page(own, "", 1, VIEWER).freshness().warnings()).isEmpty();
+        assertThat(jobs.plan(request(JobRequest.Action.RESEND, new Selection.Matching(own, Optional.empty()), ""),
+                OPERATOR).count()).isZero();
+    }
+
+    @Test
+    void onlyAnOperatorOfAllPortsIsToldWhichQueuesShareABackoutQueue() throws Exception {
+        stoppedPort("REFUNDS");
+        stoppedPort("RETURNS");
+        sender.put("SHARED", Sender.text("of unknown origin"));
+        JobRequest resend = request(JobRequest.Action.RESEND, ids(list(MessageQuery.ALL)), "");
+        Requester paula = new Requester("paula", true, false);
+
+        assertThat(jobs.plan(resend, OPERATOR).candidates()).contains("RETURNS");
+        assertThat(jobs.plan(resend, paula).candidates()).isEmpty();
+        assertThatThrownBy(() -> jobs.start(resend, paula)).hasMessageContaining("not known")
+                .hasMessageNotContaining("RETURNS");
     }
 
     private String idOf(String port) {

@@ -70,7 +70,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
     public JobPlan plan(JobRequest request, Requester requester) {
         SelectedMessages selected = select(request, requester);
         selector.share(request.selection(), selected);
-        return planFor(request, selected);
+        return planFor(request, selected, requester);
     }
 
     private SelectedMessages select(JobRequest request, Requester requester) {
@@ -78,7 +78,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         return selector.select(request.selection(), requester).limit(request.most());
     }
 
-    private JobPlan planFor(JobRequest request, SelectedMessages selected) {
+    private JobPlan planFor(JobRequest request, SelectedMessages selected, Requester requester) {
         Map<String, Integer> targets = new TreeMap<>();
         Set<String> candidates = new TreeSet<>();
         int needsTarget = 0;
@@ -92,7 +92,8 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
                 targets.merge(step.target(), 1, Integer::sum);
             }
         }
-        return new JobPlan(selected.count(), targets, needsTarget, List.copyOf(candidates), selected.asOf());
+        return new JobPlan(selected.count(), targets, needsTarget,
+                requester.anyQueue() ? List.copyOf(candidates) : List.of(), selected.asOf());
     }
 
     private JobStep step(JobRequest request, IndexedMessage row) {
@@ -120,7 +121,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
     @Override
     public JobStatus start(JobRequest request, Requester requester) {
         SelectedMessages selected = select(request, requester);
-        JobPlan plan = planFor(request, selected);
+        JobPlan plan = planFor(request, selected, requester);
         requireComplete(request, plan);
         local.requireRoom();
         Optional<Trash.Settings> kept = request.action() == JobRequest.Action.DELETE ? Trash.settings()
@@ -286,7 +287,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         JobRequest request = new JobRequest(JobRequest.Action.RESEND, new Selection.Ids(List.of(id)), target, 0, 0,
                 false, false);
         SelectedMessages selected = select(request, requester);
-        requireComplete(request, planFor(request, selected));
+        requireComplete(request, planFor(request, selected, requester));
         IndexedMessage row = selected.rows().findFirst().orElseThrow(() -> Selector.notFound(id));
         JobStep step = step(request, row);
         JobItem item = step.item(0, row.fingerprint(), "");

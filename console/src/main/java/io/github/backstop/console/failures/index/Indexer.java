@@ -26,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -177,9 +178,18 @@ public final class Indexer implements AutoCloseable {
 
     /** Call this before reading the index, so that an incomplete answer is never labelled complete. */
     public Freshness freshness() {
+        return freshness(any -> true);
+    }
+
+    /** The same, with the warnings of one port or, for an empty name, of all. */
+    public Freshness freshness(String port) {
+        return freshness(name -> port.isEmpty() || name.equals(port));
+    }
+
+    public Freshness freshness(Predicate<String> ports) {
         boolean indexing = lastPass.isEmpty() || busyFor().compareTo(SHORT_PASS) >= 0;
         return new Freshness(Stream.concat(lastPass.stream(), queues().stream().flatMap(q -> q.checkedAt().stream()))
-                .min(Comparator.naturalOrder()), indexing, Warnings.of(problem, discovery, queues()));
+                .min(Comparator.naturalOrder()), indexing, Warnings.of(problem, discovery, queues(), ports));
     }
 
     /** A running pass ends at its next write. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,13 +17,18 @@ final class Warnings {
     private Warnings() {
     }
 
-    static List<String> of(String indexProblem, QueueDiscovery discovery, List<TrackedQueue> queues) {
+    /** Names only these ports and their queues, because a user's role may cover no others. */
+    static List<String> of(String indexProblem, QueueDiscovery discovery, List<TrackedQueue> all,
+            Predicate<String> ports) {
+        List<TrackedQueue> queues = all.stream()
+                .filter(queue -> queue.queue().users().stream().anyMatch(user -> ports.test(user.port()))).toList();
         List<String> warnings = new ArrayList<>();
         if (!indexProblem.isEmpty()) {
             warnings.add("The queues could not be indexed: " + indexProblem);
         }
-        byProblem(discovery.problems().entrySet().stream()).forEach((problem, names) ->
-                warnings.add("Cannot find the queues of " + list(names) + ": " + problem + "."));
+        byProblem(discovery.problems().entrySet().stream().filter(problem -> ports.test(problem.getKey())))
+                .forEach((problem, names) ->
+                        warnings.add("Cannot find the queues of " + list(names) + ": " + problem + "."));
         byProblem(queues.stream().map(queue -> Map.entry(queue.queue().name(), queue.problem())))
                 .forEach((problem, names) -> warnings.add("Cannot read " + list(names) + ": " + problem
                         + ". Messages there may be missing or out of date."));

@@ -68,6 +68,11 @@ public final class IndexedFailedMessages implements FailedMessages {
         return new FailureOverview(ports, queues, freshness);
     }
 
+    @Override
+    public List<String> warnings(Predicate<String> ports) {
+        return indexer.freshness(ports).warnings();
+    }
+
     private FailureOverview.PortCounts counts(String port, List<Bucket.Totals> totals) {
         Predicate<Bucket> own = bucket -> bucket.port().equals(port);
         Predicate<Bucket> unattributed = selector.unattributedOf(port);
@@ -89,7 +94,7 @@ public final class IndexedFailedMessages implements FailedMessages {
 
     private FailureGroups groups(String port, Function<Cause, String> id) {
         MessageIndex index = indexer.current();
-        Freshness freshness = indexer.freshness();
+        Freshness freshness = indexer.freshness(port);
         Predicate<Bucket> wanted = selector.filter(MessageQuery.of(port, "")).buckets();
         return new FailureGroups(index.totals().stream().filter(totals -> wanted.test(totals.bucket()))
                 .collect(Collectors.groupingBy(totals -> id.apply(totals.bucket().cause()))).entrySet().stream()
@@ -123,7 +128,7 @@ public final class IndexedFailedMessages implements FailedMessages {
             throw new IllegalArgumentException("The page size must be from 1 to " + MAX_PAGE_SIZE + ".");
         }
         MessageIndex index = indexer.current();
-        Freshness freshness = indexer.freshness();
+        Freshness freshness = indexer.freshness(query.port());
         IndexFilter filter = selector.filter(query);
         Optional<SearchProgress> progress = Optional.empty();
         if (query.needsSearch()) {
@@ -140,7 +145,7 @@ public final class IndexedFailedMessages implements FailedMessages {
 
     @Override
     public Stream<FailedMessage> find(List<String> ids) {
-        return selector.select(new Selection.Ids(ids), new Requester("", false)).rows().map(IndexedMessage::message);
+        return selector.candidates(new Selection.Ids(ids)).rows().map(IndexedMessage::message);
     }
 
     @Override

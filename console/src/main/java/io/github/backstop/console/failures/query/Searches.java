@@ -133,7 +133,7 @@ public final class Searches implements AutoCloseable {
         Requester starter = here.map(entry -> entry.getKey().requester())
                 .or(() -> shared(table -> table.find(id)).map(StoredSearches.Row::requester))
                 .orElseThrow(() -> new NoSuchElementException("This server has no search " + id + "."));
-        if (!starter.equals(requester)) {
+        if (!starter.name().equals(requester.name())) {
             requester.requireOperator("cancel another user's search");
         }
         tellOthers(table -> table.cancel(id));

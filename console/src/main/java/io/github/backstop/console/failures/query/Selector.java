@@ -43,7 +43,7 @@ public final class Selector {
     }
 
     public IndexedMessage one(String id) {
-        return byIds(new Selection.Ids(List.of(id))).rows().findFirst().orElseThrow(() -> notFound(id));
+        return byIds(new Selection.Ids(List.of(id)), true).rows().findFirst().orElseThrow(() -> notFound(id));
     }
 
     public static NoSuchElementException notFound(String id) {
@@ -56,7 +56,7 @@ public final class Selector {
             return matching.asOf().flatMap(plans::find).map(planned -> byPlan(matching, planned, requester))
                     .orElseGet(() -> byQuery(matching, requester));
         }
-        return byIds((Selection.Ids) selection);
+        return byIds((Selection.Ids) selection, true);
     }
 
     /** Lets any server select the same messages when it is given their {@code asOf}. */
@@ -74,7 +74,12 @@ public final class Selector {
         return new SelectedMessages(now.index(), numbers, 0, selection.asOf().orElseThrow());
     }
 
-    private SelectedMessages byIds(Selection.Ids selection) {
+    /** Returns all messages that the ids could mean, where a selection would refuse an ambiguous one. */
+    SelectedMessages candidates(Selection.Ids selection) {
+        return byIds(selection, false);
+    }
+
+    private SelectedMessages byIds(Selection.Ids selection, boolean unique) {
         // A bare JMSMessageID is only known to be unambiguous after a look at the queues.
         if (!selection.ids().stream().allMatch(this::isIndexedName)) {
             refresh();
@@ -84,7 +89,7 @@ public final class Selector {
         int missing = 0;
         for (String id : Set.copyOf(selection.ids())) {
             BitSet found = index.withId(id);
-            if (found.cardinality() > 1) {
+            if (unique && found.cardinality() > 1) {
                 throw new PortRefusedException(found.cardinality() + " messages have the id " + id + ". Choose one: "
                         + found.stream().limit(MAX_CANDIDATES).mapToObj(index::get).flatMap(Optional::stream)
                                 .map(row -> row.message().id() + " on " + row.message().queue())
@@ -128,8 +133,9 @@ public final class Selector {
                 && index.get(numbers.length() - 1).filter(row -> !row.indexedAt().isAfter(asOf)).isEmpty()) {
             numbers.clear(numbers.length() - 1);
         }
-        if (numbers.isEmpty() && !indexer.freshness().warnings().isEmpty()) {
-            throw new PortRefusedException("No message matches. " + String.join(" ", indexer.freshness().warnings()));
+        List<String> warnings = indexer.freshness(query.port()).warnings();
+        if (numbers.isEmpty() && !warnings.isEmpty()) {
+            throw new PortRefusedException("No message matches. " + String.join(" ", warnings));
         }
         return new SelectedMessages(index, numbers, 0, asOf);
     }

@@ -9,6 +9,7 @@ import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.ports.PortStory;
+import io.github.backstop.console.security.PortRoles;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,8 +24,8 @@ public record JobPage(Visit visit, JobStatus status, long newFailures) {
     private static final Duration WATCH_AFTER_RESEND = Duration.ofMinutes(5);
 
     static JobPage withNewFailures(Visit visit, JobStatus status, FailedMessages messages) {
-        return new JobPage(visit, status, isResend(status)
-                ? messages.page(failedSince(status).query(), "", 1, visit.requester()).total() : 0);
+        return new JobPage(visit, status, isResend(status) && visit.caller().sees(port(visit, status))
+                ? messages.page(failedSince(visit, status).query(), "", 1, visit.requester()).total() : 0);
     }
 
     public String title() {
@@ -87,16 +88,22 @@ public record JobPage(Visit visit, JobStatus status, long newFailures) {
     }
 
     public String newFailuresHref() {
-        return failedSince(status).link().href();
+        return failedSince(visit, status).link().href();
     }
 
     private static boolean isResend(JobStatus status) {
         return status.action() == JobRequest.Action.RESEND && !status.dryRun();
     }
 
-    private static Criteria failedSince(JobStatus status) {
+    /** A user who does not see all ports is told only of the job's port. */
+    private static String port(Visit visit, JobStatus status) {
+        return !visit.caller().sees(PortRoles.ALL) && status.ports().size() == 1 ? status.ports().get(0)
+                : PortRoles.ALL;
+    }
+
+    private static Criteria failedSince(Visit visit, JobStatus status) {
         // failures are recorded to the millisecond
-        return new Criteria(Link.to("messages")
+        return new Criteria(Link.to("messages").with("port", port(visit, status))
                 .with("from", status.started().truncatedTo(ChronoUnit.MILLIS).toString()));
     }
 }

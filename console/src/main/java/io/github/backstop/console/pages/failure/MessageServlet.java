@@ -48,13 +48,15 @@ public class MessageServlet extends ViewServlet {
         MessageDetail detail = contents.read(visit.get("id"),
                 whole ? MessageContents.MAX_BODY_BYTES : BodyView.PREVIEW_BYTES, visit.requester());
         String charset = Format.or(visit.get("charset"), detail.content().charset());
-        return new Page(visit, detail, BodyView.of(detail.content().bytes(), charset, mode), attempts(detail),
+        return new Page(visit, detail, BodyView.of(detail.content().bytes(), charset, mode), attempts(visit, detail),
                 jobs.isEditEnabled());
     }
 
-    private Optional<List<JournalEntry>> attempts(MessageDetail detail) {
+    private Optional<List<JournalEntry>> attempts(Visit visit, MessageDetail detail) {
         try {
-            return Optional.of(journal.failures(detail.journalKey()));
+            // a copy of the message may have failed on another port
+            return Optional.of(journal.failures(detail.journalKey()).stream()
+                    .filter(entry -> visit.caller().sees(entry.port())).toList());
         } catch (JournalUnavailableException unavailable) {
             return Optional.empty();
         }

@@ -22,7 +22,8 @@ public record Visit(Link link, Caller caller, Requester requester, String token)
         for (Map.Entry<String, String[]> parameter : request.getParameterMap().entrySet()) {
             link = link.with(parameter.getKey(), List.of(parameter.getValue()));
         }
-        return new Visit(link, caller, new Requester(caller.at(request), caller.operator()),
+        return new Visit(link, caller,
+                new Requester(caller.at(request), caller.operator(), caller.operatesAll()),
                 ConsoleSession.of(request).token());
     }
 

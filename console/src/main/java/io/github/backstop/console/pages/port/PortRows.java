@@ -53,7 +53,7 @@ public class PortRows {
         boolean seesAll = caller.sees(PortRoles.ALL);
         return new Overview(visit, all.ports().stream().filter(port -> caller.sees(port.name()))
                 .map(port -> row(port, own, failures)).sorted(order.comparator()).toList(), order,
-                seesAll ? failures : failures.only(caller::sees), journal,
+                seesAll ? failures : failures.only(caller::sees, messages.warnings(caller::sees)), journal,
                 seesAll ? ports.transactions() : new PendingTransactions(List.of(), 0), Servers.of(all));
     }
 
