@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What the port's engine leaves on the queues is what IBM's client leaves there: each message goes both ways, and the
- * results are compared to the last byte. docs/poison-messages.md names what differs on purpose.
+ * results are compared to the last byte. rar-overlay/src/test/conformance/poison-messages.md has the exceptions.
  */
 @Tag("client")
 @Tag("slow")
