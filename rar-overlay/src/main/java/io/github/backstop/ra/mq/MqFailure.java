@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.constants.MQConstants;
 import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.connector.internal.LinkedCauses;
+import io.github.backstop.dlq.move.Mover;
 import jakarta.jms.JMSException;
 import java.io.EOFException;
 import java.net.SocketException;
@@ -81,7 +82,7 @@ public record MqFailure(Kind kind, int reason, String text) {
 
     /** Returns whether the queue was redefined or deleted since it was opened. Opening it again may succeed. */
     public boolean isStaleHandle() {
-        return reason == MQConstants.MQRC_OBJECT_CHANGED || reason == MQConstants.MQRC_Q_DELETED;
+        return Mover.isStaleHandle(reason);
     }
 
     private static String remedy(int reason) {

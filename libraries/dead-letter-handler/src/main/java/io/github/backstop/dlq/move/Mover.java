@@ -113,8 +113,12 @@ public final class Mover implements AutoCloseable {
     private int put(Target target, MQMessage message, boolean keepId) throws MQException {
         boolean kept = targets.containsKey(target);
         int reason = putOnce(target, message, keepId);
-        return kept && (reason == CMQC.MQRC_OBJECT_CHANGED || reason == CMQC.MQRC_Q_DELETED)
-                ? putOnce(target, message, keepId) : reason;
+        return kept && isStaleHandle(reason) ? putOnce(target, message, keepId) : reason;
+    }
+
+    /** Returns whether the reason says that the queue was redefined or deleted since it was opened. */
+    public static boolean isStaleHandle(int reason) {
+        return reason == CMQC.MQRC_OBJECT_CHANGED || reason == CMQC.MQRC_Q_DELETED;
     }
 
     private int putOnce(Target target, MQMessage message, boolean keepId) throws MQException {
