@@ -23,17 +23,13 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 import javax.management.JMX;
 import javax.management.ObjectName;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -48,8 +44,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("client")
 @Tag("slow")
 class AccountLockTest {
-    private static final String RIGHT = user("secret");
-    private static final String CHANGED = user("the new one");
+    private static final String RIGHT = QuickUsers.line("app", "mqm", "secret");
+    private static final String CHANGED = QuickUsers.line("app", "mqm", "the new one");
     private static final String MQSC = """
             DEFINE QLOCAL(Q1)
             DEFINE AUTHINFO(RULES) AUTHTYPE(IDPWOS) CHCKCLNT(OPTIONAL) ADOPTCTX(YES) FAILDLAY(0)
@@ -68,18 +64,6 @@ class AccountLockTest {
     private final BackstopManagedConnectionFactory factory = new BackstopManagedConnectionFactory();
     private Site site;
     private Layout layout;
-
-    /** The usual number of iterations makes a login take seconds on a busy machine. */
-    private static String user(String password) {
-        byte[] salt = new byte[16];
-        try {
-            return "app:mqm:pbkdf2-sha512$1000$" + Base64.getEncoder().encodeToString(salt) + "$" + Base64.getEncoder()
-                    .encodeToString(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
-                            .generateSecret(new PBEKeySpec(password.toCharArray(), salt, 1000, 256)).getEncoded());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     private void arrange(Layout wanted, String... users) throws IOException {
         layout = wanted;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
-import io.github.backstop.qmgr.security.Users;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
@@ -29,8 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("client")
 @Tag("slow")
 class ChangedPasswordTest {
-    private static final String BEFORE = Users.line("app", Set.of("mqm"), "old");
-    private static final String AFTER = Users.line("app", Set.of("mqm"), "the new one");
+    private static final String BEFORE = QuickUsers.line("app", "mqm", "old");
+    private static final String AFTER = QuickUsers.line("app", "mqm", "the new one");
     private static final String MQSC = """
             DEFINE QLOCAL(Q1) BOTHRESH(2) BOQNAME(BOQ)
             DEFINE QLOCAL(BOQ)

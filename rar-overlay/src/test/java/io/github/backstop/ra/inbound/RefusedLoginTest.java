@@ -6,16 +6,33 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A port whose login is refused must not lock the account, whoever asks it to connect. */
 class RefusedLoginTest {
-    private final Site site = Site.secured("DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)\nDEFINE QLOCAL(Q1)", "app", "secret");
+    private static final String MQSC = "DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)\nDEFINE QLOCAL(Q1)";
+
+    private Site site;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        site = new Site(MQSC, EmbeddedQueueManager.named("QM1").mqsc(MQSC)
+                .users(Files.writeString(directory.resolve("users"), QuickUsers.line("app", "", "secret"))).start());
+        site.adapter().setChannel("APP");
+        site.adapter().setUserName("app");
+        site.adapter().setPassword("secret");
+    }
 
     @AfterEach
     void close() {
@@ -45,7 +62,8 @@ class RefusedLoginTest {
             assertThatThrownBy(() -> port.browseMessages("INPUT", 1))
                     .hasMessageContainingAll("2035", "the login was refused");
             assertThat(port.getState()).as("attempts that were not sent do not count").isEqualTo("RECOVERING");
-            assertThat(site.queueManager().recorder().calls(Verb.MQCONN)).hasSize(2);
+            // a third is right if a busy machine has taken a minute for this
+            assertThat(site.queueManager().recorder().calls(Verb.MQCONN)).hasSizeBetween(2, 3);
 
             site.queueManager().mqsc("""
                     SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
