@@ -2,11 +2,11 @@
 package io.github.backstop.ra.inbound;
 
 import io.github.backstop.port.event.JournalRecorder;
+import io.github.backstop.port.internal.platform.IbmClientLog;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
-import io.github.backstop.ra.internal.platform.IbmClientLog;
 import io.github.backstop.requeue.JmsTraits;
 import java.time.Instant;
 import java.util.Map;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.internal.platform;
+package io.github.backstop.port.internal.platform;
 
 import java.util.Locale;
 import java.util.Map;
