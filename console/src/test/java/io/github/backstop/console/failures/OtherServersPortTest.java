@@ -68,6 +68,33 @@ class OtherServersPortTest extends FleetIncident {
     }
 
     @Test
+    void itsFailedMessagesAreSearchedAndMovedButNoActionOnAllReachesThem() throws Exception {
+        sender.put("BOQ", 4, i -> Sender.text(i < 3 ? "wanted " + i : "other"));
+
+        eventually().untilAsserted(() -> assertThat(two.send("GET /failed-messages?port=LP.ORDERS&body=wanted"))
+                .contains("\"total\":3", "\"state\":\"DONE\""));
+        assertThat(two.send("GET /failed-messages")).contains("\"total\":0");
+        assertThat(two.send("POST /jobs/move?port=LP.ORDERS&body=wanted&target=OTHER")).startsWith("200");
+
+        assertThat(end(jobs.list().get(0)).done()).isEqualTo(3);
+        assertThat(bodies("BOQ")).containsExactly("other");
+    }
+
+    @Test
+    void aFailedMessageIsFoundByItsIdAloneAndItsJobIsResumed() throws Exception {
+        sender.put("BOQ", 2, i -> Sender.text("order " + i));
+        assertThat(two.send("GET /failed-message?id=" + list(MessageQuery.ALL).get(0).id())).contains("order 0");
+        JobStatus job = jobs.start(new JobRequest(JobRequest.Action.DELETE, EVERYTHING, "", 0, 0.001, false, true),
+                OPERATOR);
+        eventually().until(() -> jobs.status(job.id()).done() == 1);
+        end(jobs.cancel(job.id(), OPERATOR));
+
+        assertThat(two.send("POST /jobs/" + job.id() + "/resume")).startsWith("200");
+
+        assertThat(end(job)).extracting(JobStatus::done, JobStatus::server).containsExactly(2, "two");
+    }
+
+    @Test
     void aRequestEndsWhenThePortsServerFallsSilent() {
         POSTGRES.cut("one", true);
         eventually().until(() -> !one.view().problem().isEmpty());

@@ -6,6 +6,7 @@ import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.failures.queues.PortDirectory;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.SharedPostgres;
@@ -40,7 +41,8 @@ public final class TestServer implements AutoCloseable {
         this.journal = journal;
         fleet = new Fleet(jmx, journal.database());
         MBeanServer mbeans = fleet.mbeans();
-        failures = new FailureServices(mbeans, journal, directory, Instant::now);
+        failures = new FailureServices(new PortDirectory(mbeans, fleet::portsElsewhere), journal, directory,
+                Instant::now);
         Ports ports = new Ports(mbeans);
         rows = new PortRows(ports, new PortActivity(ports), failures.messages(), fleet);
         api = new JerseyApi(new AbstractBinder() {

@@ -34,6 +34,7 @@ final class FleetStops {
         return reading;
     }
 
+    @SuppressWarnings("BanJNDI") // the administrator sets the name
     private static Map<String, String> query(String dataSource) {
         try (Connection connection = InitialContext.<DataSource>doLookup(dataSource).getConnection()) {
             connection.setAutoCommit(true);

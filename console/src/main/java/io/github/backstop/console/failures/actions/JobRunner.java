@@ -243,11 +243,12 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
 
     private void requireAbleToRun(StoredJobs.Job job) {
         local.requireRoom();
-        List<String> missing = local.missingPorts(job.definition());
+        List<String> missing = job.definition().actors().stream().filter(port -> !ports.isReachable(port)).toList();
         if (!missing.isEmpty()) {
-            throw new PortRefusedException("This server has no port " + String.join(", ", missing)
-                    + ", which the job needs. Use the console of a server that has it.");
+            throw new PortRefusedException("No server that answers has the port " + String.join(", ", missing)
+                    + ", which the job needs.");
         }
+        job.definition().actors().forEach(ports.borrowed()::borrow);
     }
 
     @Override

@@ -32,7 +32,7 @@ final class QueueDiscovery {
     }
 
     List<FailureQueue> discover(SessionGroup sessions, Instant now, boolean urgent) {
-        List<String> names = ports.names();
+        List<String> names = ports.borrowed().withOwn();
         known.keySet().retainAll(names);
         boolean expired = now.isAfter(expires);
         Map<String, String> failed = new TreeMap<>();

@@ -83,6 +83,10 @@ public final class Selector {
         // A bare JMSMessageID is only known to be unambiguous after a look at the queues.
         if (!selection.ids().stream().allMatch(this::isIndexedName)) {
             refresh();
+            if (selection.ids().stream().anyMatch(id -> indexer.index().withId(id).isEmpty())
+                    && ports.borrowed().borrowAll()) {
+                refresh();
+            }
         }
         MessageIndex index = indexer.index();
         BitSet numbers = new BitSet();
@@ -111,6 +115,7 @@ public final class Selector {
 
     private SelectedMessages byQuery(Selection.Matching selection, Requester requester) {
         MessageQuery query = selection.query();
+        borrow(query.port());
         if (selection.asOf().isEmpty()) {
             refresh();
         }
@@ -140,6 +145,12 @@ public final class Selector {
         return new SelectedMessages(index, numbers, 0, asOf);
     }
 
+    private void borrow(String port) {
+        if (!port.isEmpty() && ports.borrowed().borrow(port)) {
+            refresh();
+        }
+    }
+
     private void refresh() {
         if (!indexer.refresh(PATIENCE)) {
             throw new PortRefusedException("The queues are still being read. Try again shortly.");
@@ -148,11 +159,14 @@ public final class Selector {
 
     /** Covers everything but the conditions that need a search. */
     IndexFilter filter(MessageQuery query) {
+        borrow(query.port());
         if (!query.queue().isEmpty() && !indexer.freshness().indexing()
                 && indexer.queues().stream().noneMatch(queue -> queue.queue().hasName(query.queue()))) {
             throw new NoSuchElementException(query.queue() + " is not a port's backout or dead-letter queue.");
         }
-        Set<String> named = keys(queue -> query.queue().isEmpty() || queue.hasName(query.queue()));
+        // What another request has borrowed must not widen an action on "all".
+        Set<String> named = keys(queue -> (query.queue().isEmpty() || queue.hasName(query.queue()))
+                && !(query.port().isEmpty() && ports.borrowed().areAllUsersOf(queue)));
         IndexFilter filter = new IndexFilter(ofPort(query.port()).and(bucket -> named.contains(bucket.queueKey())
                 && (query.place().isEmpty() || bucket.deadLetter() == query.place().equals("DEAD_LETTER"))
                 && (query.group().isEmpty() || bucket.cause().groupId().equals(query.group())
@@ -169,7 +183,6 @@ public final class Selector {
         if (port.isEmpty()) {
             return bucket -> true;
         }
-        ports.requirePort(port);
         return unattributedOf(port).or(bucket -> bucket.port().equals(port));
     }
 

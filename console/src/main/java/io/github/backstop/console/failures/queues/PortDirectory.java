@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.function.Supplier;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -24,6 +25,7 @@ public final class PortDirectory {
     private static final String MEMBERS = "Members";
 
     private final MBeanServer server;
+    private final BorrowedPorts borrowed;
 
     /** What is called of the adapter's interface of the same name. */
     public interface MembersMXBean {
@@ -31,7 +33,30 @@ public final class PortDirectory {
     }
 
     public PortDirectory(MBeanServer server) {
+        this(server, List::of);
+    }
+
+    /** @param elsewhere returns the ports of other servers, which {@code server} reaches by their exact names */
+    public PortDirectory(MBeanServer server, Supplier<List<String>> elsewhere) {
         this.server = server;
+        borrowed = new BorrowedPorts(this, elsewhere);
+    }
+
+    public BorrowedPorts borrowed() {
+        return borrowed;
+    }
+
+    boolean isOwn(String port) {
+        return !server.queryNames(objectName(PORT, port), null).isEmpty();
+    }
+
+    /** Returns whether this server has the port, or another one that answers. */
+    public boolean isReachable(String port) {
+        try {
+            return server.isRegistered(objectName(PORT, port));
+        } catch (PortRefusedException silent) {
+            return false;
+        }
     }
 
     public List<String> names() {

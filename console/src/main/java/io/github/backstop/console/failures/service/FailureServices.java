@@ -35,7 +35,10 @@ public final class FailureServices implements AutoCloseable {
 
     /** Keeps the index in a temporary file in {@code directory}. */
     public FailureServices(MBeanServer server, Journal journal, Path directory, InstantSource clock) {
-        PortDirectory ports = new PortDirectory(server);
+        this(new PortDirectory(server), journal, directory, clock);
+    }
+
+    public FailureServices(PortDirectory ports, Journal journal, Path directory, InstantSource clock) {
         indexer = new Indexer(ports, journal, directory, clock, named("backstop-failures-index"));
         searches = new Searches(indexer, ports, journal, threads);
         Selector selector = new Selector(indexer, ports, searches, new SharedPlans(journal.database()));

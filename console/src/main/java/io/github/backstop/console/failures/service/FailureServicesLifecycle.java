@@ -4,6 +4,7 @@ package io.github.backstop.console.failures.service;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.failures.queues.PortDirectory;
 import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.journal.Journal;
 import jakarta.annotation.PostConstruct;
@@ -33,7 +34,7 @@ public class FailureServicesLifecycle {
 
     @PostConstruct
     void start() {
-        services = new FailureServices(fleet.mbeans(), journal,
+        services = new FailureServices(new PortDirectory(fleet.mbeans(), fleet::portsElsewhere), journal,
                 Path.of(System.getProperty("java.io.tmpdir")), InstantSource.system());
     }
 

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.queues;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The ports of other servers whose queues this one indexes too, because a request has asked for them. That is slower
+ * than for its own, so each is borrowed only for a while. Thread safe.
+ */
+public final class BorrowedPorts {
+    private static final Duration KEPT = Duration.ofMinutes(15);
+
+    private final PortDirectory ports;
+    private final Supplier<List<String>> elsewhere;
+    private final Map<String, Instant> until = new ConcurrentHashMap<>();
+
+    BorrowedPorts(PortDirectory ports, Supplier<List<String>> elsewhere) {
+        this.ports = ports;
+        this.elsewhere = elsewhere;
+    }
+
+    /** Returns true if the index has yet to read the port's queues. Throws if no server has the port. */
+    public boolean borrow(String port) {
+        ports.requirePort(port);
+        return !ports.isOwn(port) && keep(port);
+    }
+
+    private boolean keep(String port) {
+        return until.put(port, Instant.now().plus(KEPT)) == null;
+    }
+
+    /** The same for a request that does not tell which port it concerns. */
+    public boolean borrowAll() {
+        boolean added = false;
+        for (String port : elsewhere.get()) {
+            added |= !ports.isOwn(port) && keep(port);
+        }
+        return added;
+    }
+
+    /** Returns whether the queue is in the index only for other servers' ports. */
+    public boolean areAllUsersOf(FailureQueue queue) {
+        return queue.users().stream().map(PortQueues::port).allMatch(until::containsKey);
+    }
+
+    /** Returns the ports whose queues belong in the index. */
+    public List<String> withOwn() {
+        until.values().removeIf(Instant.now()::isAfter);
+        until.keySet().removeIf(port -> ports.isOwn(port) || !ports.isReachable(port));
+        return Stream.concat(ports.names().stream(), until.keySet().stream()).distinct().sorted().toList();
+    }
+}
