@@ -79,7 +79,7 @@ public record BeanName(Object factory, String activation, Class<?> bean) {
                 ? readable.substring(0, readable.length() - bean.length() - 1) : "";
         int border = module.indexOf('/');
         String name = border < 0 ? module : module.substring(0, border);
-        return name.isEmpty() || border < 0 && !activation.contains("_" + name + "_" + name + "_")
+        return name.isEmpty() || (border < 0 && !activation.contains("_" + name + "_" + name + "_"))
                 ? Optional.empty() : Optional.of(name);
     }
 
