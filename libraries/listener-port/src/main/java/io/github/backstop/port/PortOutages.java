@@ -4,7 +4,6 @@ package io.github.backstop.port;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.poison.Blame;
 import io.github.backstop.port.internal.poison.Evidence;
-import io.github.backstop.port.internal.poison.FailureCount;
 import io.github.backstop.port.internal.poison.FailureCounts;
 import io.github.backstop.port.internal.poison.FailureCounts.Reason;
 import io.github.backstop.port.internal.poison.FailureRecord;
@@ -234,10 +233,9 @@ public final class PortOutages {
     }
 
     private void excuse(Suspect suspect) {
-        FailureCount before = counts.of(suspect.message());
         counts.record(suspect.message(), count -> count.recounted(0));
         guarded.deliveries.record.cancelMove(suspect.message().text());
-        if (putsBack() && !(before.own() && before.providerCount() == 0)) {
+        if (putsBack()) { // also after an earlier put-back, which may have lost the message to another server
             counts.schedulePutBack(new FailureCounts.PutBack(suspect.message(), Reason.OUTAGE));
         }
         if (pause != null && pause.excused.size() < MAX_EXCUSED) {

@@ -78,6 +78,19 @@ class OutageTest {
         assertThat(queue.port().outages().count()).isEqualTo(2);
     }
 
+    @Test
+    void aMessageThatAnotherServerTookFromItsPutBackIsFetchedBack() {
+        SimulatedQueue queue = queue(2);
+        outage = OWN;
+        queue.takenElsewhere.add("good0");
+        queue.put("good", 10);
+        queue.runFor(60);
+        outage = null;
+        queue.runFor(60);
+        assertThat(queue.takenElsewhere).isEmpty();
+        assertThat(queue.processed).containsExactlyInAnyOrderElementsOf(ids("good", 10));
+    }
+
     private static Instant nextAttempt(SimulatedQueue queue) {
         return queue.port().outages().status().orElseThrow().nextAttempt().orElseThrow();
     }

@@ -179,7 +179,7 @@ final class PutBacks {
             }
             boolean fresh = find(input, due.message(), message -> message.backoutCount == 0);
             if (fresh) {
-                counts.putBack(due.message()); // another server has done it
+                counts.putBack(due); // done before, here or on another server
             }
             return fresh;
         }
@@ -225,7 +225,7 @@ final class PutBacks {
             return new MoveResult.Gone(); // it has failed again meanwhile, and is to be moved
         }
         MoveResult result = null;
-        counts.putBack(due.message());
+        counts.putBack(due);
         try (Mover mover = new Mover(manager, from)) {
             result = mover.moveTo(Target.local(source.name()), true);
         } finally {

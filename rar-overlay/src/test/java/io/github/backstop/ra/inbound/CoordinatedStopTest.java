@@ -133,7 +133,7 @@ class CoordinatedStopTest {
     private void failWhileStopping(Consumers consumer, Runnable beforeFailures) throws Exception {
         site.send(IntStream.range(0, BACKLOG).mapToObj(String::valueOf).toArray(String[]::new));
         start("fast", fast, "Q1", consumer, 60);
-        soon().until(() -> fast.seen().size() == 2);
+        soon().until(() -> fast.seen().size() == 2 && logged(portLog, "BSTP0019I") == 1); // its start is complete
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> deactivate(fast),
                 task -> new Thread(task).start());
         soon().until(() -> logged(log, "BSTP1801I") == 1);

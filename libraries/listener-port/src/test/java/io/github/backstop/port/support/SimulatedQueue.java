@@ -43,6 +43,8 @@ public final class SimulatedQueue implements Delegate {
     public final List<String> processed = new ArrayList<>();
     public final List<String> backedOut = new ArrayList<>();
     public final List<String> calls = new ArrayList<>();
+    /** Messages that another server takes to the backout queue between the browse and the get of their put-back. */
+    public final List<String> takenElsewhere = new ArrayList<>();
 
     private final List<Queued> queue = new LinkedList<>();
     private final QueuedWork work = new QueuedWork();
@@ -197,8 +199,14 @@ public final class SimulatedQueue implements Delegate {
         FailureCounts counts = activation.failures().counts();
         for (FailureCounts.PutBack due : counts.dueForPutBack()) {
             String id = due.message().id();
-            if (find(id).map(queue::remove).orElse(false) || (due.reclaims() && backedOut.remove(id))) {
-                counts.putBack(due.message());
+            Optional<Queued> waiting = find(id);
+            if (waiting.isPresent() && waiting.get().backoutCount == 0) {
+                counts.putBack(due);
+            } else if (waiting.isPresent() && takenElsewhere.remove(id)) {
+                counts.putBack(due);
+                move(waiting.get());
+            } else if (waiting.map(queue::remove).orElse(false) || (due.reclaims() && backedOut.remove(id))) {
+                counts.putBack(due);
                 put(id);
             } else if (last || !due.isRetried()) {
                 counts.cancelPutBack(due);

@@ -122,9 +122,9 @@ public final class FailureCounts {
     }
 
     /** Call it before the put-back commits: the message may fail again at once. */
-    public synchronized void putBack(MessageKey message) {
-        dueForPutBack.remove(message);
-        update(message, FailureCount::putBack);
+    public synchronized void putBack(PutBack due) {
+        cancelPutBack(due);
+        update(due.message(), FailureCount::putBack);
     }
 
     /** Leaves a put-back of the same message alone that an outage has asked for since. */
