@@ -14,6 +14,7 @@ final class ClassesOfAStop {
     private ClassesOfAStop() { }
 
     /** Loads them with their nested classes. */
+    @SuppressWarnings("ReturnValueIgnored")
     static void load() {
         List.of(CoordinatedStop.class, DelegateSettings.class, LeftPort.class, RepeatedWarnings.class)
                 .forEach(Class::getNestMembers);
