@@ -102,7 +102,7 @@ public final class MqMessages implements QueuedMessages {
             try (OperatorQueue open = new OperatorQueue(manager, view.queue(), QueueCursor.INPUT)) {
                 PoisonedMessage message = PoisonedMessage.of(view.find(open, id, 0)
                         .orElseThrow(() -> OperatorsMove.notThere(view.queue())));
-                OperatorsMove move = new OperatorsMove(port, manager, open.cursor(), view.queue());
+                OperatorsMove move = new OperatorsMove(port, manager, open, view.queue());
                 return switch (verb) {
                     case MOVE -> move.move(source, backoutQueue(manager));
                     case SKIP -> move.skip();

@@ -4,9 +4,8 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.move.MoveResult;
-import io.github.backstop.dlq.move.Mover;
-import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.dlq.move.Target;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.port.message.MessageRefusedException;
@@ -20,14 +19,14 @@ import java.util.List;
 final class OperatorsMove {
     private final String port;
     private final MQQueueManager manager;
-    private final QueueCursor cursor;
+    private final OperatorQueue open;
     private final String queue;
     private final List<String> refusals = new ArrayList<>();
 
-    OperatorsMove(String port, MQQueueManager manager, QueueCursor cursor, String queue) {
+    OperatorsMove(String port, MQQueueManager manager, OperatorQueue open, String queue) {
         this.port = port;
         this.manager = manager;
-        this.cursor = cursor;
+        this.open = open;
         this.queue = queue;
     }
 
@@ -36,23 +35,16 @@ final class OperatorsMove {
     }
 
     String delete() throws MQException {
-        try (Mover mover = new Mover(manager, cursor)) {
-            return done(mover.delete(), "was deleted from queue " + queue);
-        }
+        return done(open.delete(), "was deleted from queue " + queue);
     }
 
     String skip() throws MQException {
-        return put(queue, true, "was put to the end of queue " + queue + ", its count begins again");
+        return done(open.move(Target.local(queue)),
+                "was put to the end of queue " + queue + ", its count begins again");
     }
 
     String resend(String input) throws MQException {
-        return put(input, false, "was sent again, from queue " + queue + " to queue " + input);
-    }
-
-    private String put(String target, boolean keepDeadLetterHeader, String text) throws MQException {
-        try (Mover mover = new Mover(manager, cursor)) {
-            return done(mover.moveTo(Target.local(target), keepDeadLetterHeader), text);
-        }
+        return done(open.resend(Target.local(input)), "was sent again, from queue " + queue + " to queue " + input);
     }
 
     private String done(MoveResult result, String text) throws MQException {
@@ -67,7 +59,7 @@ final class OperatorsMove {
     /** Whatever the threshold, and never to nowhere. Without a backout queue it goes to the dead-letter queue. */
     String move(SourceQueue source, String backoutQueue) throws MQException {
         Step end;
-        try (MoveHandles handles = new MoveHandles(manager, cursor)) {
+        try (MoveHandles handles = new MoveHandles(manager, open.cursor())) {
             end = new LadderRoute(handles, source, MoveOrder.operators(backoutQueue), FailureDetails.NONE,
                     this::refused).move().orElseThrow(() -> notThere(queue));
         }
