@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class Fleet {
 
     static final List<String> SERVERS = List.of("one", "two");
-    /** Users of both servers' realms. The second is in the group "payments". */
+    /** Users of both servers' realms. The first is in the group "mq-admins", the second in "payments". */
     static final String LOCAL_OPERATOR = "alice";
     static final String LOCAL_TEAM_MEMBER = "peter";
 
@@ -58,6 +58,10 @@ final class Fleet {
         Path application = ShopApplication.write(directory, List.of("PAYMENTS", "STOCK"));
         try (FileSystem ear = FileSystems.newFileSystem(Installation.ARCHIVES.resolve("backstop-no-rar.ear"))) {
             Files.copy(ear.getPath("backstop-console.war"), directory.resolve("console.war")); // Micro deploys no EAR
+        }
+        try (FileSystem war = FileSystems.newFileSystem(directory.resolve("console.war"))) {
+            Path roles = war.getPath("WEB-INF/glassfish-web.xml"); // as the manual has said in every release
+            Files.writeString(roles, Files.readString(roles).replace(">backstop-operator</group", ">mq-admins</group"));
         }
         for (String name : SERVERS) {
             servers.put(name, keep(launch(name, application)));
@@ -112,7 +116,7 @@ final class Fleet {
                 serverName=127.0.0.1:portNumber=%2$d:databaseName=postgres:user=backstop:password=x:socketTimeout=60 \
                 journal
                 create-jdbc-resource --connectionpoolid journal jdbc/journal
-                create-file-user --passwordfile password --groups backstop-operator %3$s
+                create-file-user --passwordfile password --groups mq-admins %3$s
                 create-file-user --passwordfile password --groups payments %4$s
                 create-resource-adapter-config --property hostName=127.0.0.1:port=%5$d:queueManager=QM1 backstop
                 deploy %1$s/backstop.rar

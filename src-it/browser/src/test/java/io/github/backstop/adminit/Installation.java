@@ -60,14 +60,19 @@ final class Installation implements AutoCloseable {
                 """).start();
         network = new Network(queueManager.port());
         server = FullPayara.start();
-        String file = Files.writeString(TARGET.resolve("asadmin.txt"), "AS_ADMIN_USERPASSWORD=" + password).toString();
-        server.asadmin("--passwordfile", file, "create-file-user", "--groups", "backstop-operator", OPERATOR);
-        server.asadmin("--passwordfile", file, "create-file-user", "--groups", "backstop-viewer", VIEWER);
+        createUser(OPERATOR, "backstop-operator");
+        createUser(VIEWER, "backstop-viewer");
+        server.asadmin("create-system-properties", "backstop.login.recheckSeconds=2");
         server.asadmin("create-resource-adapter-config", "--property", "hostName=127.0.0.1:queueManager=QM1:port="
                 + network.port(), "backstop");
         server.asadmin("deploy", ARCHIVES.resolve("backstop.rar").toString());
         server.asadmin("deploy", ARCHIVES.resolve("backstop-no-rar.ear").toString());
         return this;
+    }
+
+    void createUser(String name, String group) throws Exception {
+        String file = Files.writeString(TARGET.resolve("asadmin.txt"), "AS_ADMIN_USERPASSWORD=" + password).toString();
+        server.asadmin("--passwordfile", file, "create-file-user", "--groups", group, name);
     }
 
     /** Payara reports its start before it has loaded the applications. */

@@ -39,6 +39,10 @@ final class ConsoleAccess {
         return send(request(path));
     }
 
+    int statusWithCookieAlone(String path) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(url + path)).timeout(DeadLettersContract.LONGEST)).statusCode();
+    }
+
     JSONObject json(String path) throws IOException, InterruptedException {
         HttpResponse<String> answer = get(path);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);

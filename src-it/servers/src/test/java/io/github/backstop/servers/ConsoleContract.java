@@ -8,15 +8,20 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.json.JSONObject;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pages, API, command and journal, on servers whose class loading and REST runtime differ from Payara's. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ConsoleContract extends DeadLettersContract {
 
     static final String VIEWER = "victor";
@@ -25,6 +30,14 @@ abstract class ConsoleContract extends DeadLettersContract {
     private ConsoleAccess operator;
     private ConsoleAccess viewer;
     private Path directory;
+
+    /** Takes the viewer out of the running server's registry. */
+    abstract void removeTheViewer() throws IOException;
+
+    /** In one step, because the server watches the file. */
+    static void replace(Path file, String text) throws IOException {
+        Files.move(Files.writeString(file.resolveSibling("replacement"), text), file, StandardCopyOption.ATOMIC_MOVE);
+    }
 
     @BeforeAll
     void awaitTheConsole(@TempDir Path temporary) throws IOException {
@@ -153,6 +166,20 @@ abstract class ConsoleContract extends DeadLettersContract {
 
         assertThat(newcomer.get("login").headers().allValues("Set-Cookie"))
                 .anyMatch(cookie -> cookie.startsWith("BACKSTOP=") && cookie.contains("SameSite=Strict"));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aRemovedUserLosesAccessAndAnotherKeepsIt() throws Exception {
+        for (ConsoleAccess user : List.of(operator, viewer)) {
+            user.json("api/session");
+            assertThat(user.statusWithCookieAlone("api/ports")).isEqualTo(200);
+        }
+
+        removeTheViewer();
+
+        await().atMost(LONGEST).until(() -> viewer.statusWithCookieAlone("api/ports") == 401);
+        await().atMost(LONGEST).until(() -> operator.statusWithCookieAlone("api/ports") == 200);
     }
 
     private String awaitGroup(String port, int rank, String exception, int count) {

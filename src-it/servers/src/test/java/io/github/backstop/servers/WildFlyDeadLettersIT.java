@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 class WildFlyDeadLettersIT extends ConsoleContract {
 
     private final WildFly wildFly = new WildFly();
+    private Path users;
 
     @Override
     ServerProcess start(Site site, Path rules) {
-        ServerProcess server = wildFly.launch(site, "-Dbackstop.messages.edit=true");
+        ServerProcess server = wildFly.launch(site, "-Dbackstop.messages.edit=true",
+                "-Dbackstop.login.recheckSeconds=1");
+        users = site.directory().resolve("standalone/configuration/application-users.properties");
         wildFly.addUser(site, USER, PASSWORD, "backstop-operator");
         wildFly.addUser(site, VIEWER, PASSWORD, "backstop-viewer");
         wildFly.configure(site, site.guide("wildfly/first-port.cli", "first-port.cli", "\ncd /\n", """
@@ -20,6 +25,11 @@ class WildFlyDeadLettersIT extends ConsoleContract {
                 """.formatted(rules)));
         wildFly.configure(site, site.guide("wildfly/console.cli", "console.cli"));
         return server;
+    }
+
+    @Override
+    void removeTheViewer() throws IOException {
+        replace(users, Files.readString(users).replaceAll("(?m)^" + VIEWER + "=.*", ""));
     }
 
     @Override

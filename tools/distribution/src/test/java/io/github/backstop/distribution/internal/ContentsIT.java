@@ -99,6 +99,14 @@ class ContentsIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"payara.asadmin", "wildfly.cli", "javax/wildfly.cli", "bootstrap.properties",
+        "kubernetes/backstop.yaml"})
+    void noSetUpLetsPoisonFailTheReadiness(String file) {
+        assertThat(full.home().resolve("setup").resolve(file)).content()
+                .containsPattern("(?m)^[^#\n]*backstop.health.down(:add\\(value)?=ADAPTER_STOPPED\\)?$");
+    }
+
     @Test
     void theCommandNamesVersionAndCommit() throws IOException, InterruptedException {
         assertThat(full.backstop("--version").output())
