@@ -3,11 +3,14 @@
 @import io.github.backstop.console.ports.MemberView
 @import io.github.backstop.console.ports.PortSignals
 @import java.util.List
+@import java.util.Map
 @param PortSignals port
+!{Map<String, String> labels = Map.of("INPUT", "Waiting", "BACKOUT", "Backed out", "DEAD_LETTER", "Dead letters");}
 <div class="card">
   <table aria-label="Members">
     <thead>
-      <tr><th>Member</th><th>State</th><th>Waiting</th><th>Backed out</th><th>Dead letters</th><th>Address</th></tr>
+      <tr><th>Member</th><th>State</th><th class="number">Waiting</th><th class="number">Backed out</th>
+        <th class="number">Dead letters</th><th>Address</th></tr>
     </thead>
     <tbody>
     @for(MemberView member : port.members())
@@ -15,7 +18,8 @@
         <th scope="row">${Format.or(member.queueManager(), "Unknown")}</th>
         <td><span class="badge ${member.tone()}">${member.label()}</span></td>
         @for(String place : List.of("INPUT", "BACKOUT", "DEAD_LETTER"))
-          <td>${port.queue(place, member).map(queue -> Format.number(queue.depth())).orElse("–")}</td>
+          <td class="number" data-label="${labels.get(place)}">${port.queue(place, member)
+              .map(queue -> Format.number(queue.depth())).orElse("–")}</td>
         @endfor
         <td class="fill">
           <code>${member.addresses()}</code>
