@@ -7,6 +7,7 @@
 @param String section = ""
 @param Content content
 !{String root = visit.link().root();}
+!{boolean operator = visit.operator() || visit.caller().roles().operatesAllItSees();}
 @template.layout.document(title = title, root = root, content = @`
   <header class="bar">
     <a class="skip" href="#main">Skip to content</a>
@@ -26,7 +27,7 @@
     <form method="post" action="${root}logout">
       <input type="hidden" name="token" value="${visit.token()}">
       <span><bdi>${visit.caller().user()}</bdi>
-        <span class="wide-only">(${visit.operator() ? "operator" : "viewer"})</span></span>
+        <span class="wide-only">(${operator ? "operator" : "viewer"})</span></span>
       <button>Log out</button>
     </form>
   </header>
