@@ -22,7 +22,6 @@ public final class PortLifecycle {
 
     /** From now on the ports close as soon as the server begins to stop. */
     public void start() {
-        ClassesOfAStop.load();
         ServerWatch.add(this);
     }
 
