@@ -29,7 +29,9 @@ class WildFlyDeadLettersIT extends ConsoleContract {
 
     @Override
     void removeTheViewer() throws IOException {
-        replace(users, Files.readString(users).replaceAll("(?m)^" + VIEWER + "=.*", ""));
+        for (Path file : new Path[] {users, users.resolveSibling("application-roles.properties")}) {
+            replace(file, Files.readString(file).replaceAll("(?m)^" + VIEWER + "=.*", ""));
+        }
     }
 
     @Override
