@@ -38,6 +38,8 @@ public record Redrives(DeadLetters letters, BulkJobs jobs) {
             if (selected.isPresent() ? progress(port).isRunning() : job(port, JobState.RUNNING).isPresent()) {
                 throw new PortRefusedException("a redrive is under way; cancel it, or wait for its end");
             } else if (selected.isPresent()) {
+                RedriveMessage.BEGINS.log(port, requester.name(), selected.get().queue(),
+                        wish.filter().isEmpty() ? "all" : wish.filter());
                 return "begun: dead letters are being sent back by job "
                         + jobs.redrive(port, selected.get(), wish.perSecond(), requester).id();
             }
@@ -46,8 +48,12 @@ public record Redrives(DeadLetters letters, BulkJobs jobs) {
     }
 
     public Progress progress(String port) {
-        Progress ofPort = Progress.of(letters.progress(port));
-        return ofPort.isRunning() ? ofPort : jobs.lastRedrive(port).map(Progress::of).orElse(ofPort);
+        CompositeData data = letters.progress(port);
+        Progress ofPort = Progress.of(data);
+        long began = data.containsKey("began") ? (Long) data.get("began") : 0; // an earlier adapter does not say
+        return ofPort.isRunning() ? ofPort : jobs.lastRedrive(port)
+                .filter(last -> last.job().state() == JobState.RUNNING || last.job().started().toEpochMilli() >= began)
+                .map(Progress::of).orElse(ofPort);
     }
 
     /** Returns a sentence. */
@@ -57,6 +63,7 @@ public record Redrives(DeadLetters letters, BulkJobs jobs) {
             return letters.cancel(port, requester.name());
         }
         jobs.cancel(job.get().id(), requester);
+        RedriveMessage.CANCELLED.log(port, requester.name());
         return "it ends after the message that is on its way";
     }
 

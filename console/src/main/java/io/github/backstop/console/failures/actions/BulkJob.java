@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.RedriveMessage;
 import io.github.backstop.console.failures.index.FailuresMessage;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.index.MessageIndex;
@@ -105,6 +107,10 @@ final class BulkJob implements Runnable {
             }
             progress.end(state, indexer.now());
             save(List.of());
+            if (job.action() == JobRequest.Action.REDRIVE) {
+                RedriveMessage.logEnd(job.actors().get(0), patiently(() -> log.items(0, 1)).stream()
+                        .map(JobItem::source).findFirst().orElse("DEADQ"), status());
+            }
             if (state == JobState.DONE || state == JobState.STOPPED) {
                 followToTheEnd();
             }

@@ -44,6 +44,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     private final Audit audit;
     private final ScheduledRules scheduled;
     private Redrive redrive;
+    private long redriveBegan;
     private DeadLetterHandler handler;
     private boolean closed;
     private final Lock handling = new ReentrantLock();
@@ -151,6 +152,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             ids = redriven(queue, operator);
             begun = new Redrive(manager, queue, order, ids::addIfDone);
             redrive = begun;
+            redriveBegan = System.currentTimeMillis();
         }
         try {
             work.execute(() -> {
@@ -179,7 +181,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
 
     @Override
     public synchronized OpenRedrive getRedrive() {
-        return redrive == null ? OpenRedrive.none() : OpenRedrive.of(redrive.progress());
+        return redrive == null ? OpenRedrive.none() : OpenRedrive.of(redrive.progress(), redriveBegan);
     }
 
     @Override

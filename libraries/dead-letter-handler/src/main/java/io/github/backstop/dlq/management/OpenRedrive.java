@@ -12,9 +12,16 @@ public final class OpenRedrive {
     private final int redriven;
     private final int refused;
     private final String lastRefusal;
+    private final long began;
 
     @ConstructorParameters({"state", "seen", "matched", "redriven", "refused", "lastRefusal"})
     public OpenRedrive(String state, int seen, int matched, int redriven, int refused, String lastRefusal) {
+        this(state, seen, matched, redriven, refused, lastRefusal, 0);
+    }
+
+    @ConstructorParameters({"state", "seen", "matched", "redriven", "refused", "lastRefusal", "began"})
+    public OpenRedrive(String state, int seen, int matched, int redriven, int refused, String lastRefusal, long began) {
+        this.began = began;
         this.state = state;
         this.seen = seen;
         this.matched = matched;
@@ -28,9 +35,9 @@ public final class OpenRedrive {
         return new OpenRedrive("NONE", 0, 0, 0, 0, "");
     }
 
-    static OpenRedrive of(RedriveProgress progress) {
+    static OpenRedrive of(RedriveProgress progress, long began) {
         return new OpenRedrive(progress.state().name(), progress.seen(), progress.matched(), progress.redriven(),
-                progress.refused(), progress.lastRefusal());
+                progress.refused(), progress.lastRefusal(), began);
     }
 
     /** NONE, RUNNING, DONE, CANCELLED or FAILED. */
@@ -61,5 +68,10 @@ public final class OpenRedrive {
     /** Where and why, the last time; empty if nothing was refused. */
     public String getLastRefusal() {
         return lastRefusal;
+    }
+
+    /** In milliseconds since the epoch; 0 if there was none. */
+    public long getBegan() {
+        return began;
     }
 }
