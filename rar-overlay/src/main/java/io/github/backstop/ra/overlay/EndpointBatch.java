@@ -88,6 +88,7 @@ public final class EndpointBatch {
         }
         if (!canCommit() && !hasTimedOut()) {
             culprit = last;
+            first.forbidCommit(); // so that the rollback is not logged as an error of the first message
         }
         last.releaseServersEndpoint(); // Payara's holds an instance of the bean's pool
     }

@@ -314,10 +314,12 @@ final class ObservedEndpoint implements GatedEndpoint {
                 endpoint.afterDelivery();
             }
         } catch (ResourceException | RuntimeException | Error e) {
-            if (reached) {
+            // a server may throw for a rollback that the adapter has asked for
+            if (reached && !(resource != null && resource.isVetoed() && resource.wasRolledBack())) {
                 AdapterMessage.DELIVERY_NOT_ENDED.log(port.identity().name(), messageId, e);
             } else {
-                AdapterMessage.DELIVERY_NOT_ENDED.debug(port.identity().name(), "that was not there", e);
+                AdapterMessage.DELIVERY_NOT_ENDED.debug(port.identity().name(),
+                        reached ? messageId : "that was not there", e);
             }
             if (thrown == null) {
                 thrown = e;

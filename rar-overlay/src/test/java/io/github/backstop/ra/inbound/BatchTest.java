@@ -149,9 +149,12 @@ class BatchTest extends ReplyingSite {
             }
         });
 
-        ListenerPortMXBean port = startBatches(bean, spec -> { });
+        try (AdapterLog log = new AdapterLog()) {
+            ListenerPortMXBean port = startBatches(bean, spec -> { });
 
-        soon().until(() -> port.getCommitted() == 3 && port.getMoved() == 1);
+            soon().until(() -> port.getCommitted() == 3 && port.getMoved() == 1);
+            assertThat(log.lines()).as("that rollback is no error").noneMatch(line -> line.startsWith("BSTP0114E"));
+        }
         assertThat(site.bodies("BOQ")).containsExactly(rejected);
         assertThat(rows).hasSize(3).doesNotContain(rejected);
     }
