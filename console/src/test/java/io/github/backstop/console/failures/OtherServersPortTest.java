@@ -73,7 +73,8 @@ class OtherServersPortTest extends FleetIncident {
 
         eventually().untilAsserted(() -> assertThat(two.send("GET /failed-messages?port=LP.ORDERS&body=wanted"))
                 .contains("\"total\":3", "\"state\":\"DONE\""));
-        assertThat(two.send("GET /failed-messages")).contains("\"total\":0");
+        assertThat(two.send("GET /failed-messages")).contains("\"total\":0", "Only other servers have LP.ORDERS");
+        assertThat(two.page("LP.ORDERS")).containsPattern("(?s)Backed out.{0,200}>4<");
         assertThat(two.send("POST /jobs/move?port=LP.ORDERS&body=wanted&target=OTHER")).startsWith("200");
 
         assertThat(end(jobs.list().get(0)).done()).isEqualTo(3);

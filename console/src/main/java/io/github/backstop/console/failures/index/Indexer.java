@@ -183,7 +183,12 @@ public final class Indexer implements AutoCloseable {
 
     /** The same, with the warnings of one port or, for an empty name, of all. */
     public Freshness freshness(String port) {
-        return freshness(name -> port.isEmpty() || name.equals(port));
+        if (!port.isEmpty()) {
+            return freshness(port::equals);
+        }
+        Freshness own = freshness();
+        return new Freshness(own.checkedAt(), own.indexing(),
+                Stream.concat(own.warnings().stream(), Warnings.ofPortsElsewhere(discovery.portsElsewhere())).toList());
     }
 
     public Freshness freshness(Predicate<String> ports) {

@@ -77,6 +77,10 @@ final class QueueDiscovery {
         return problem;
     }
 
+    List<String> portsElsewhere() {
+        return ports.borrowed().elsewhere();
+    }
+
     /** Returns, by port, why its queues may be missing; empty for a port without a problem. */
     Map<String, String> problems() {
         return problems;

@@ -41,6 +41,12 @@ final class Warnings {
         return warnings;
     }
 
+    /** For an answer about all ports, which leaves out those that this server lacks. */
+    static Stream<String> ofPortsElsewhere(List<String> ports) {
+        return ports.isEmpty() ? Stream.empty() : Stream.of("Only other servers have " + list(ports)
+                + ". Name such a port to include its messages.");
+    }
+
     private static Map<String, List<String>> byProblem(Stream<Map.Entry<String, String>> problems) {
         return problems.filter(entry -> !entry.getValue().isEmpty()).collect(Collectors.groupingBy(Map.Entry::getValue,
                 TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));

@@ -38,10 +38,15 @@ public final class BorrowedPorts {
     /** The same for a request that does not tell which port it concerns. */
     public boolean borrowAll() {
         boolean added = false;
-        for (String port : elsewhere.get()) {
-            added |= !ports.isOwn(port) && keep(port);
+        for (String port : elsewhere()) {
+            added |= keep(port);
         }
         return added;
+    }
+
+    /** Returns the ports that only other servers have, borrowed or not. */
+    public List<String> elsewhere() {
+        return elsewhere.get().stream().filter(port -> !ports.isOwn(port)).toList();
     }
 
     /** Returns whether the queue is in the index only for other servers' ports. */

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> counts, Optional<FailureGroup> cause,
         ActivityChart chart, String handled, FleetPort fleet, boolean here) {
 
-    static PortRow elsewhere(FleetPort port) {
-        return new PortRow(PortSignals.named(port.name(), port.application(), port.destination()), Optional.empty(),
+    static PortRow elsewhere(FleetPort port, Optional<FailureOverview.PortCounts> counts) {
+        return new PortRow(PortSignals.named(port.name(), port.application(), port.destination()), counts,
                 Optional.empty(), ActivityChart.of(List.of()), "", port, false);
     }
 

@@ -75,11 +75,11 @@ public class PortRows {
 
     private PortRow row(FleetPort everywhere, Map<String, PortSignals> own, FailureOverview failures) {
         PortSignals port = own.get(everywhere.name());
+        Optional<FailureOverview.PortCounts> counts = Optional.ofNullable(failures.ports().get(everywhere.name()));
         if (port == null) {
-            return PortRow.elsewhere(everywhere);
+            return PortRow.elsewhere(everywhere, counts);
         }
         PortView view = port.view();
-        Optional<FailureOverview.PortCounts> counts = Optional.ofNullable(failures.ports().get(view.name()));
         ActivityChart chart = ActivityChart.of(activity.of(view));
         try {
             return new PortRow(port, counts, counts.flatMap(FailureOverview.PortCounts::oldest)
