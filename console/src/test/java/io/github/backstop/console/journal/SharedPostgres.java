@@ -88,6 +88,8 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
 
     public void sql(String script) {
         try (Connection connection = postgres.dataSource().getConnection()) {
+            // the database's default is stricter, and would refuse to change a row that a server is changing
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
             Sql.execute(connection, script);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
