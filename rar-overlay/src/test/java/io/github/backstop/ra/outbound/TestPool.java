@@ -68,6 +68,14 @@ final class TestPool implements ConnectionManager, ConnectionEventListener {
                 connection.cleanup();
                 free.add(connection);
             }
+        } catch (ResourceException notPoolable) {
+            destroy(connection); // as servers do; the client's thread may be about to report that it is broken
+        }
+    }
+
+    private static void destroy(ManagedConnection connection) {
+        try {
+            connection.destroy();
         } catch (ResourceException e) {
             throw new IllegalStateException(e);
         }
