@@ -159,7 +159,7 @@ final class PutBacks {
 
     /** Returns the queues from which a message can be fetched back. */
     private List<String> backoutQueues(MQQueueManager manager) throws MQException {
-        return checked ? backoutQueues : Stream.of(QueueInquiry.rule(manager, source.name()).backoutQueue())
+        return checked ? backoutQueues : Stream.of(source.rule(manager).backoutQueue())
                 .filter(queue -> !queue.isEmpty()).toList();
     }
 
