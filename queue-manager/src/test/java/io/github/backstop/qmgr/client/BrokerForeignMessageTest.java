@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages at the broker's queues that are no commands: of format MQSTR. */
 @ClientTest
+@Tag("slow")
 class BrokerForeignMessageTest {
 
     private static final int MD_FORMAT_ERROR = 3023;

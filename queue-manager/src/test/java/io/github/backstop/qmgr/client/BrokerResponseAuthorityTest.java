@@ -14,11 +14,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A response whose user may not put it to its reply queue: the cells of the table with reason 2035. */
 @ClientTest
+@Tag("slow")
 class BrokerResponseAuthorityTest {
 
     private SecuredQueueManager secured;

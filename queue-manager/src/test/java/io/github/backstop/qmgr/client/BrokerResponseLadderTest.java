@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A response that its reply queue does not take, for each cause and each value of PSNPRES. */
 @ClientTest
+@Tag("slow")
 class BrokerResponseLadderTest {
 
     /** Why the reply queue does not take it, with which reason, and how that is mended. */

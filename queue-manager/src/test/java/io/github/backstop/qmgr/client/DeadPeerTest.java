@@ -16,12 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The network between a client and its queue manager falls silent, without an end of the connection. */
 @ClientTest
 @Timeout(180)
+@Tag("slow")
 class DeadPeerTest {
 
     private static final Duration LONG = Duration.ofSeconds(120);

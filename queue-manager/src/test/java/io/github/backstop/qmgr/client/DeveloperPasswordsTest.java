@@ -11,12 +11,14 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.StartedAsProgram;
 import java.util.Hashtable;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The developer's queue manager with passwords, as IBM's container takes them from its environment. */
 @ClientTest
+@Tag("slow")
 class DeveloperPasswordsTest {
 
     private static final String APP_CHANNEL = "DEV.APP.SVRCONN";

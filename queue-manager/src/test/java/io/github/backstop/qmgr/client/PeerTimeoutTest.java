@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Hashtable;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limit for slow peers is none for clients that have nothing to do, or a message longer than one segment. */
 @ClientTest
+@Tag("slow")
 class PeerTimeoutTest {
 
     @Test

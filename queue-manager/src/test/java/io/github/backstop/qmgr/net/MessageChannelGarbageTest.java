@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever says that he is a message channel and is none is dropped, and keeps nobody else from coming. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class MessageChannelGarbageTest {
 
     private static final int LONGEST_READ = 60_000;

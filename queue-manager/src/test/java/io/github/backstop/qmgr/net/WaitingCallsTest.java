@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Calls that come faster than the store is, or than their answers are read, do not pile up in the queue manager. */
 @Timeout(120)
+@Tag("slow")
 class WaitingCallsTest {
 
     private static final int CALLS = 2000;
