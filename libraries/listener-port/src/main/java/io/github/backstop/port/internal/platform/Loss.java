@@ -10,6 +10,9 @@ enum Loss {
     RECOVERY_WARNING("nothing warns if automatic recovery is off; check that it is on"),
     BEAN_CHECK("a good message can count as poison if a bean without a container transaction cannot "
             + "be created"),
+    REMOVED_USERS("removing a user may not end a password login at the console; shorten "
+            + "backstop.login.passwordLoginSeconds"),
+    ROLE_GROUPS("a user who leaves a group without a role must also log in to the console again"),
     STOP_SCOPE("ports may drain one after another, or pause briefly, when the server ends beans"),
     UNDEPLOYMENT("a message that arrives during an undeployment can count as poison, or be committed "
             + "unseen; stop the ports first"),

@@ -25,6 +25,38 @@ public enum PrivateName {
             "com.sun.enterprise.connectors.inbound.ConnectorMessageBeanClient", ""),
     PAYARA_ADAPTER_STOP(Product.PAYARA, SeenFrom.ENDPOINT_FACTORY, Loss.STOP_SCOPE,
             "com.sun.enterprise.connectors.inbound.ActiveInboundResourceAdapterImpl", "destroy"),
+    PAYARA_REALM(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.realm.Realm", "getInstance"),
+    PAYARA_DEFAULT_REALM(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.realm.Realm", "getDefaultRealm"),
+    PAYARA_REALM_PROPERTY(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.realm.Realm", "getProperty"),
+    PAYARA_REALM_USER(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.realm.Realm", "getUser"),
+    PAYARA_REALM_GROUPS(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.realm.Realm", "getGroupNames"),
+    PAYARA_REALM_RELOAD(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.realm.Realm", "refresh"),
+    PAYARA_REALM_OF_LOGIN(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.login.common.PasswordCredential", "getRealm"),
+    PAYARA_LDAP_SOCKETS(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.security.auth.realm.ldap.CustomSocketFactory", "getDefault"),
+    PAYARA_SECURITY(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.config.serverbeans.Config", "getSecurityService"),
+    PAYARA_REALMS(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.config.serverbeans.SecurityService", "getAuthRealm"),
+    PAYARA_REALM_NAME(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.config.serverbeans.AuthRealm", "getName"),
+    PAYARA_REALM_SETTINGS(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "com.sun.enterprise.config.serverbeans.AuthRealm", "getProperty"),
+    PAYARA_PROPERTY_NAME(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "org.jvnet.hk2.config.types.Property", "getName"),
+    PAYARA_PROPERTY_VALUE(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
+            "org.jvnet.hk2.config.types.Property", "getValue"),
+    PAYARA_ROLE_MAPPERS(Product.PAYARA, SeenFrom.CONSOLE, Loss.ROLE_GROUPS,
+            "org.glassfish.deployment.common.SecurityRoleMapperFactory", "getRoleMapper"),
+    PAYARA_ROLE_MAPPING(Product.PAYARA, SeenFrom.CONSOLE, Loss.ROLE_GROUPS,
+            "org.glassfish.deployment.common.SecurityRoleMapper", "getRoleToSubjectMapping"),
     WILDFLY_BEAN_UNAVAILABLE(Product.WILDFLY, SeenFrom.ENDPOINT_FACTORY, Loss.UNDEPLOYMENT,
             "org.jboss.as.ejb3.component.EJBComponentUnavailableException", ""),
     WILDFLY_BEAN_STOPPED(Product.WILDFLY, SeenFrom.ENDPOINT_FACTORY, Loss.UNDEPLOYMENT,
@@ -89,7 +121,7 @@ public enum PrivateName {
     private final String member;
 
     /** Servers hide their modules from an adapter, so a name is looked up beside an object that the product gave us. */
-    public enum SeenFrom { ADAPTER, CONTEXT, ENDPOINT_FACTORY, PROVIDER, MOVER, INTERCEPTOR }
+    public enum SeenFrom { ADAPTER, CONTEXT, ENDPOINT_FACTORY, PROVIDER, MOVER, INTERCEPTOR, CONSOLE }
 
     /** @param member a field or method; empty if only the class matters */
     PrivateName(Product product, SeenFrom seenFrom, Loss loss, String className, String member) {
