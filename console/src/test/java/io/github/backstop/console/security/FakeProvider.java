@@ -32,6 +32,9 @@ final class FakeProvider implements AutoCloseable {
     final AtomicInteger refreshes = new AtomicInteger();
     volatile boolean down;
     volatile boolean removed;
+    /** The path whose answer is valid, but has a megabyte of padding. */
+    volatile String oversized = "";
+    volatile String ownName;
     volatile List<String> groups = List.of(Caller.OPERATOR_ROLE);
     volatile UnaryOperator<JWTClaimsSet.Builder> idToken = UnaryOperator.identity();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -39,6 +42,7 @@ final class FakeProvider implements AutoCloseable {
     FakeProvider() throws IOException {
         server.createContext("/", this::serve);
         server.start();
+        ownName = issuer();
     }
 
     static ECKey newKey() {
@@ -77,11 +81,12 @@ final class FakeProvider implements AutoCloseable {
             case "/keys" -> new JWKSet(key).toJSONObject(true);
             case "/introspect" -> Map.of("active", !removed);
             case "/token" -> tokens(form);
-            default -> Map.of("issuer", issuer(), "authorization_endpoint", issuer() + "/auth", "token_endpoint",
+            default -> Map.of("issuer", ownName, "authorization_endpoint", issuer() + "/auth", "token_endpoint",
                     issuer() + "/token", "introspection_endpoint", issuer() + "/introspect", "jwks_uri",
                     issuer() + "/keys", "subject_types_supported", List.of("public"));
         };
-        byte[] body = JSONObjectUtils.toJSONString(answer).getBytes(StandardCharsets.UTF_8);
+        byte[] body = (" ".repeat(exchange.getRequestURI().getPath().equals(oversized) ? 1024 * 1024 : 0)
+                + JSONObjectUtils.toJSONString(answer)).getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(down ? 503 : answer.containsKey("error") ? 400 : 200, body.length);
         exchange.getResponseBody().write(body);

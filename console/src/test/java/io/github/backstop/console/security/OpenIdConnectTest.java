@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong tokens and a provider that is down. The browser tests use a real provider. */
 class OpenIdConnectTest {
@@ -122,6 +124,31 @@ class OpenIdConnectTest {
             assertThat(login.status).isEqualTo(401);
             assertThat(SERVERS.read(login).status).isEqualTo(401);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/.well-known/openid-configuration", "/keys", "/introspect"})
+    void anOversizedAnswerVouchesForNoToken(String path) throws Exception {
+        start();
+        provider.oversized = path;
+
+        assertThat(stop(FakeProvider.sign(provider.claims(), provider.key)).status).isEqualTo(503);
+    }
+
+    @Test
+    void anOversizedTokenAnswerLogsNobodyIn() throws Exception {
+        start();
+        provider.oversized = "/token";
+
+        assertThat(signOn().status).isEqualTo(503);
+    }
+
+    @Test
+    void aProviderWithAnotherNameIsNotUsed() throws Exception {
+        start();
+        provider.ownName = provider.issuer() + "/other";
+
+        assertThat(begin().status).isEqualTo(503);
     }
 
     @Test

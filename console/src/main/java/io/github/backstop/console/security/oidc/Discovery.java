@@ -6,7 +6,10 @@ import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.BoundedInputStream;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.util.IOUtils;
+import com.nimbusds.jose.util.ResourceRetriever;
 import com.nimbusds.oauth2.sdk.GeneralException;
 import com.nimbusds.oauth2.sdk.Request;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
@@ -20,6 +23,9 @@ import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,20 +40,24 @@ record Discovery(OIDCProviderMetadata metadata, JWSKeySelector<SecurityContext> 
         Optional<ClientAuthentication> client) {
 
     private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int MAX_KEY_BYTES = 1024 * 1024;
+    private static final int MAX_ANSWER_BYTES = 1024 * 1024;
 
     static Discovery fetch(ProviderSettings settings) throws ProviderUnavailableException {
         try {
-            OIDCProviderMetadata metadata = OIDCProviderMetadata.resolve(new Issuer(settings.issuer()), TIMEOUT_MILLIS,
-                    TIMEOUT_MILLIS);
+            ResourceRetriever bounded = new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_ANSWER_BYTES);
+            Issuer issuer = new Issuer(settings.issuer());
+            OIDCProviderMetadata metadata = OIDCProviderMetadata
+                    .parse(bounded.retrieveResource(OIDCProviderMetadata.resolveURL(issuer)).getContent());
+            if (!issuer.equals(metadata.getIssuer())) {
+                throw new ProviderUnavailableException(settings, "it calls itself " + metadata.getIssuer());
+            }
             if (metadata.getAuthorizationEndpointURI() == null || metadata.getTokenEndpointURI() == null) {
                 throw new ProviderUnavailableException(settings, "it names no authorization or no token endpoint");
             }
             // public-key signatures only; without refreshing ahead, no thread outlives the console
             JWSKeySelector<SecurityContext> keys = new JWSVerificationKeySelector<>(
                     Set.<JWSAlgorithm>copyOf(JWSAlgorithm.Family.SIGNATURE),
-                    JWKSourceBuilder.<SecurityContext>create(metadata.getJWKSetURI().toURL(),
-                            new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_KEY_BYTES))
+                    JWKSourceBuilder.<SecurityContext>create(metadata.getJWKSetURI().toURL(), bounded)
                             .refreshAheadCache(false).build());
             return new Discovery(metadata, keys, settings.clientSecret().map(secret -> client(metadata,
                     new ClientID(settings.clientId()), new Secret(secret))));
@@ -62,11 +72,22 @@ record Discovery(OIDCProviderMetadata metadata, JWSKeySelector<SecurityContext> 
                 ? new ClientSecretBasic(id, secret) : new ClientSecretPost(id, secret);
     }
 
+    /** {@link HTTPRequest#send()} would read an answer of any size. */
     static HTTPResponse send(Request request) throws IOException {
         HTTPRequest http = request.toHTTPRequest();
         http.setConnectTimeout(TIMEOUT_MILLIS);
         http.setReadTimeout(TIMEOUT_MILLIS);
         http.setFollowRedirects(false);
-        return http.send();
+        HttpURLConnection connection = http.toHttpURLConnection();
+        HTTPResponse answer = new HTTPResponse(connection.getResponseCode());
+        answer.setHeader("Content-Type", connection.getContentType());
+        try (InputStream body = answer.getStatusCode() < HTTPResponse.SC_BAD_REQUEST ? connection.getInputStream()
+                : connection.getErrorStream()) {
+            if (body != null) {
+                answer.setBody(IOUtils.readInputStreamToString(new BoundedInputStream(body, MAX_ANSWER_BYTES),
+                        StandardCharsets.UTF_8));
+            }
+        }
+        return answer;
     }
 }
