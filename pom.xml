@@ -31,6 +31,7 @@
     <module>libraries/mq-connector</module>
     <module>libraries/dead-letter-handler</module>
     <module>libraries/jms-requeue</module>
+    <module>libraries/postgresql</module>
     <module>rar-overlay</module>
     <module>tools/migration</module>
     <module>tools/rar-builder</module>

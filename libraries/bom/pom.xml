@@ -53,6 +53,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.backstop</groupId>
+        <artifactId>backstop-postgresql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.backstop</groupId>
         <artifactId>backstop-queue-manager</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -38,6 +38,14 @@
       <source>${project.basedir}/../../examples/sample-bean/target/sample.jar</source>
       <outputDirectory>deploy</outputDirectory>
     </file>
+    <file>
+      <source>${project.basedir}/../../libraries/postgresql/target/backstop-postgresql.jar</source>
+      <outputDirectory>deploy</outputDirectory>
+    </file>
+    <file>
+      <source>${project.basedir}/../../libraries/postgresql/target/backstop-postgresql.jar</source>
+      <outputDirectory>deploy/javax</outputDirectory>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -62,6 +70,7 @@
         <include>queue-manager/docs/**</include>
         <!-- the manual links these -->
         <include>bench/README.md</include>
+        <include>libraries/postgresql/README.md</include>
         <include>src-it/README.md</include>
         <include>src-it/servers/README.md</include>
         <include>tools/migration/README.md</include>

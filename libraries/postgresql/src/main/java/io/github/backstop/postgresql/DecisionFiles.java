@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.postgresql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.UUID;
+
+/**
+ * Keeps unfinished decisions across a restart, because Payara does not. One file for each, with the outcome as its
+ * extension, so that even a damaged file keeps recovery from rolling back a commit.
+ */
+record DecisionFiles(Path directory) {
+    private static final String FORMAT = "1";
+
+    /** The default is beside the adapter's decisions. */
+    static DecisionFiles of(String stateDirectory, Properties system) {
+        // without --rootdir, Payara Micro starts in a new temporary directory each time
+        Path state = !stateDirectory.isEmpty() ? Path.of(stateDirectory)
+                : Optional.ofNullable(system.getProperty("com.sun.aas.instanceRoot"))
+                        .filter(root -> !root.matches(".*payaramicro-rt\\d+tmp.*"))
+                        .or(() -> Optional.ofNullable(system.getProperty("jboss.server.data.dir")))
+                        .or(() -> Optional.ofNullable(system.getProperty("server.output.dir")))
+                        .map(root -> Path.of(root, "backstop"))
+                        .orElseGet(() -> Path.of(system.getProperty("user.home"), ".backstop"));
+        return new DecisionFiles(state.resolve("postgresql"));
+    }
+
+    void save(Decision decision) {
+        Properties values = new Properties();
+        values.setProperty("format", FORMAT);
+        values.setProperty("gid", decision.branch().toString());
+        values.setProperty("database", decision.database());
+        values.setProperty("user", decision.user());
+        // a server interrupts a thread whose transaction has timed out, and a channel refuses such a thread
+        boolean interrupted = Thread.interrupted();
+        try {
+            StringWriter text = new StringWriter();
+            values.store(text, null);
+            Path draft = Files.createDirectories(directory).resolve(UUID.randomUUID() + ".tmp");
+            Files.writeString(draft, text.toString(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            Files.move(draft, file(decision.branch(), decision.outcome()), StandardCopyOption.ATOMIC_MOVE);
+            forceDirectory();
+        } catch (IOException e) {
+            LogMessage.NOT_SAVED.log(decision.database(), decision.outcome(), decision.branch(), directory, e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void forceDirectory() throws IOException {
+        // Windows cannot open a directory
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try (FileChannel channel = FileChannel.open(directory)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    boolean hasCommit(BranchId branch) {
+        return Files.exists(file(branch, Outcome.COMMIT));
+    }
+
+    void delete(Decision decision) {
+        Path file = file(decision.branch(), decision.outcome());
+        try {
+            if (Files.exists(file)) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            LogMessage.BAD_FILE.log(file, e);
+        }
+    }
+
+    /** Reports and keeps the files that it cannot read. */
+    List<Decision> load() {
+        List<Decision> decisions = new ArrayList<>();
+        if (Files.exists(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{commit,rollback}")) {
+                files.forEach(file -> read(file).ifPresent(decisions::add));
+            } catch (IOException | DirectoryIteratorException e) {
+                LogMessage.BAD_FILE.log(directory, e);
+            }
+        }
+        return decisions;
+    }
+
+    private Optional<Decision> read(Path file) {
+        try (Reader text = Files.newBufferedReader(file)) {
+            Properties values = new Properties();
+            values.load(text);
+            if (!FORMAT.equals(required(values, "format"))) {
+                throw new IOException("its format is not " + FORMAT);
+            }
+            BranchId branch = BranchId.parse(required(values, "gid"));
+            Outcome outcome = file.toString().endsWith(".commit") ? Outcome.COMMIT : Outcome.ROLLBACK;
+            if (!file.equals(file(branch, outcome))) {
+                throw new IOException("its name does not match its gid " + branch);
+            }
+            return Optional.of(new Decision(branch, outcome, required(values, "database"), required(values, "user")));
+        } catch (NoSuchFileException finishedMeanwhile) {
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            LogMessage.BAD_FILE.log(file, e);
+            return Optional.empty();
+        }
+    }
+
+    private static String required(Properties values, String key) throws IOException {
+        return Optional.ofNullable(values.getProperty(key)).orElseThrow(() -> new IOException("it has no " + key));
+    }
+
+    /** A gid has slashes, and differs from another by case alone. */
+    private Path file(BranchId branch, Outcome outcome) {
+        return directory.resolve(UUID.nameUUIDFromBytes(branch.toString().getBytes(UTF_8)) + "." + outcome);
+    }
+}

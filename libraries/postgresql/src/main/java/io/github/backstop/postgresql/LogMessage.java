@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.postgresql;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+import javax.transaction.xa.XAException;
+
+/** What the data source logs. The ids are stable. */
+enum LogMessage {
+    INTERRUPTED("BSTP2810W", "%s: %s of transaction branch %s was not confirmed: %s; Backstop carries out its %s on a "
+            + "new connection"),
+    COMPLETED("BSTP2811I", "%s: %s of transaction branch %s is complete%s"),
+    PENDING("BSTP2812W", "%s: %d transaction branches are unfinished, such as %s: %s; their rows stay locked until "
+            + "the database accepts the outcome"),
+    NOT_SAVED("BSTP2813E", "%s: the decision to %s transaction branch %s could not be saved in %s: %s; set "
+            + "stateDirectory of the data source, and do not restart the server until BSTP2811I reports the branch"),
+    BAD_FILE("BSTP2814E", "cannot read or delete the transaction decision %s: %s; if pg_prepared_xacts lists its "
+            + "branch, finish that as the file's extension says; then delete the file"),
+    COMMIT_STANDS("BSTP2815I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "
+            + "decided to commit; the commit stands");
+
+    private static final Logger LOG = System.getLogger("io.github.backstop.postgresql");
+
+    private final String id;
+    private final String format;
+
+    LogMessage(String id, String format) {
+        this.id = id;
+        this.format = format;
+    }
+
+    void log(Object... arguments) {
+        Level level = id.endsWith("E") ? Level.ERROR : id.endsWith("W") ? Level.WARNING : Level.INFO;
+        // the database's errors have several lines, and can quote data
+        LOG.log(level, id + " " + String.format(Locale.ROOT, format, arguments).replaceAll("[\\p{Cc}\\v]+", " "));
+    }
+
+    static Throwable reason(Throwable failure) {
+        return failure instanceof XAException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+}

@@ -1,0 +1,380 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.postgresql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static javax.transaction.xa.XAException.XAER_NOTA;
+import static javax.transaction.xa.XAException.XAER_PROTO;
+import static javax.transaction.xa.XAException.XAER_RMFAIL;
+import static javax.transaction.xa.XAException.XA_RBINTEGRITY;
+import static javax.transaction.xa.XAResource.XA_OK;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.postgresql.Network.Hold;
+import io.github.backstop.postgresql.Network.Mode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.logging.Logger;
+import javax.sql.XAConnection;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The test is the transaction manager, and the database is real. */
+@Tag("slow")
+class InterruptedTransactionTest {
+    private static final Logger LOG = Logger.getLogger("io.github.backstop.postgresql");
+
+    private static Database database;
+
+    @TempDir
+    Path state;
+    private final List<String> logged = new CopyOnWriteArrayList<>();
+    private final BackstopXADataSource source = new BackstopXADataSource();
+    private Network network;
+
+    private interface Call {
+        void run() throws XAException;
+    }
+
+    /** A branch that has inserted a row of its name. */
+    private record Branch(BranchId id, XAResource resource) {
+        void prepare() throws XAException {
+            resource.prepare(id);
+        }
+
+        Branch prepared() throws XAException {
+            prepare();
+            return this;
+        }
+
+        void commit() throws XAException {
+            resource.commit(id, false);
+        }
+
+        void rollback() throws XAException {
+            resource.rollback(id);
+        }
+    }
+
+    private record Interrupted(String statement, Hold hold, Future<Integer> code) { }
+
+    @BeforeAll
+    static void createDatabase(@TempDir Path home) throws Exception {
+        database = new Database(home);
+    }
+
+    @AfterAll
+    static void stopDatabase() throws Exception {
+        database.stop("immediate");
+    }
+
+    @BeforeEach
+    void connect() throws Exception {
+        database.start();
+        database.sql("delete from booking");
+        network = new Network(database.port());
+        source.setUrl("jdbc:postgresql://127.0.0.1:" + network.port() + "/postgres?user=shop");
+        source.setStateDirectory(state.toString());
+        LOG.setFilter(line -> logged.add(line.getMessage()));
+    }
+
+    @AfterEach
+    void disconnect() throws Exception {
+        network.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fast", "immediate", "cut"})
+    void eachStepIsFinishedWhetherOrNotTheDatabaseHadActedOnIt(String fault) throws Exception {
+        Branch undecided = insert("undecided").prepared();
+        Branch late = insert("commit after the fault").prepared();
+        List<Interrupted> calls = new ArrayList<>();
+        for (boolean acted : List.of(false, true)) {
+            Branch preparing = insert("prepare " + acted);
+            calls.add(interrupt("PREPARE TRANSACTION '" + preparing.id(), acted, preparing::prepare));
+            Branch committing = insert("commit " + acted).prepared();
+            calls.add(interrupt("COMMIT PREPARED '" + committing.id(), acted, committing::commit));
+            Branch rollingBack = insert("rollback " + acted).prepared();
+            calls.add(interrupt("ROLLBACK PREPARED '" + rollingBack.id(), acted, rollingBack::rollback));
+        }
+
+        if (fault.equals("cut")) {
+            network.set(Mode.REFUSING);
+            network.cutAll();
+        } else {
+            database.stop(fault);
+        }
+
+        for (Interrupted call : calls) {
+            assertThat(call.code().get()).as(call.statement()).isEqualTo(XAER_RMFAIL);
+        }
+        assertThat(codeOf(late::commit)).isEqualTo(XAER_RMFAIL);
+        assertThat(codeOf(() -> late.resource().recover(XAResource.TMSTARTRSCAN))).isEqualTo(XAER_RMFAIL);
+        assertThat(state.resolve("postgresql").toFile().list()).hasSize(7);
+        database.start();
+        network.set(Mode.OPEN);
+        awaitCompleter();
+        assertThat(database.rows()).containsExactlyInAnyOrder("commit false", "commit true", "commit after the fault");
+        assertThat(database.prepared()).containsExactly(undecided.id().toString());
+        assertThat(state.resolve("postgresql")).isEmptyDirectory();
+        assertThat(logged).filteredOn(line -> line.startsWith("BSTP2810W")).hasSize(7);
+        assertThat(logged).filteredOn(line -> line.startsWith("BSTP2811I")).hasSize(7);
+        assertThat(logged).anyMatch(line -> line.startsWith("BSTP2812W")).noneMatch(line -> line.contains("\n"));
+        recovery().commit(undecided.id(), false);
+        assertThat(database.rows()).contains("undecided");
+    }
+
+    @Test
+    void aCommitWhoseSessionWasEndedSucceedsOnlyOnceTheRowIsThere() throws Exception {
+        Branch branch = insert("order").prepared();
+        database.sql("select pg_terminate_backend(pid, 60000) from pg_stat_activity where usename = 'shop'");
+
+        // the wait for the new connection is short, so an overloaded machine needs the server's retry
+        await().atMost(Duration.ofMinutes(2)).until(() -> codeOf(branch::commit) == XA_OK);
+
+        assertThat(database.rows()).containsExactly("order");
+        assertThat(recovery().recover(XAResource.TMSTARTRSCAN)).doesNotContain(branch.id());
+    }
+
+    @Test
+    void aPrepareThatArrivesAfterItsRollbackPreparesNothing() throws Exception {
+        Branch branch = insert("order");
+        Interrupted prepare = interrupt("PREPARE TRANSACTION", false, branch::prepare);
+
+        prepare.hold().cut();
+        assertThat(prepare.code().get()).isEqualTo(XAER_RMFAIL);
+        awaitCompleter();
+        prepare.hold().deliverLate();
+
+        assertThat(database.prepared()).isEmpty();
+        assertThat(codeOf(branch::rollback)).isEqualTo(XA_OK);
+    }
+
+    @Test
+    void aSessionThatOutlivesItsConnectionDoesNotBlockTheRedeliveredMessage() throws Exception {
+        Branch branch = insert("order");
+        Interrupted rollback = interrupt("ROLLBACK", false, branch::rollback);
+
+        rollback.hold().cut();
+
+        assertThat(rollback.code().get()).isIn(XA_OK, XAER_RMFAIL);
+        insert("order").prepared().commit();
+        assertThat(database.rows()).containsExactly("order");
+        awaitCompleter();
+    }
+
+    @Test
+    void recoveryMayFinishABranchFirstAndSeesItUntilItHasHeardTheOutcome() throws Exception {
+        XAResource recovery = recovery();
+        Branch first = insert("by recovery").prepared();
+        Branch second = insert("by Backstop").prepared();
+        Branch third = insert("forgotten").prepared();
+        network.set(Mode.REFUSING);
+        for (Branch branch : List.of(first, second, third)) {
+            assertThat(cutBefore("COMMIT PREPARED", branch::commit)).isEqualTo(XAER_RMFAIL);
+        }
+
+        recovery.commit(first.id(), false);
+        assertThat(codeOf(() -> recovery.rollback(third.id()))).isEqualTo(XAER_RMFAIL);
+        network.set(Mode.OPEN);
+        awaitCompleter();
+
+        assertThat(database.rows()).containsExactlyInAnyOrder("by recovery", "by Backstop", "forgotten");
+        assertThat(recovery.recover(XAResource.TMSTARTRSCAN)).contains(second.id(), third.id())
+                .doesNotContain(first.id());
+        recovery.commit(second.id(), false);
+        recovery.rollback(third.id());
+        assertThat(recovery.recover(XAResource.TMSTARTRSCAN)).doesNotContain(second.id(), third.id());
+    }
+
+    @Test
+    void aBranchWhosePrepareFailedCannotBeCommitted() throws Exception {
+        XAResource recovery = recovery();
+        Branch branch = insert("order");
+        Interrupted prepare = interrupt("PREPARE TRANSACTION", true, branch::prepare);
+        network.set(Mode.REFUSING);
+        prepare.hold().cut();
+
+        assertThat(prepare.code().get()).isEqualTo(XAER_RMFAIL);
+        assertThat(codeOf(branch::rollback)).isEqualTo(XAER_RMFAIL);
+        assertThat(codeOf(() -> recovery.commit(branch.id(), false))).isEqualTo(XAER_PROTO);
+        network.set(Mode.OPEN);
+        awaitCompleter();
+        assertThat(database.prepared()).isEmpty();
+        assertThat(database.rows()).isEmpty();
+    }
+
+    @Test
+    void theFirstConnectionAfterARestartResumesTheCommitsOfItsOwnDatabase() throws Exception {
+        Branch saved = insert("saved").prepared();
+        Path restarted = state.resolve("restarted");
+        DecisionFiles files = new DecisionFiles(restarted.resolve("postgresql"));
+        Decision foreign = new Decision(newId(), Outcome.COMMIT, "jdbc:postgresql://127.0.0.1/other", "shop");
+        files.save(foreign);
+        files.save(new Decision(saved.id(), Outcome.COMMIT, source.getUrl().split("\\?")[0], "shop"));
+
+        source.setStateDirectory(restarted.toString());
+        source.getXAConnection().close();
+        awaitCompleter();
+
+        assertThat(database.rows()).containsExactly("saved");
+        assertThat(files.load()).containsExactly(foreign);
+    }
+
+    @Test
+    void aSavedCommitOverrulesRecoveryEvenIfItsFileIsDamaged() throws Exception {
+        Branch branch = insert("order").prepared();
+        Path directory = state.resolve("postgresql");
+        new DecisionFiles(directory).save(new Decision(branch.id(), Outcome.COMMIT, "", ""));
+        Files.writeString(directory.toFile().listFiles()[0].toPath(), "");
+        XAResource recovery = recovery();
+
+        assertThat(codeOf(() -> recovery.rollback(branch.id()))).isIn(XA_OK, XAER_RMFAIL);
+        awaitCompleter();
+
+        assertThat(database.rows()).containsExactly("order");
+        assertThat(directory).isEmptyDirectory();
+        assertThat(logged).anyMatch(line -> line.startsWith("BSTP2815I"));
+    }
+
+    @Test
+    void neitherASilentDatabaseNorAnUnwritableDirectoryHoldsTheCallerOrLosesTheCommit() throws Exception {
+        Files.createFile(state.resolve("postgresql"));
+        Branch branch = insert("order").prepared();
+        network.set(Mode.SILENT);
+
+        assertThat(cutBefore("COMMIT PREPARED", branch::commit)).isEqualTo(XAER_RMFAIL);
+        network.set(Mode.OPEN);
+        network.cutAll();
+        awaitCompleter();
+
+        assertThat(database.rows()).containsExactly("order");
+        assertThat(logged).anyMatch(line -> line.startsWith("BSTP2813E"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptedOnePhaseCommitIsNotReportedAsRolledBack(boolean acted) throws Exception {
+        Branch branch = insert("order");
+        Interrupted commit = interrupt("COMMIT", acted, () -> branch.resource().commit(branch.id(), true));
+
+        network.cutAll();
+
+        assertThat(commit.code().get()).isEqualTo(XAER_RMFAIL);
+        assertThat(codeOf(branch::rollback)).isEqualTo(XAER_RMFAIL);
+        assertThat(database.rows()).hasSize(acted ? 1 : 0);
+        assertThat(database.prepared()).isEmpty();
+    }
+
+    @Test
+    void withoutAFaultItIsTheDriverAndWritesNothing() throws Exception {
+        insert("order").prepared().commit();
+        insert("prepared").prepared().rollback();
+        insert("running").rollback();
+        Branch single = insert("one phase");
+        single.resource().commit(single.id(), true);
+        Branch duplicate = insert("order");
+
+        assertThat(codeOf(duplicate::commit)).isEqualTo(XAER_PROTO);
+        assertThat(codeOf(duplicate::prepare)).isEqualTo(XA_RBINTEGRITY);
+        duplicate.rollback();
+        assertThat(codeOf(() -> single.resource().commit(newId(), false))).isEqualTo(XAER_NOTA);
+        assertThat(codeOf(() -> single.resource().rollback(newId()))).isEqualTo(XAER_NOTA);
+        assertThat(database.rows()).containsExactlyInAnyOrder("order", "one phase");
+        assertThat(state).isEmptyDirectory();
+        assertThat(logged).isEmpty();
+    }
+
+    @Test
+    void aBranchThatCouldNotStartNeedsNoDecision() throws Exception {
+        Branch branch = new Branch(newId(), recovery());
+        network.cutAll();
+
+        assertThat(codeOf(() -> branch.resource().start(branch.id(), XAResource.TMNOFLAGS))).isNotEqualTo(XA_OK);
+        branch.rollback();
+
+        assertThat(logged).isEmpty();
+    }
+
+    @Test
+    void aUserWhoMayNotSeeSessionsCanConnect() throws Exception {
+        database.sql("revoke select on pg_stat_activity from public");
+        try {
+            insert("order").prepared().commit();
+        } finally {
+            database.sql("grant select on pg_stat_activity to public");
+        }
+
+        assertThat(database.rows()).containsExactly("order");
+    }
+
+    private Branch insert(String row) throws SQLException, XAException {
+        XAConnection connection = source.getXAConnection();
+        Branch branch = new Branch(newId(), connection.getXAResource());
+        try (Connection handle = connection.getConnection(); Statement statement = handle.createStatement()) {
+            branch.resource().start(branch.id(), XAResource.TMNOFLAGS);
+            statement.execute("insert into booking values ('" + row + "')");
+            branch.resource().end(branch.id(), XAResource.TMSUCCESS);
+        }
+        return branch;
+    }
+
+    private static BranchId newId() {
+        byte[] unique = UUID.randomUUID().toString().getBytes(UTF_8);
+        return new BranchId(1, Base64.getEncoder().encodeToString(unique), "AQ==");
+    }
+
+    private XAResource recovery() throws SQLException {
+        return source.getXAConnection().getXAResource();
+    }
+
+    /** Returns once the call waits for its reply. */
+    private Interrupted interrupt(String statement, boolean acted, Call call) throws Exception {
+        Hold hold = network.hold(statement, acted);
+        FutureTask<Integer> code = new FutureTask<>(() -> codeOf(call));
+        new Thread(code).start();
+        hold.await();
+        return new Interrupted(statement + (acted ? ", reply" : ", request"), hold, code);
+    }
+
+    private int cutBefore(String statement, Call call) throws Exception {
+        Interrupted interrupted = interrupt(statement, false, call);
+        interrupted.hold().cut();
+        return interrupted.code().get();
+    }
+
+    private static int codeOf(Call call) {
+        try {
+            call.run();
+            return XA_OK;
+        } catch (XAException e) {
+            return e.errorCode;
+        }
+    }
+
+    /** Its thread ends with the last decision. */
+    private static void awaitCompleter() {
+        await().atMost(Duration.ofMinutes(2)).until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith("Backstop")));
+    }
+}
