@@ -111,6 +111,12 @@
       <version>42.7.13</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-postgresql</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- applications for the javax edition -->
     <dependency>
       <groupId>io.github.backstop</groupId>

@@ -13,10 +13,11 @@
   <transaction heuristicRetryInterval="5s"/>
 
   <dataSource id="ledger" jndiName="jdbc/ledger" type="javax.sql.XADataSource">
-    <jdbcDriver>
-      <library><file name="${server.config.dir}/postgresql.jar"/></library>
+    <jdbcDriver javax.sql.XADataSource="io.github.backstop.postgresql.BackstopXADataSource">
+      <library><fileset dir="${server.config.dir}" includes="postgresql.jar,backstop-postgresql.jar"/></library>
     </jdbcDriver>
-    <properties.postgresql serverName="127.0.0.1" portNumber="DATABASE_PORT" databaseName="postgres" user="ledger"/>
+    <properties.postgresql serverName="127.0.0.1" portNumber="DATABASE_PORT" databaseName="postgres" user="ledger"
+                           socketTimeout="60"/>
   </dataSource>
   <resourceAdapter id="backstop" location="${server.config.dir}/backstop.rar">
     <properties.backstop hostName="127.0.0.1" port="1414" queueManager="QM1" applicationName="chaos"/>

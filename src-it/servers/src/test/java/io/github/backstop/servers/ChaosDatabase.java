@@ -4,7 +4,9 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.postgresql.BackstopXADataSource;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.postgresql.Driver;
 
 /** A PostgreSQL instance of the test's own, on the loopback address. */
 final class ChaosDatabase implements AutoCloseable {
@@ -43,30 +46,27 @@ final class ChaosDatabase implements AutoCloseable {
         }
     }
 
+    /** Puts the driver and Backstop's data source where the set-up files expect them. */
+    static void copyLibraries(Site site) throws IOException, URISyntaxException {
+        Files.copy(jarOf(Driver.class), site.directory().resolve("postgresql.jar"));
+        Files.copy(jarOf(BackstopXADataSource.class), site.directory().resolve("backstop-postgresql.jar"));
+    }
+
+    private static Path jarOf(Class<?> type) throws URISyntaxException {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
     void start() throws SQLException {
         process = command("postgres", "-h", "127.0.0.1", "-p", port, "-k", "", "-F",
                 "--max_prepared_transactions=200").start().awaitOutput("ready to accept connections");
         connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=ledger");
     }
 
-    /** Waits for the transactions that have written, and keeps others from writing until {@link #stop}. */
-    void blockInserts() throws SQLException {
-        connection.setAutoCommit(false);
-        try (Statement statement = connection.createStatement()) {
-            statement.setQueryTimeout((int) ChaosRun.PATIENCE.toSeconds());
-            statement.execute("lock table booking in exclusive mode");
-        }
-    }
-
-    int blockedInserts() throws SQLException {
-        return query("select pid from pg_locks where not granted").size();
-    }
-
-    /** Ends its sessions, as a service manager's stop does. */
-    void stop() throws SQLException {
+    /** @param mode "fast" ends the sessions, as a service manager's stop does; "immediate" is like a crash */
+    void stop(String mode) throws SQLException {
         try (ServerProcess ending = process) {
             process = null;
-            command("pg_ctl", "stop", "--mode=fast").run();
+            command("pg_ctl", "stop", "--mode=" + mode).run();
             await().atMost(ChaosRun.PATIENCE).until(ending::hasEnded);
         } finally {
             connection.close();
@@ -124,7 +124,7 @@ final class ChaosDatabase implements AutoCloseable {
     @Override
     public void close() throws IOException, SQLException {
         if (process != null) {
-            stop();
+            stop("fast");
         }
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -18,7 +18,9 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         SERVER_KILL_AND_OUTAGE,
         DATABASE_RESTART, REPLY_QUEUE_FULL, SERVER_SIGTERM, ADAPTER_RESTART,
         /** By the server's own command. */
-        SERVER_STOP
+        SERVER_STOP,
+        /** An immediate shutdown, where DATABASE_RESTART is a fast one. */
+        DATABASE_CRASH
     }
 
     /** A cut on either side of every step, the other faults at commit, then random ones up to {@code count}. */
@@ -29,11 +31,13 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
             plan.add(new ChaosFault(Kind.CUT, step, true));
         }
         Stream.of(Kind.values())
-                .filter(kind -> kind != Kind.CUT && kind != Kind.SERVER_KILL && kind != Kind.SERVER_STOP)
+                .filter(kind -> kind != Kind.CUT && kind != Kind.SERVER_KILL && kind != Kind.SERVER_STOP
+                        && kind != Kind.DATABASE_CRASH)
                 .forEach(kind -> plan.add(new ChaosFault(kind, Step.COMMIT, false)));
         for (int i = 0; i < (count + 50) / 100; i++) { // few, because a server takes long to start
             plan.add(new ChaosFault(Kind.SERVER_KILL, i % 2 == 0 ? Step.PREPARE : Step.COMMIT, true));
             plan.add(new ChaosFault(i % 2 == 0 ? Kind.SERVER_STOP : Kind.SERVER_SIGTERM, Step.PREPARE, true));
+            plan.add(new ChaosFault(Kind.DATABASE_CRASH, Step.COMMIT, false));
         }
         List<Kind> kinds = new ArrayList<>(Collections.nCopies(30, Kind.CUT));
         kinds.addAll(Collections.nCopies(5, Kind.CUT_ALL));
@@ -66,7 +70,7 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
 
     @Override
     public String toString() {
-        return isCommand() || kind == Kind.DATABASE_RESTART ? kind.name()
+        return isCommand() || kind == Kind.DATABASE_RESTART || kind == Kind.DATABASE_CRASH ? kind.name()
                 : kind + " at " + step + (reply ? " reply" : " request");
     }
 }

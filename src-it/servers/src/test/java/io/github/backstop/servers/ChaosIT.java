@@ -57,16 +57,18 @@ class ChaosIT {
     private static void run(String name, String directory, List<ChaosFault> plan, Random random, String... options)
             throws Exception {
         int port = FreePorts.one();
-        try (ChaosNetwork network = new ChaosNetwork(port); ChaosDatabase database = new ChaosDatabase()) {
+        try (ChaosNetwork network = new ChaosNetwork(port); ChaosDatabase database = new ChaosDatabase();
+                ChaosDatabaseNetwork databaseNetwork = new ChaosDatabaseNetwork(database.port())) {
             Site site = site(directory, network.port());
             System.out.println("chaos on " + name + ", seed " + SEED + ", logs in " + site.directory() + ": " + plan
                     .stream().collect(Collectors.groupingBy(ChaosFault::kind, TreeMap::new, Collectors.counting())));
             try (ChaosQueueManager queueManager = new ChaosQueueManager(site, port, "QM1", options);
                     ChaosServer server = server(name, site)) {
                 queueManager.start();
-                server.start(database.port());
+                server.start(databaseNetwork.port());
                 ChaosLedger ledger = new ChaosLedger(queueManager, database, SEED);
-                String totals = new ChaosRun(server, network, queueManager, database, ledger).survive(plan, random);
+                String totals = new ChaosRun(server, network, queueManager, database, databaseNetwork, ledger)
+                        .survive(plan, random);
                 System.out.println("chaos on " + name + ": " + totals);
             }
         }

@@ -4,6 +4,7 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -25,7 +26,8 @@ final class ChaosOnPayara7 extends ChaosServer {
     void install(String databasePort) {
         commands = site.guide("chaos/payara.asadmin", "chaos.asadmin", "DATABASE_PORT", databasePort,
                 "set configs.config.server-config.jms-service.type=DISABLED\n", "",
-                "add-library postgresql.jar", "deploy asadmin.war", "maximumMessages=1", "maximumMessages=" + BATCH);
+                "add-library postgresql.jar backstop-postgresql.jar", "deploy asadmin.war",
+                "maximumMessages=1", "maximumMessages=" + BATCH);
         String servlet = "io/github/backstop/servers/probe/AsadminServlet.class";
         try {
             // by name, because Payara's classes are not on the tests' class path
@@ -42,7 +44,7 @@ final class ChaosOnPayara7 extends ChaosServer {
     void restart() {
         httpPort = FreePorts.one();
         process = PayaraMicro.launch(Payara7.java(), Payara7.jar(), site, commands, httpPort, "--addlibs",
-                "postgresql.jar");
+                "postgresql.jar" + File.pathSeparator + "backstop-postgresql.jar");
         PayaraMicro.awaitStart(process);
     }
 

@@ -21,7 +21,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Injects faults under load. After each one every port must deliver again without an operator. */
 record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queueManager, ChaosDatabase database,
-                ChaosLedger ledger) {
+                ChaosDatabaseNetwork databaseNetwork, ChaosLedger ledger) {
     static final Duration PATIENCE = Duration.ofMinutes(2);
     /** Of each port in an outage: enough to use up any message's BOTHRESH and maximumRetries, beside four sessions. */
     private static final int FAILURES_IN_AN_OUTAGE = 10;
@@ -35,7 +35,9 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
             if (fault.isCommand()) {
                 command(i, fault.kind());
             } else if (fault.kind() == Kind.DATABASE_RESTART) {
-                restartDatabase(i);
+                restartDatabase(i, "fast");
+            } else if (fault.kind() == Kind.DATABASE_CRASH) {
+                restartDatabase(i, "immediate");
             } else {
                 inject(i, fault, random.nextInt(fault.step() == ChaosNetwork.Step.ROLLBACK ? 3 : 24));
             }
@@ -92,14 +94,11 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         Files.delete(signal("LINGER"));
     }
 
-    /**
-     * Stops it during the beans' inserts, not during a commit. PostgreSQL's driver answers that with XAER_RMERR, which
-     * tells the server that the row is gone although the message commits, whatever the adapter does.
-     */
-    private void restartDatabase(int number) throws Exception {
-        database.blockInserts();
-        feedUntil(number, () -> database.blockedInserts() >= ChaosQueueManager.INPUTS.size());
-        database.stop();
+    /** Stops it while four transactions are in their two-phase commit, and the others wherever they happen to be. */
+    private void restartDatabase(int number, String mode) throws Exception {
+        databaseNetwork.holdCommits();
+        feedUntil(number, databaseNetwork::isHolding);
+        database.stop(mode);
         sitOut(number);
         database.start();
     }

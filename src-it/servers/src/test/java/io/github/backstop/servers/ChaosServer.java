@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.apache.commons.io.FileUtils;
 
 /** An application server that runs the booking beans, and can be killed and restarted. */
 abstract class ChaosServer implements AutoCloseable {
@@ -50,8 +51,7 @@ abstract class ChaosServer implements AutoCloseable {
     }
 
     void start(int databasePort) throws Exception {
-        Files.copy(Path.of(Class.forName("org.postgresql.Driver").getProtectionDomain().getCodeSource().getLocation()
-                .toURI()), site.directory().resolve("postgresql.jar"));
+        ChaosDatabase.copyLibraries(site);
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(site.directory().resolve("chaos.jar")))) {
             for (Class<?> bean : List.of(Booking.class, AsfBooking.class, NonAsfBooking.class, MarkingBooking.class,
                     HaltingBean.class, LingeringBean.class)) {
@@ -160,6 +160,8 @@ abstract class ChaosServer implements AutoCloseable {
 
         @Override
         void install(String databasePort) {
+            // the module of an earlier run is in the shared installation
+            FileUtils.deleteQuietly(WildFly.home(site).resolve("modules/backstop").toFile());
             restart();
             wildFly.configure(site, site.guide("chaos/wildfly.cli", "chaos.cli", DATABASE_PORT, databasePort,
                     "maximumMessages:add(value=1)", "maximumMessages:add(value=" + BATCH + ")"));
@@ -201,6 +203,7 @@ abstract class ChaosServer implements AutoCloseable {
                     "maximumMessages=\"1\"", "maximumMessages=\"" + BATCH + "\"");
             site.move("backstop.rar", Liberty.SERVER + "backstop.rar");
             site.move("postgresql.jar", Liberty.SERVER + "postgresql.jar");
+            site.move("backstop-postgresql.jar", Liberty.SERVER + "backstop-postgresql.jar");
             site.move("chaos.jar", APPLICATION);
             restart();
         }

@@ -90,8 +90,7 @@ class GroupChaosIT {
         new ClientChannelTable(ports.stream().map(port -> new ClientChannel("SYSTEM.DEF.SVRCONN", "SHOP",
                 List.of("127.0.0.1(" + port + ")"), 0, ClientChannel.Affinity.PREFERRED, ClientChannel.Reconnect.NO,
                 "", "")).toList()).write(table);
-        Files.copy(Path.of(Class.forName("org.postgresql.Driver").getProtectionDomain().getCodeSource().getLocation()
-                .toURI()), site.directory().resolve("postgresql.jar"));
+        ChaosDatabase.copyLibraries(site);
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(site.directory().resolve("chaos.jar")))) {
             for (Class<?> bean : List.of(Booking.class, GroupBooking.class)) {
                 String name = bean.getName().replace('.', '/') + ".class";
