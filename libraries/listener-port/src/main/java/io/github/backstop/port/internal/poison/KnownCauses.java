@@ -54,11 +54,14 @@ final class KnownCauses {
     /** Only these exceptions' texts are read. Others may quote a message, which can say anything. */
     private static final Pattern REPORTS_BY_TEXT = Pattern.compile(
             "com\\.ibm\\.mq\\..*|jakarta\\.jms\\.JMS(Runtime)?Exception|jakarta\\.resource\\.ResourceException");
-    /** IBM MQ's reasons for a full or unreachable destination, and WildFly's codes for a pool without a connection. */
+    /**
+     * IBM MQ's reasons for a full or unreachable destination, and WildFly's codes for a pool without a connection or
+     * with a dead one.
+     */
     private static final Pattern OUTAGE_TEXT = Pattern.compile("\\b(MQRC_(Q_FULL|PUT_INHIBITED|Q_SPACE_NOT_AVAILABLE"
             + "|STORAGE_MEDIUM_FULL|STORAGE_NOT_AVAILABLE|RESOURCE_PROBLEM|CONNECTION_BROKEN|Q_MGR_NOT_AVAILABLE"
             + "|Q_MGR_QUIESCING|Q_MGR_STOPPING|HOST_NOT_AVAILABLE|CHANNEL_NOT_AVAILABLE|MAX_CONNS_LIMIT_REACHED)"
-            + "|IJ000453|IJ000655)\\b");
+            + "|IJ000453|IJ000461|IJ000655)\\b");
     /** Payara's data sources say this, without a state or a cause of their own. */
     private static final String PAYARA_POOL = "Error in allocating a connection";
 

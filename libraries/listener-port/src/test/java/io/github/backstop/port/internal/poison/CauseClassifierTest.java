@@ -67,6 +67,14 @@ class CauseClassifierTest {
                 "no; caused by java.net.ConnectException: refused", ""))).isEqualTo(Blame.ENVIRONMENT);
     }
 
+    /** After a restart of the database each connection of the pool fails once so, and the SQL state is dropped. */
+    @Test
+    void aPooledConnectionThatWildFlyCannotEnlistIsNotTheMessagesFault() {
+        assertThat(BUILT_IN.classify(null, new FailureCause("jakarta.resource.ResourceException",
+                "IJ000461: Could not enlist in transaction on entering meta-aware object", "")))
+                .isEqualTo(Blame.ENVIRONMENT);
+    }
+
     @Test
     void aChainThatLeadsBackToItselfEnds() {
         Exception first = new Exception();
