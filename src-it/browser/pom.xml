@@ -101,6 +101,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.unboundid</groupId>
+      <artifactId>unboundid-ldapsdk</artifactId>
+      <version>7.0.6</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -214,6 +220,7 @@
             <SE_AVOID_STATS>true</SE_AVOID_STATS>
           </environmentVariables>
           <systemPropertyVariables>
+            <h2.bindAddress>127.0.0.1</h2.bindAddress>
             <it.target>${project.build.directory}</it.target>
             <it.keycloak>${project.build.directory}/server/keycloak-${keycloak.version}</it.keycloak>
           </systemPropertyVariables>

@@ -4,6 +4,7 @@
      BACKSTOP_HOME to the distribution's directory and OPERATOR_PASSWORD to the password of the console user. -->
 <server>
   <featureManager>
+    <!-- With enterpriseBeans-4.0 instead and no key store, applications start 10 seconds late (CWWKS9582E). -->
     <feature>enterpriseBeansLite-4.0</feature>
     <feature>mdb-4.0</feature>
     <feature>connectors-2.1</feature>

@@ -8,8 +8,10 @@ import io.github.backstop.console.security.oidc.LoginRefusedException;
 import io.github.backstop.console.security.oidc.ProviderUnavailableException;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Asks the server or the identity provider who somebody is, and gives that user roles. The container's own forms of
@@ -25,13 +27,14 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider, Use
         require(Method.PASSWORD);
         try {
             if (request.getUserPrincipal() != null) {
-                request.logout();
+                ServerGroups.forgetUser(request);
             }
+            registry.refresh();
             request.login(user, password);
             try {
                 List<String> groups = groups(request);
-                return new Account(caller(request.getRemoteUser(), groups), Method.PASSWORD, request.getRemoteUser(),
-                        "", groups, Optional.empty());
+                return new Account(caller(request.getRemoteUser(), groups), Method.PASSWORD, registry.realmOfLogin(),
+                        request.getRemoteUser(), "", groups, Optional.empty());
             } finally {
                 // else the container would remember the user, and vouch for one who has since been removed
                 if (allows(Method.CONTAINER)) {
@@ -53,21 +56,25 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider, Use
     }
 
     Account of(Identity identity) throws LoginRefusedException {
-        return new Account(caller(identity.user(), identity.groups()), Method.OIDC, identity.subject(),
-                identity.refreshToken(), identity.groups(), Optional.empty());
+        return new Account(caller(identity.user(), identity.groups()), Method.OIDC, LoginRealm.DEFAULT,
+                identity.subject(), identity.refreshToken(), identity.groups(), Optional.empty());
     }
 
-    /** Notes what the registry says of a user whose login begins. Only one whom it knows now can be missed later. */
+    /** Notes what the registry says of a user whose login begins. Only one whom it has known can be missed later. */
     Account registered(Account account) {
         if (account.method() != Method.PASSWORD) {
             return account;
         }
-        Optional<List<String>> groups = registry.find(account.name()).filter(UserRegistry.Entry::exists)
-                .map(UserRegistry.Entry::groups);
+        Optional<List<String>> groups = registeredGroups(account);
         if (groups.isEmpty()) {
-            LoginMessage.NOT_RECHECKED.log(account.name());
+            LoginMessage.NOT_RECHECKED.log(account.name(), settings.passwordLogin().toSeconds());
         }
-        return new Account(account.caller(), account.method(), account.name(), "", account.groups(), groups);
+        return account.with(account.caller(), account.groups(), groups);
+    }
+
+    private Optional<List<String>> registeredGroups(Account account) {
+        return registry.find(account.realm().name(), account.name()).filter(UserRegistry.Entry::exists)
+                .map(UserRegistry.Entry::groups);
     }
 
     Account again(Account account) throws LoginRefusedException, ProviderUnavailableException {
@@ -76,16 +83,24 @@ record Accounts(LoginSettings settings, Optional<IdentityProvider> provider, Use
             return of(provider.orElseThrow().refresh(
                     new Identity(account.name(), account.caller().user(), account.groups(), account.refreshToken())));
         }
-        Optional<UserRegistry.Entry> entry = account.registered().flatMap(known -> registry.find(account.name()));
-        if (entry.isPresent() && !entry.get().exists()) {
+        if (account.registered().isEmpty()) { // the registry may only have been down at the login
+            return account.with(caller(account.name(), account.groups()), account.groups(), registeredGroups(account));
+        }
+        List<String> before = account.registered().get();
+        UserRegistry.Entry entry = registry.find(account.realm().name(), account.name())
+                .orElse(new UserRegistry.Entry(true, before)); // a registry that is down ends no login
+        if (!entry.exists()) {
             throw new LoginRefusedException("the server no longer has this user");
         }
+        Set<String> left = new HashSet<>(before);
+        entry.groups().forEach(left::remove);
         // only a login shows which roles the server gives to the remaining groups
-        if (entry.isPresent() && !entry.get().groups().containsAll(account.registered().orElseThrow())) {
+        if (left.stream().anyMatch(account.realm()::mayGiveRoleTo)) {
             throw new LoginRefusedException("the user has left a group");
         }
-        return new Account(caller(account.name(), account.groups()), account.method(), account.name(), "",
-                account.groups(), account.registered());
+        List<String> groups = account.groups().stream().filter(group -> !left.contains(group)).toList();
+        return account.with(caller(account.name(), groups), groups,
+                Optional.of(before.stream().filter(group -> !left.contains(group)).toList()));
     }
 
     private void require(Method method) throws LoginRefusedException {

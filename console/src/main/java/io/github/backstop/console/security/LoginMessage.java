@@ -14,7 +14,8 @@ enum LoginMessage {
     NO_REFRESH_TOKEN("BSTP2703W", "console: the identity provider gave %s no refresh token, so the login ends at its "
             + "first check; allow refresh tokens, or add offline_access to backstop.login.oidc.scopes"),
     NOT_RECHECKED("BSTP2705I", "console: the server's realm cannot look %s up by name, so removing that user will not "
-            + "end this login");
+            + "end this login, which lasts up to %d s; backstop.login.passwordLoginSeconds shortens that"),
+    REALM_UNAVAILABLE("BSTP2706W", "console: cannot check for removed users in %s: %s");
 
     private static final Logger LOGGER = System.getLogger("io.github.backstop.console");
 

@@ -18,18 +18,19 @@ import java.util.stream.Stream;
 /**
  * The {@code backstop.login.*} system properties.
  *
- * @param recheck how long a login or token counts before it is checked again
+ * @param recheck       how long a login or token counts before it is checked again
+ * @param passwordLogin how long a login by password lasts at most
  */
-record LoginSettings(Set<Method> methods, Duration recheck, Optional<Path> rolesFile, TrustedProxies proxies,
-        Optional<ProviderSettings> provider) {
+record LoginSettings(Set<Method> methods, Duration recheck, Duration passwordLogin, Optional<Path> rolesFile,
+        TrustedProxies proxies, Optional<ProviderSettings> provider) {
 
     /** Who vouches for a user. */
     enum Method { PASSWORD, OIDC, CONTAINER }
 
     static final String PREFIX = "backstop.login.";
-    private static final List<String> NAMES = List.of("methods", "recheckSeconds", "rolesFile", "trustedProxies",
-            "oidc.issuer", "oidc.clientId", "oidc.clientSecretFile", "oidc.scopes", "oidc.audience", "oidc.userClaim",
-            "oidc.groupsClaim");
+    private static final List<String> NAMES = List.of("methods", "recheckSeconds", "passwordLoginSeconds", "rolesFile",
+            "trustedProxies", "oidc.issuer", "oidc.clientId", "oidc.clientSecretFile", "oidc.scopes", "oidc.audience",
+            "oidc.userClaim", "oidc.groupsClaim");
     private static final int MAX_SECRET_BYTES = 4096;
 
     /** Throws IllegalArgumentException for an unknown property, an invalid value, or one that would have no effect. */
@@ -45,8 +46,13 @@ record LoginSettings(Set<Method> methods, Duration recheck, Optional<Path> roles
         if (oidc && !methods.contains(Method.OIDC)) {
             throw new IllegalArgumentException(PREFIX + "oidc.* has no effect unless " + PREFIX + "methods has oidc");
         }
+        if (given.contains("passwordLoginSeconds") && !methods.contains(Method.PASSWORD)) {
+            throw new IllegalArgumentException(
+                    PREFIX + "passwordLoginSeconds has no effect unless " + PREFIX + "methods has password");
+        }
         return new LoginSettings(methods,
                 value(system, "recheckSeconds", LoginSettings::seconds).orElse(Duration.ofMinutes(1)),
+                value(system, "passwordLoginSeconds", LoginSettings::seconds).orElse(StoredLogin.LONGEST),
                 value(system, "rolesFile", LoginSettings::rolesFile),
                 value(system, "trustedProxies", TrustedProxies::parse).orElse(TrustedProxies.NONE),
                 methods.contains(Method.OIDC) ? Optional.of(provider(system)) : Optional.empty());

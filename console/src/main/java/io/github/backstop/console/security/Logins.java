@@ -17,7 +17,7 @@ public final class Logins implements AutoCloseable {
 
     /** Throws IllegalArgumentException for an invalid {@code backstop.login.*} property. */
     public Logins(Properties system, Journal journal, InstantSource clock) {
-        this(system, journal, clock, new ServerRegistry());
+        this(system, journal, clock, new ServerRegistry(system));
     }
 
     Logins(Properties system, Journal journal, InstantSource clock, UserRegistry registry) {
@@ -26,7 +26,7 @@ public final class Logins implements AutoCloseable {
                 settings.provider().map(provider -> new IdentityProvider(provider, settings.recheck(), clock)),
                 registry);
         store = new LoginStore(journal.logins(), clock);
-        sessions = new Sessions(store, settings.recheck(), clock);
+        sessions = new Sessions(store, settings.recheck(), settings.passwordLogin(), clock);
     }
 
     /** Makes {@link ConsoleSession#of} work for this request. */

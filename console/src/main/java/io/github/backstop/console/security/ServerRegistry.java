@@ -1,32 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
+import io.github.backstop.console.security.realm.PayaraUsers;
+import io.github.backstop.console.security.realm.RealmUnavailableException;
+import io.github.backstop.port.internal.platform.PayaraRealm;
+import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
+import io.github.backstop.port.internal.platform.Product;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
 
-/** The server's default registry. The servlet API has no look-up by name, so each server's is used. */
+/** The server's registry. The servlet API has no look-up by name, so each server's is used. */
 final class ServerRegistry implements UserRegistry {
 
     private static final Logger LOGGER = System.getLogger(ServerRegistry.class.getName());
 
+    private final PayaraUsers payara = new PayaraUsers();
+    /** Payara tells the console's realm only after a login. */
+    private volatile String lastRealm = "";
+
     private interface Lookup {
-        Entry find(String user) throws ReflectiveOperationException;
+        Entry find(String user) throws ReflectiveOperationException, RealmUnavailableException;
+    }
+
+    ServerRegistry(Properties system) {
+        Product.server(system).ifPresent(server -> server.check(SeenFrom.CONSOLE, PayaraRealm.class));
     }
 
     @Override
-    public Optional<Entry> find(String user) {
-        for (Lookup server : List.<Lookup>of(ServerRegistry::onPayara, ServerRegistry::onWildFly,
+    public Optional<Entry> find(String realm, String user) {
+        for (Lookup server : List.<Lookup>of(name -> onPayara(realm, name), ServerRegistry::onWildFly,
                 ServerRegistry::onLiberty)) {
             try {
                 return Optional.of(server.find(user));
+            } catch (RealmUnavailableException down) {
+                LoginMessage.REALM_UNAVAILABLE.log(label(realm), down.getMessage());
             } catch (ReflectiveOperationException | RuntimeException noAnswer) {
                 // another server, a realm without look-ups, or one that is down
                 LOGGER.log(Level.DEBUG, "cannot look a user up", noAnswer);
@@ -35,20 +49,47 @@ final class ServerRegistry implements UserRegistry {
         return Optional.empty();
     }
 
-    private static Entry onPayara(String user) throws ReflectiveOperationException {
-        Class<?> type = Class.forName("com.sun.enterprise.security.auth.realm.Realm");
-        Object realm = type.getMethod("getDefaultInstance").invoke(null);
+    @Override
+    public LoginRealm realmOfLogin() {
         try {
-            // first, because the LDAP and JDBC realms refuse it; they would give groups from a cache
-            type.getMethod("getUser", String.class).invoke(realm, user);
-        } catch (InvocationTargetException refused) {
-            if (refused.getCause().getClass().getSimpleName().equals("NoSuchUserException")) {
-                return Entry.ABSENT;
-            }
-            throw refused;
+            String realm = PayaraRealm.nameIn(ServerGroups.subject()).orElse("");
+            lastRealm = realm;
+            return new LoginRealm(realm, roleGroups(realm));
+        } catch (ReflectiveOperationException anotherServer) {
+            return LoginRealm.DEFAULT;
         }
-        return entry(Collections.list(
-                (Enumeration<?>) type.getMethod("getGroupNames", String.class).invoke(realm, user)));
+    }
+
+    private static Optional<List<String>> roleGroups(String realm) {
+        try {
+            // a group that the realm renames may have a role under its other name
+            List<String> renamed = List.of(PayaraRealm.named(realm).properties().getOrDefault("group-mapping", "")
+                    .strip().split("\\s*(->|[,;])\\s*", -1));
+            return PayaraRealm.namesWithRoles(ServerGroups.policyContext(), ServerGroups.ROLES).map(mapped -> Stream
+                    .of(ServerGroups.ROLES, mapped, renamed).flatMap(List::stream).distinct().toList());
+        } catch (ReflectiveOperationException | RuntimeException unknown) {
+            LOGGER.log(Level.DEBUG, "cannot tell which groups have roles", unknown);
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void refresh() {
+        try {
+            payara.refresh(PayaraRealm.named(lastRealm));
+        } catch (RealmUnavailableException broken) {
+            LoginMessage.REALM_UNAVAILABLE.log(label(lastRealm), broken.getMessage());
+        } catch (ReflectiveOperationException | RuntimeException anotherServer) {
+            LOGGER.log(Level.DEBUG, "cannot refresh the realm", anotherServer);
+        }
+    }
+
+    private static String label(String realm) {
+        return realm.isEmpty() ? "the default realm" : "the realm " + realm;
+    }
+
+    private Entry onPayara(String realm, String user) throws ReflectiveOperationException, RealmUnavailableException {
+        return payara.groupsOf(PayaraRealm.named(realm), user).map(ServerRegistry::entry).orElse(Entry.ABSENT);
     }
 
     private static Entry onWildFly(String user) throws ReflectiveOperationException {

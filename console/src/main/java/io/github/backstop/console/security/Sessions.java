@@ -27,11 +27,13 @@ final class Sessions {
 
     private final LoginStore store;
     private final Duration recheck;
+    private final Duration passwordLogin;
     private final InstantSource clock;
 
-    Sessions(LoginStore store, Duration recheck, InstantSource clock) {
+    Sessions(LoginStore store, Duration recheck, Duration passwordLogin, InstantSource clock) {
         this.store = store;
         this.recheck = recheck;
+        this.passwordLogin = passwordLogin;
         this.clock = clock;
     }
 
@@ -55,6 +57,11 @@ final class Sessions {
             }
             StoredLogin login = found.get();
             Instant now = clock.instant();
+            boolean byPassword = login.account().method() == LoginSettings.Method.PASSWORD;
+            if (byPassword && !now.isBefore(login.begun().plus(passwordLogin))) {
+                end(key);
+                return Optional.empty();
+            }
             if (now.isBefore(login.confirmed().plus(recheck))) {
                 if (row.get().expires().plus(TOUCH).isBefore(login.expiry(now))) {
                     store.update(login.touched().encrypt(key, now));
@@ -70,6 +77,9 @@ final class Sessions {
             }
             if (isInGrace(login)) {
                 return Optional.of(login.account());
+            }
+            if (byPassword) { // a slow registry would outlast the wait, and asking it twice does no harm
+                return checked(key, login, check);
             }
             if (!pause()) { // for the request that checks
                 break;

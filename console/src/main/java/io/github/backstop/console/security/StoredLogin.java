@@ -13,6 +13,7 @@ import io.github.backstop.console.journal.LoginTable;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -54,6 +55,8 @@ record StoredLogin(Account account, Instant begun, Instant confirmed, Instant at
                 new JWTClaimsSet.Builder().claim("user", caller.user()).claim("viewer", caller.roles().viewer())
                         .claim("operator", caller.roles().operator()).claim("method", account.method().name())
                         .claim("name", account.name()).claim("refreshToken", account.refreshToken())
+                        .claim("realm", account.realm().name())
+                        .claim("roleGroups", account.realm().roleGroups().orElse(null))
                         .claim("registered", account.registered().orElse(null))
                         .claim("groups", account.groups()).claim("token", key.token())
                         .claim("begun", begun.toEpochMilli()).claim("confirmed", confirmed.toEpochMilli())
@@ -75,6 +78,8 @@ record StoredLogin(Account account, Instant begun, Instant confirmed, Instant at
             Caller caller = new Caller(claims.getStringClaim("user"),
                     new PortRoles(claims.getStringListClaim("viewer"), claims.getStringListClaim("operator")));
             Account account = new Account(caller, LoginSettings.Method.valueOf(claims.getStringClaim("method")),
+                    new LoginRealm(Objects.requireNonNullElse(claims.getStringClaim("realm"), ""),
+                            Optional.ofNullable(claims.getStringListClaim("roleGroups"))),
                     claims.getStringClaim("name"), claims.getStringClaim("refreshToken"),
                     claims.getStringListClaim("groups"), Optional.ofNullable(claims.getStringListClaim("registered")));
             return !key.accepts(claims.getStringClaim("token")) ? Optional.empty()

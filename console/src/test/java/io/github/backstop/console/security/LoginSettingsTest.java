@@ -29,6 +29,7 @@ class LoginSettingsTest {
         "oidc.issuer=id.example|https", "methods=password;oidc.clientId=a|has no effect", "recheckSeconds=0|from 1 to",
         "recheckSeconds=43201|from 1 to", "trustedProxies=proxy.example|neither an IP address",
         "trustedProxies=10.0.0.0/33|neither an IP address", "trustedProxies=10.0.0.1,|neither an IP address",
+        "passwordLoginSeconds=43201|from 1 to", "methods=container;passwordLoginSeconds=60|has no effect",
         "rolesFile=no-such-file|cannot be read",
         "oidc.issuer=https://id.example;oidc.clientId=a;oidc.clientSecretFile=no-such-file|cannot be read"})
     void refusesASettingThatIsInvalidOrWouldHaveNoEffect(String settings, String reason) {

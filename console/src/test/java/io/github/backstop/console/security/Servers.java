@@ -32,6 +32,7 @@ final class Servers implements BeforeAllCallback, AfterEachCallback, AfterAllCal
     final Map<String, Set<String>> users = new ConcurrentHashMap<>();
     Journal journal;
     volatile boolean registryAnswers = true;
+    volatile LoginRealm realm = LoginRealm.DEFAULT;
     private final List<LoginFilter> filters = new ArrayList<>();
     private final AtomicInteger requests = new AtomicInteger();
     private volatile Instant now = Instant.now();
@@ -65,14 +66,22 @@ final class Servers implements BeforeAllCallback, AfterEachCallback, AfterAllCal
     void start(Journal database, String... settings) {
         for (int i = 0; i < 2; i++) {
             LoginFilter filter = new LoginFilter();
-            filter.logins = new Logins(properties(settings), database, () -> now, this::find);
+            filter.logins = new Logins(properties(settings), database, () -> now, new Registry());
             filters.add(filter);
         }
     }
 
-    private Optional<UserRegistry.Entry> find(String user) {
-        return Optional.of(users.containsKey(user) ? new UserRegistry.Entry(true, List.copyOf(users.get(user)))
-                : UserRegistry.Entry.ABSENT).filter(entry -> registryAnswers);
+    private final class Registry implements UserRegistry {
+        @Override
+        public Optional<Entry> find(String realmName, String user) {
+            return Optional.of(users.containsKey(user) ? new Entry(true, List.copyOf(users.get(user))) : Entry.ABSENT)
+                    .filter(entry -> registryAnswers);
+        }
+
+        @Override
+        public LoginRealm realmOfLogin() {
+            return realm;
+        }
     }
 
     void advance(Duration time) {
@@ -130,6 +139,7 @@ final class Servers implements BeforeAllCallback, AfterEachCallback, AfterAllCal
         filters.clear();
         users.clear();
         registryAnswers = true;
+        realm = LoginRealm.DEFAULT;
     }
 
     @Override

@@ -9,11 +9,16 @@ import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.LoginTable;
 import io.github.backstop.console.testing.DefaultLogins;
 import io.github.backstop.console.testing.Http;
+import jakarta.security.jacc.PolicyContext;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +99,24 @@ class SharedLoginTest {
         assertBothAnswer(SERVERS.logIn("olga"), 403);
     }
 
+    @Test
+    void leavingAGroupWithoutARoleTakesOnlyWhatTheRolesFileGaveIt(@TempDir Path directory) throws Exception {
+        SERVERS.realm = new LoginRealm("ldap", Optional.of(ServerGroups.ROLES));
+        SERVERS.users.put("olga", Set.of(Caller.VIEWER_ROLE, "choir", "payments"));
+        SERVERS.start("rolesFile=" + Files.writeString(directory.resolve("roles"), "operator group payments: *"));
+        Http login = SERVERS.logIn("olga");
+
+        SERVERS.users.put("olga", Set.of(Caller.VIEWER_ROLE, "payments"));
+        SERVERS.advance(RECHECK);
+        assertBothAnswer(login, 200);
+        SERVERS.users.put("olga", Set.of(Caller.VIEWER_ROLE));
+        SERVERS.advance(RECHECK);
+        assertBothAnswer(login, 403);
+        SERVERS.users.put("olga", Set.of());
+        SERVERS.advance(RECHECK);
+        assertBothAnswer(login, 401);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aOneTimePasswordIsNeitherUsedAgainNorStored(boolean registryAnswers) throws Exception {
@@ -141,6 +164,33 @@ class SharedLoginTest {
         SERVERS.advance(RECHECK);
 
         assertBothAnswer(login, 200);
+    }
+
+    @Test
+    void aRegistryThatWasDownAtTheLoginIsAskedLater() {
+        SERVERS.registryAnswers = false;
+        SERVERS.start();
+        Http login = SERVERS.logIn("olga");
+        SERVERS.registryAnswers = true;
+        SERVERS.advance(RECHECK);
+        assertBothAnswer(login, 200);
+
+        SERVERS.users.clear();
+        SERVERS.advance(RECHECK);
+
+        assertBothAnswer(login, 401);
+    }
+
+    @Test
+    void theAdministratorCanShortenALoginThatNobodyCanCheck() {
+        SERVERS.registryAnswers = false;
+        SERVERS.start("passwordLoginSeconds=600");
+        Http login = SERVERS.logIn("olga");
+
+        SERVERS.advance(Duration.ofSeconds(599));
+        assertBothAnswer(login, 200);
+        SERVERS.advance(Duration.ofSeconds(1));
+        assertBothAnswer(login, 401);
     }
 
     @Test
@@ -219,6 +269,31 @@ class SharedLoginTest {
     void aPasswordLoginLeavesNoUserInTheContainer() {
         SERVERS.start("methods=password, container");
         assertThat(SERVERS.logIn("olga").request().getUserPrincipal()).isNull();
+    }
+
+    @Test
+    void aPasswordReplacesTheContainersUserThoughLogoutClearsThePolicyContext() throws Exception {
+        HttpServletRequest payara7 = new HttpServletRequestWrapper(
+                Http.get("/api", "/ports").principal("guest").realm(SERVERS.users::get).request()) {
+            @Override
+            public void logout() throws ServletException {
+                super.logout();
+                PolicyContext.setContextID(null);
+            }
+
+            @Override
+            public boolean isUserInRole(String role) {
+                return "console".equals(PolicyContext.getContextID()) && super.isUserInRole(role);
+            }
+        };
+        Accounts accounts = new Accounts(LoginSettings.of(Servers.properties()), Optional.empty(),
+                (realm, user) -> Optional.empty());
+        PolicyContext.setContextID("console");
+        try {
+            assertThat(accounts.byPassword(payara7, "olga", "right").groups()).containsExactly(Caller.OPERATOR_ROLE);
+        } finally {
+            PolicyContext.setContextID(null);
+        }
     }
 
     @Test

@@ -73,6 +73,10 @@ final class FullPayara {
         return ports.get("4848");
     }
 
+    String log() throws IOException {
+        return Files.readString(domains.resolve("domain1/logs/server.log"), StandardCharsets.ISO_8859_1);
+    }
+
     /** What an administrator types; the result is what he reads. */
     String asadmin(String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of(HOME.resolve("bin/asadmin").toString(), "--port",

@@ -17,6 +17,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -114,6 +116,26 @@ class SeveralServersIT {
         for (String server : Fleet.SERVERS) {
             patiently().until(() -> get(fleet.console(server) + "api/ports", token).statusCode() == 401);
         }
+    }
+
+    @Test
+    @Order(3)
+    void aKeyFileCountsWithoutARestart() throws Exception {
+        Path keyFile = fleet.directory.resolve("one/root/config/keyfile");
+        String users = Files.readString(keyFile);
+        replace(keyFile, users + users.replace(Fleet.LOCAL_OPERATOR + ";", "rolf;"));
+        PasswordLogin login = new PasswordLogin(fleet.console("one"), "rolf", Keycloak.SECRET);
+
+        replace(keyFile, users);
+
+        patiently().until(() -> login.status() == 401);
+        assertThat(fleet.servers.get("one").output()).doesNotContain("BSTP2100W");
+    }
+
+    /** The console leaves a file alone that was written a moment ago. */
+    private static void replace(Path file, String content) throws Exception {
+        Path next = Files.writeString(file.resolveSibling("next"), content);
+        Files.move(Files.setLastModifiedTime(next, FileTime.fromMillis(0)), file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Test
