@@ -8,6 +8,7 @@ import io.github.backstop.requeue.MessageCopy;
 import io.github.backstop.requeue.QueueMove;
 import io.github.backstop.requeue.RequeueConnection;
 import io.github.backstop.requeue.RequeueText;
+import io.github.backstop.requeue.internal.LimitedFactory;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -63,9 +64,12 @@ final class BackoutMove {
         if (!settings.needsConnection()) {
             return null;
         }
-        ConnectionFactory factory = context.connectionFactory(settings.connectionFactory());
-        return new RequeueConnection(factory, AnsweredSend.with(factory), new MessageCopy("bean " + guard.bean(),
-                ObjectMessage::getObject), Clock.systemUTC());
+        String name = settings.connectionFactory();
+        ConnectionFactory factory = context.connectionFactory(name);
+        // such a name may mean another factory to each bean
+        String login = name.matches("java:(comp|module|app)/.*") ? guard.bean() + ' ' + name : name;
+        return RequeueConnection.through(new LimitedFactory(factory, login), AnsweredSend.with(factory),
+                new MessageCopy("bean " + guard.bean(), ObjectMessage::getObject), Clock.systemUTC());
     }
 
     /** Empty for a publication: the interceptor cannot tell its subscription from others that got the same one. */

@@ -30,6 +30,9 @@ class BackoutInterceptorTest {
             requeueConnectionFactory = "jms/Requeue", failureDetails = true)
     private static class Guarded { }
 
+    @BackoutPolicy(backoutThreshold = 1, backoutRequeueQueue = "BOQ", requeueConnectionFactory = "jms/RequeueRefusing")
+    private static class Refused { }
+
     private static final class Plain { }
 
     private TextMessage message(int deliveryCount, Map<String, Object> more) {
@@ -63,6 +66,16 @@ class BackoutInterceptorTest {
                 .containsEntry("backstop_failures", 2).containsEntry("backstop_reason", 2362)
                 .containsEntry("backstop_messageId", id).containsEntry("backstop_message", "no stock")
                 .containsEntry("backstop_bean", Guarded.class.getName()));
+    }
+
+    @Test
+    void aMoveThatIsTriedAgainAndAgainSendsARefusedLoginTwice() {
+        context.provider.refusedLogins = 0;
+        for (int count = 2; count < 10; count++) {
+            TextMessage again = message(count, Map.of());
+            assertThatThrownBy(() -> deliver(new Refused(), again, true)).isInstanceOf(MessageNotMovedException.class);
+        }
+        assertThat(context.provider.refusedLogins).isEqualTo(2);
     }
 
     @Test

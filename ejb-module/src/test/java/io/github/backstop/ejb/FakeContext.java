@@ -30,7 +30,7 @@ final class FakeContext implements BeanContext {
 
     @Override
     public ConnectionFactory connectionFactory(String name) throws NamingException {
-        if (!name.equals("jms/Requeue")) {
+        if (!name.startsWith("jms/Requeue")) {
             throw new NameNotFoundException(name);
         }
         return provider.factory();

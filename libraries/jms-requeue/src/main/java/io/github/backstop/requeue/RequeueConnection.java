@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.requeue;
 
+import io.github.backstop.requeue.internal.LimitedFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -14,19 +15,29 @@ import java.util.Map;
  * comes into the transaction of the calling thread.
  */
 public final class RequeueConnection {
-    private final ConnectionFactory factory;
+    private final LimitedFactory factory;
     private final AnsweredSend sending;
     private final CopySender sender;
 
     public RequeueConnection(ConnectionFactory factory, AnsweredSend sending, MessageCopy copy, Clock clock) {
+        this(new LimitedFactory(factory), sending, copy, clock);
+    }
+
+    private RequeueConnection(LimitedFactory factory, AnsweredSend sending, MessageCopy copy, Clock clock) {
         this.factory = factory;
         this.sending = sending;
         sender = new CopySender(sending, copy, clock);
     }
 
+    /** For Backstop's own use: shares the limit on refused logins with the factory's other users. */
+    public static RequeueConnection through(LimitedFactory factory, AnsweredSend sending, MessageCopy copy,
+                                            Clock clock) {
+        return new RequeueConnection(factory, sending, copy, clock);
+    }
+
     /** Whose client does the work. */
     public Class<?> factoryClass() {
-        return factory.getClass();
+        return factory.type();
     }
 
     /** The provider cannot be reached, or its pool is exhausted: no reason to give up the message. */
@@ -64,25 +75,16 @@ public final class RequeueConnection {
 
     /** @throws NotConnectedException if there is no connection */
     <T> T inSession(Work<T> work) throws JMSException {
-        Connection connection;
+        LimitedFactory.Opened opened;
         try {
-            connection = factory.createConnection();
+            opened = factory.open();
         } catch (JMSException | RuntimeException e) {
             throw new NotConnectedException(e);
         }
         try {
-            return work.in(connection, session(connection));
+            return work.in(opened.connection(), opened.session());
         } finally {
-            close(connection);
-        }
-    }
-
-    private static Session session(Connection connection) throws NotConnectedException {
-        try {
-            // in a transaction both arguments are ignored; the short form is unknown to ActiveMQ's adapter
-            return connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-        } catch (JMSException | RuntimeException e) {
-            throw new NotConnectedException(e);
+            close(opened.connection());
         }
     }
 

@@ -5,6 +5,7 @@ import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.ResourceAllocationException;
@@ -27,6 +28,8 @@ public final class FakeProvider {
     public final List<Map<String, Object>> sent = new ArrayList<>();
     public final Set<String> full = new HashSet<>();
     public boolean down;
+    /** How often it has refused a login; negative while it accepts them. */
+    public int refusedLogins = -1;
     /** Whether it is as Artemis: who listens hears on another thread, and a refusal meets the next call, too. */
     public boolean asynchronous;
     /** Whether sessions have a transaction of their own. */
@@ -38,6 +41,10 @@ public final class FakeProvider {
         return proxy(ConnectionFactory.class, (self, method, arguments) -> {
             if (down) {
                 throw new JMSException("nobody answers");
+            }
+            if (refusedLogins >= 0) {
+                refusedLogins++;
+                throw new JMSSecurityException("wrong password");
             }
             return connection();
         });

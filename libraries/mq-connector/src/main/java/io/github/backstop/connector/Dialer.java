@@ -2,8 +2,8 @@
 package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.internal.LoginHistory;
 import io.github.backstop.connector.internal.RefusedLogins;
+import io.github.backstop.port.internal.login.LoginHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +19,8 @@ import java.util.Optional;
 final class Dialer<C, E extends Exception> {
     /** How long a survey waits for an address that is known to be silent. A later answer counts for the next one. */
     static final Duration GLANCE = Duration.ofSeconds(1);
-    static final Duration DEFAULT_LIMIT = Duration.ofSeconds(ConnectionProperties.ADDRESS_TIMEOUT.defaultValue());
+    private static final Duration DEFAULT_LIMIT =
+            Duration.ofSeconds(ConnectionProperties.ADDRESS_TIMEOUT.defaultValue());
 
     private final Client<C, E> client;
     private final String configuredName;
@@ -74,7 +75,7 @@ final class Dialer<C, E extends Exception> {
 
     /** The instances of one queue manager give one answer. The members of a group, and bindings, have own rules. */
     private boolean isRefusedEverywhere(Route route, Exception failure) {
-        return LoginHistory.isRefusal(failure) && !RefusedLogins.NotSent.explains(failure)
+        return RefusedLogins.isRefusal(failure) && !RefusedLogins.NotSent.explains(failure)
                 && !configuredName.startsWith("*") && !(route instanceof Route.Bindings);
     }
 
@@ -85,16 +86,17 @@ final class Dialer<C, E extends Exception> {
     }
 
     private Client.Reached<C> open(Route route) throws E {
+        if (plan.limit().isEmpty()) {
+            return history.admit(route.address(), LoginHistory.SLOWEST_REFUSAL).orElseThrow(() -> notSent(route))
+                    .send(() -> client.open(route));
+        }
         boolean wasSilent = book.isSilent(route);
         // a little longer than the limit, so that an attempt is given up before those who wait for it go on
-        LoginHistory.Turn turn = history.admit(route.address(), limit().plus(GLANCE)).orElseThrow(this::paused);
-        if (plan.limit().isEmpty()) {
-            return turn.send(() -> client.open(route));
-        }
+        LoginHistory.Turn turn = history.admitIfAnswering(route.address(), limit().plus(GLANCE))
+                .orElseThrow(() -> notSent(route));
         if (!wasSilent && book.isSilent(route)) { // this caller has waited for the limit already
             turn.close();
-            throw client.wrap(new ConnectFailure(CMQC.MQRC_HOST_NOT_AVAILABLE, route.address()
-                    + " gave no answer within " + limit().toSeconds() + " s (addressTimeout)"));
+            throw unanswered(route);
         }
         return new Attempt<>(client, route, book, turn).await(limit());
     }
@@ -103,8 +105,13 @@ final class Dialer<C, E extends Exception> {
         return plan.limit().orElse(DEFAULT_LIMIT);
     }
 
-    private E paused() {
-        return client.wrap(ConnectFailure.paused());
+    private E notSent(Route route) {
+        return history.hasRefusals(route.address()) ? client.wrap(ConnectFailure.paused()) : unanswered(route);
+    }
+
+    private E unanswered(Route route) {
+        return client.wrap(new ConnectFailure(CMQC.MQRC_HOST_NOT_AVAILABLE, route.address()
+                + " gave no answer within " + limit().toSeconds() + " s (addressTimeout)"));
     }
 
     boolean hasAlternatives() {
@@ -117,7 +124,7 @@ final class Dialer<C, E extends Exception> {
         for (int tries = plan.tries(); tries > 0; tries--) {
             Map<Route, Optional<Attempt<C, E>>> attempts = new HashMap<>();
             for (Route route : book.inOrder(plan.routes(), "", history)) {
-                attempts.computeIfAbsent(route, key -> history.admit(route.address(), surveyLimit(route))
+                attempts.computeIfAbsent(route, key -> history.admitIfAnswering(route.address(), surveyLimit(route))
                         .map(turn -> new Attempt<>(client, route, book, turn)));
             }
             plan.routes().stream().distinct().forEach(route -> found.add(status(route, attempts.get(route))));
@@ -133,7 +140,7 @@ final class Dialer<C, E extends Exception> {
     private AddressStatus status(Route route, Optional<Attempt<C, E>> attempt) {
         int entry = route instanceof Route.Table table ? table.entry() : plan.routes().indexOf(route);
         try {
-            Client.Reached<C> reached = attempt.orElseThrow(this::paused).await(surveyLimit(route));
+            Client.Reached<C> reached = attempt.orElseThrow(() -> notSent(route)).await(surveyLimit(route));
             client.discard(reached.connection());
             return new AddressStatus(route.address(), entry, reached.queueManager(), reached.queueManagerId(),
                     isSharingGroup(reached), Optional.empty());

@@ -3,8 +3,8 @@ package io.github.backstop.connector;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import io.github.backstop.connector.internal.LoginHistory;
 import io.github.backstop.connector.internal.RefusedLogins;
+import io.github.backstop.port.internal.login.LoginHistory;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -61,7 +61,8 @@ public final class MqConnector {
             throws JMSException {
         Optional<RefusedLogins.Origin> origin = shared.originOf(connection);
         return origin.isEmpty() ? open.call() : shared.of(origin.get().login())
-                .admit(origin.get().address(), Dialer.DEFAULT_LIMIT).orElseThrow(JmsConnections::paused).send(open);
+                .admit(origin.get().address(), LoginHistory.SLOWEST_REFUSAL).orElseThrow(JmsConnections::paused)
+                .send(open);
     }
 
     public Connection connection() throws JMSException {

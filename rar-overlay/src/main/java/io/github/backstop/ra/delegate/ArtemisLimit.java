@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
+import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.internal.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -35,7 +35,7 @@ final class ArtemisLimit {
      *
      * @param factory null if there is none to ask by
      */
-    static Optional<ProviderLimit> of(ConnectionFactory factory, String queue) {
+    static Optional<ProviderLimit> of(LimitedFactory factory, String queue) {
         if (factory == null) {
             return guessed("there is no connection factory to ask it by");
         }
@@ -74,10 +74,10 @@ final class ArtemisLimit {
                 ProviderLimit.Source.GUESS));
     }
 
-    private static String ask(ConnectionFactory factory, String address)
+    private static String ask(LimitedFactory factory, String address)
             throws JMSException, ReflectiveOperationException {
-        try (Connection connection = factory.createConnection()) {
-            Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+        try (Opened opened = factory.open()) {
+            Session session = opened.session();
             Message request = session.createMessage();
             Class<?> helper = Class.forName(HELPER, true, request.getClass().getClassLoader());
             helper.getMethod("putOperationInvocation", Message.class, String.class, String.class, Object[].class)
@@ -86,7 +86,7 @@ final class ArtemisLimit {
             request.setJMSReplyTo(answers);
             try (MessageConsumer consumer = session.createConsumer(answers);
                     MessageProducer producer = session.createProducer(session.createQueue(MANAGEMENT))) {
-                connection.start();
+                opened.connection().start();
                 producer.send(request);
                 Message answer = consumer.receive(LONGEST_MILLIS);
                 if (answer == null) {

@@ -3,8 +3,9 @@ package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.internal.platform.ActiveMqInternals;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.internal.LimitedFactory.Opened;
 import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
@@ -25,10 +26,10 @@ record BrokerPing(DelegateSource source) {
     /** Returns why the broker did not answer. Empty if it did, or if there is no factory to ask it with. */
     Optional<String> failure() {
         return RequeueFactory.findIfThereIsOne(source.settings())
-                .flatMap(factory -> ContextLoader.callAs(factory.getClass(), () -> failure(factory)));
+                .flatMap(factory -> ContextLoader.callAs(factory.type(), () -> failure(factory)));
     }
 
-    private Optional<String> failure(ConnectionFactory factory) {
+    private Optional<String> failure(LimitedFactory factory) {
         for (int attempt = 1; ; attempt++) {
             try {
                 ping(factory);
@@ -43,14 +44,12 @@ record BrokerPing(DelegateSource source) {
         }
     }
 
-    private void ping(ConnectionFactory factory) throws JMSException {
-        try (Connection connection = factory.createConnection()) {
+    private void ping(LimitedFactory factory) throws JMSException {
+        try (Opened opened = factory.open(BrokerPing::evictIfDead)) {
             try {
-                request(connection.createSession(false, Session.AUTO_ACKNOWLEDGE));
+                request(opened.session());
             } catch (JMSException e) {
-                if (ActiveMqInternals.isDeadConnection(e)) {
-                    evict(connection, e);
-                }
+                evictIfDead(opened.connection(), e);
                 throw e;
             }
         }
@@ -60,7 +59,10 @@ record BrokerPing(DelegateSource source) {
      * ActiveMQ reports a failure once. If the pool was not listening yet, as when a proxy accepts a connection and
      * drops it, the pool hands that connection out long after the broker is back. This repeats the report.
      */
-    private static void evict(Connection connection, JMSException failure) {
+    private static void evictIfDead(Connection connection, JMSException failure) {
+        if (!ActiveMqInternals.isDeadConnection(failure)) {
+            return;
+        }
         try {
             ((ExceptionListener) ActiveMqInternals.poolListener(connection)).onException(failure);
         } catch (ReflectiveOperationException | RuntimeException e) {

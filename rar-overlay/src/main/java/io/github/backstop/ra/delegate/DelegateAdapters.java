@@ -5,9 +5,11 @@ import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DelegateSettings.AdapterKey;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.requeue.internal.ProviderLogin;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.ResourceAdapter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -20,6 +22,7 @@ public final class DelegateAdapters implements AutoCloseable {
     // guarded by this
     private final Map<AdapterKey, ResourceAdapter> running = new LinkedHashMap<>();
     private final Map<ResourceAdapter, Object> locks = new ConcurrentHashMap<>();
+    private final Map<List<Object>, ProviderLogin> logins = new ConcurrentHashMap<>();
 
     public DelegateAdapters(BootstrapContext context) {
         this.context = context;
@@ -52,6 +55,11 @@ public final class DelegateAdapters implements AutoCloseable {
     /** Not the adapter's own monitor, which its threads may need during an activation. */
     Object lockOf(ResourceAdapter adapter) {
         return locks.computeIfAbsent(adapter, first -> new Object());
+    }
+
+    /** Ports that activate with the same values share the limit on refused logins. */
+    ProviderLogin loginOf(List<Object> values) {
+        return logins.computeIfAbsent(values, first -> new ProviderLogin());
     }
 
     @Override

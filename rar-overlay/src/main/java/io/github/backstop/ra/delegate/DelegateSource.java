@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.port.internal.platform.ActiveMqInternals;
 import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.settings.InvalidPropertyException;
@@ -15,7 +16,7 @@ import io.github.backstop.ra.config.DelegateSettings;
 import io.github.backstop.ra.config.JndiLookup;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.requeue.AnsweredSend;
-import jakarta.jms.ConnectionFactory;
+import io.github.backstop.requeue.internal.LimitedFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.resource.spi.ActivationSpec;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.StreamSupport;
 
 /** What a port asks of a wrapped adapter: its activation specification, filled from ours. */
 public final class DelegateSource {
@@ -92,6 +94,10 @@ public final class DelegateSource {
                 DelegateMessage.SESSIONS_OVERRIDDEN.log(port, sessions, name, own);
             }
         }
+    }
+
+    /** As {@link #check}, for the provider's limit on deliveries. It may log in to ask for that. */
+    void checkLimit(String port, ActivationSpec spec, PortSettings portSettings) {
         Optional<ProviderLimit> limit = provider == Provider.IBM ? ibmLimit(port, spec, portSettings) : limit(spec);
         limit.ifPresent(known -> known.check(port, portSettings));
     }
@@ -114,8 +120,8 @@ public final class DelegateSource {
         if (provider != Provider.ARTEMIS) {
             return ProviderLimit.of(provider, spec);
         }
-        ConnectionFactory factory = RequeueFactory.findIfThereIsOne(settings).orElse(null);
-        Class<?> client = factory == null ? DelegateSource.class : factory.getClass();
+        LimitedFactory factory = RequeueFactory.findIfThereIsOne(settings).orElse(null);
+        Class<?> client = factory == null ? DelegateSource.class : factory.type();
         return ContextLoader.callAs(client, () -> ArtemisLimit.of(factory, destination()));
     }
 
@@ -127,6 +133,16 @@ public final class DelegateSource {
     /** Whether the provider acknowledges a failed delivery, unless its XAResource is in a branch. */
     boolean acknowledgesFailures() {
         return provider == Provider.ACTIVEMQ;
+    }
+
+    /** Returns what a refused activation may depend on. It includes secrets. */
+    List<Object> login(ActivationSpec spec) {
+        BeanProperties properties = new BeanProperties(spec, SOURCE);
+        // only IBM's error codes tell a refused login from a missing authority on one queue
+        return List.of(settings.adapter(), provider == Provider.IBM ? "" : destination(),
+                properties.get(AdapterProperties.CONNECTION_FACTORY_LOOKUP.name()),
+                StreamSupport.stream(ConnectionProperties.TABLE.spliterator(), false)
+                        .map(property -> properties.get(property.name())).toList());
     }
 
     /** Returns the lock to hold while the adapter activates an endpoint. */

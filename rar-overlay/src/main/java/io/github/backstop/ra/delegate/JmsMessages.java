@@ -16,8 +16,8 @@ import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.requeue.CopySender;
 import io.github.backstop.requeue.MessageCopy;
-import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
+import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.internal.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
@@ -66,8 +66,8 @@ public final class JmsMessages implements QueuedMessages {
         return on((factory, fate) -> {
             JmsPlace from = places.of(place);
             List<QueuedMessage> found = new ArrayList<>();
-            try (Connection connection = factory.createConnection()) {
-                for (Message message : from.look(from.session(connection), from.all(), most)) {
+            try (Opened opened = factory.open()) {
+                for (Message message : from.look(opened.started(), from.all(), most)) {
                     found.add(facts.summary(message));
                 }
             }
@@ -79,8 +79,8 @@ public final class JmsMessages implements QueuedMessages {
     public Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody) {
         return on((factory, fate) -> {
             JmsPlace from = places.of(place);
-            try (Connection connection = factory.createConnection()) {
-                Optional<Message> found = from.only(from.session(connection), messageId);
+            try (Opened opened = factory.open()) {
+                Optional<Message> found = from.only(opened.started(), messageId);
                 return found.isEmpty() ? Optional.empty() : Optional.of(facts.content(found.get(), longestBody));
             }
         });
@@ -138,21 +138,21 @@ public final class JmsMessages implements QueuedMessages {
 
     QueueDepth depth(MessagePlace kind, JmsPlace place, int most) {
         return on((factory, fate) -> {
-            try (Connection connection = factory.createConnection()) {
-                return place.depth(kind, place.session(connection), most);
+            try (Opened opened = factory.open()) {
+                return place.depth(kind, opened.started(), most);
             }
         });
     }
 
     private interface Call<T> {
-        T on(ConnectionFactory factory, DetachedCalls.Fate fate) throws JMSException;
+        T on(LimitedFactory factory, DetachedCalls.Fate fate) throws JMSException;
     }
 
     private <T> T on(Call<T> call) {
         return calls.call(fate -> {
             try {
-                ConnectionFactory factory = RequeueFactory.find(source.settings());
-                return ContextLoader.<T, JMSException>callAs(factory.getClass(), () -> call.on(factory, fate));
+                LimitedFactory factory = RequeueFactory.find(source.settings());
+                return ContextLoader.<T, JMSException>callAs(factory.type(), () -> call.on(factory, fate));
             } catch (InvalidPropertyException e) {
                 throw new MessageRefusedException("messages behind a wrapped adapter are reached by a connection "
                         + "factory: " + e.getMessage());

@@ -4,7 +4,6 @@ package io.github.backstop.ra.delegate;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
-import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
@@ -44,12 +43,6 @@ record JmsPlace(String queue, String all) {
 
     private static String quoted(String text) {
         return "'" + text.replace("'", "''") + "'";
-    }
-
-    Session session(Connection connection) throws JMSException {
-        Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-        connection.start();
-        return session;
     }
 
     /** How full the queue is, whoever's the messages are. @param most that are counted: each has to be browsed */

@@ -8,8 +8,8 @@ import io.github.backstop.requeue.CopySender;
 import io.github.backstop.requeue.Origin;
 import io.github.backstop.requeue.PutReason;
 import io.github.backstop.requeue.RequeueConnection.NotConnectedException;
-import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
+import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.internal.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -57,20 +57,20 @@ final class JmsTransfer {
         }
     }
 
-    String delete(ConnectionFactory factory, Order order) throws JMSException {
+    String delete(LimitedFactory factory, Order order) throws JMSException {
         inTransaction(factory, order, session -> order.from.only(session, order.messageId));
         return "was deleted from queue " + order.from.queue();
     }
 
-    String skip(ConnectionFactory factory, Order order) throws JMSException {
+    String skip(LimitedFactory factory, Order order) throws JMSException {
         transferOrRefuse(factory, order, order.from.queue());
         return "was put to the end of queue " + order.from.queue() + ", its count begins again" + COPY;
     }
 
     /** @param configured the input queue as the port names it, which may be a JNDI name */
-    String resend(ConnectionFactory factory, Order order, String input, String configured) throws JMSException {
-        try (Connection connection = factory.createConnection()) {
-            String origin = order.from.only(order.from.session(connection), order.messageId)
+    String resend(LimitedFactory factory, Order order, String input, String configured) throws JMSException {
+        try (Opened opened = factory.open()) {
+            String origin = order.from.only(opened.started(), order.messageId)
                     .orElseThrow(order::notThere).getStringProperty(Origin.QUEUE);
             if (origin != null && !origin.equals(input) && !origin.equals(configured)) {
                 throw new MessageRefusedException("it came from queue " + origin + ", not from " + input
@@ -81,7 +81,7 @@ final class JmsTransfer {
         return "was sent again, from queue " + order.from.queue() + " to queue " + input + COPY;
     }
 
-    private void transferOrRefuse(ConnectionFactory factory, Order order, String to) throws JMSException {
+    private void transferOrRefuse(LimitedFactory factory, Order order, String to) throws JMSException {
         try {
             transfer(factory, order, to, 0);
         } catch (PutRefusedException e) {
@@ -90,7 +90,7 @@ final class JmsTransfer {
     }
 
     /** @param backoutQueue blank: to the dead-letter queue, as if it had refused */
-    String move(ConnectionFactory factory, Order order, String backoutQueue, String deadLetterQueue)
+    String move(LimitedFactory factory, Order order, String backoutQueue, String deadLetterQueue)
             throws JMSException {
         String refusal = "";
         int reason = AS_ASKED;
@@ -117,7 +117,7 @@ final class JmsTransfer {
     }
 
     /** @param reason why it does not stay; 0: it says nothing of where it comes from */
-    private void transfer(ConnectionFactory factory, Order order, String to, int reason) throws JMSException {
+    private void transfer(LimitedFactory factory, Order order, String to, int reason) throws JMSException {
         inTransaction(factory, order, session -> {
             Message message = order.from.only(session, order.messageId).orElseThrow(order::notThere);
             String copy = send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
@@ -133,10 +133,10 @@ final class JmsTransfer {
     }
 
     /** @param before what comes before the message is taken */
-    private void inTransaction(ConnectionFactory factory, Order order, Before before) throws JMSException {
+    private void inTransaction(LimitedFactory factory, Order order, Before before) throws JMSException {
         UnitOfWork.ofThisServer().run(() -> {
-            try (Connection connection = factory.createConnection()) {
-                Session session = order.from.session(connection);
+            try (Opened opened = factory.open()) {
+                Session session = opened.started();
                 try {
                     before.with(session);
                     take(session, order);

@@ -3,8 +3,8 @@ package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.ra.loader.ContextLoader;
-import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
+import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.internal.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
@@ -17,10 +17,10 @@ record OutsideView(DetachedCalls calls) {
     private static final long LONGEST_WAIT = 10_000;
 
     /** @throws MessageRefusedException if the copy is to be seen; it is taken away again */
-    void requireHidden(ConnectionFactory factory, JmsPlace place, String copy) {
+    void requireHidden(LimitedFactory factory, JmsPlace place, String copy) {
         boolean visible = calls.call(fate -> {
             try {
-                return ContextLoader.<Boolean, JMSException>callAs(factory.getClass(), () ->
+                return ContextLoader.<Boolean, JMSException>callAs(factory.type(), () ->
                         takeAway(factory, place, copy));
             } catch (JMSException e) {
                 throw new MessageRefusedException("the provider refused: " + e.getMessage());
@@ -32,9 +32,9 @@ record OutsideView(DetachedCalls calls) {
         }
     }
 
-    private static boolean takeAway(ConnectionFactory factory, JmsPlace place, String copy) throws JMSException {
-        try (Connection connection = factory.createConnection()) {
-            Session session = place.session(connection);
+    private static boolean takeAway(LimitedFactory factory, JmsPlace place, String copy) throws JMSException {
+        try (Opened opened = factory.open()) {
+            Session session = opened.started();
             if (place.look(session, place.one(copy), 1).isEmpty()) {
                 return false;
             }

@@ -5,6 +5,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DelegateSettings;
 import io.github.backstop.ra.config.JndiLookup;
+import io.github.backstop.requeue.internal.LimitedFactory;
 import jakarta.jms.ConnectionFactory;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ final class RequeueFactory {
     }
 
     /** To ask the broker by, where the port moves no messages. */
-    static Optional<ConnectionFactory> findIfThereIsOne(DelegateSettings settings) {
+    static Optional<LimitedFactory> findIfThereIsOne(DelegateSettings settings) {
         try {
             return name(settings).isBlank() ? Optional.empty() : Optional.of(find(settings));
         } catch (InvalidPropertyException e) {
@@ -26,13 +27,15 @@ final class RequeueFactory {
     }
 
     /** @throws InvalidPropertyException if nothing names one */
-    static ConnectionFactory find(DelegateSettings settings) {
+    static LimitedFactory find(DelegateSettings settings) {
         String name = name(settings);
         String what = "a connection factory of the wrapped adapter's provider (blank: delegateLookup's)";
         if (name.isBlank()) {
             throw new InvalidPropertyException(AdapterProperties.REQUEUE_CONNECTION_FACTORY.name(), "",
                     "the global JNDI name of " + what + ", as the port is to move messages");
         }
-        return JndiLookup.find(AdapterProperties.REQUEUE_CONNECTION_FACTORY, name, what, ConnectionFactory.class);
+        return new LimitedFactory(
+                JndiLookup.find(AdapterProperties.REQUEUE_CONNECTION_FACTORY, name, what, ConnectionFactory.class),
+                name);
     }
 }

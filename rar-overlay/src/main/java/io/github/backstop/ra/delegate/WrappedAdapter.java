@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
 import io.github.backstop.port.PortWork;
+import io.github.backstop.port.internal.login.LoginHistory;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -13,12 +14,16 @@ import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.overlay.TransactedBegin;
 import io.github.backstop.requeue.MessageCopy;
 import io.github.backstop.requeue.RequeueConnection;
+import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.internal.ProviderLogin;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.ObjectMessage;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;
 import java.io.Serializable;
 import java.time.Clock;
+import java.time.Duration;
 
 /**
  * Another provider's inbound adapter behind a port: it is given our endpoint factory in place of the server's. Whether
@@ -26,6 +31,9 @@ import java.time.Clock;
  * {@link BrokerWatches}.
  */
 public final class WrappedAdapter implements Delegate {
+    /** How long an activation waits for those of other ports, which may yet be refused. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
     private final String port;
     private final String beanName;
     private final DelegateSource source;
@@ -74,6 +82,44 @@ public final class WrappedAdapter implements Delegate {
         ResourceAdapter adapter = source.adapter(adapters);
         ActivationSpec spec = source.activationSpec(adapter, activation.settings());
         source.check(port, spec, activation.settings());
+        ProviderLogin login = adapters.loginOf(source.login(spec));
+        if (!activation.isRecovery()) {
+            login.allowNext(port);
+            LimitedFactory.allowLogin(RequeueFactory.name(source.settings()), port);
+        }
+        try (LoginHistory.Turn turn = admit(login, activation)) {
+            // the check may log in too, so after a refusal it waits until the login has been accepted
+            boolean wasRefused = login.wasRefused();
+            if (!wasRefused) {
+                source.checkLimit(port, spec, activation.settings());
+            }
+            open(activation, adapter, spec, turn);
+            if (wasRefused) {
+                checkLimitOrClose(spec, activation.settings());
+            }
+        }
+    }
+
+    private static LoginHistory.Turn admit(ProviderLogin login, Activation activation) throws JMSSecurityException {
+        try {
+            return login.admit(PATIENCE);
+        } catch (JMSSecurityException paused) {
+            activation.notAttempted();
+            throw paused;
+        }
+    }
+
+    private void checkLimitOrClose(ActivationSpec spec, PortSettings settings) throws Exception {
+        try {
+            source.checkLimit(port, spec, settings);
+        } catch (RuntimeException refused) {
+            deactivate();
+            throw refused;
+        }
+    }
+
+    private void open(Activation activation, ResourceAdapter adapter, ActivationSpec spec, LoginHistory.Turn turn)
+            throws Exception {
         factory.requeueWith(requeue(activation, spec));
         boolean transacted = factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE);
         if (!transacted && source.acknowledgesFailures()) {
@@ -82,10 +128,10 @@ public final class WrappedAdapter implements Delegate {
         ActivationEndpoints endpoints = new ActivationEndpoints(factory,
                 new TransactedBegin(activation, beanName, stalls), transacted || source.acknowledgesFailures());
         synchronized (source.activationLock(adapters, adapter)) {
-            ContextLoader.callAs(adapter.getClass(), () -> {
+            turn.send(() -> ContextLoader.callAs(adapter.getClass(), () -> {
                 adapter.endpointActivation(endpoints, spec);
                 return null;
-            });
+            }));
         }
         active = new Active(adapter, endpoints, spec);
         if (JmsRequeue.isWanted(activation.settings()) && JmsRequeue.needsConnection(activation.settings())) {
@@ -114,7 +160,7 @@ public final class WrappedAdapter implements Delegate {
         }
         Clock clock = Clock.systemUTC();
         RequeueConnection connection = !JmsRequeue.needsConnection(settings) ? null
-                : new RequeueConnection(RequeueFactory.find(source.settings()), source.sending(),
+                : RequeueConnection.through(RequeueFactory.find(source.settings()), source.sending(),
                         new MessageCopy("port " + port, this::objectIn), clock);
         JmsRequeue.Origin origin = new JmsRequeue.Origin(port, beanName, source.destination(),
                 source.comesAgainWithoutTransaction(), source.queueOrSubscription(spec));

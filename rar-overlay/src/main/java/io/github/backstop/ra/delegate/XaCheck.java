@@ -4,10 +4,9 @@ package io.github.backstop.ra.delegate;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.requeue.Enlistment;
-import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
+import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.internal.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
-import jakarta.jms.Session;
 
 /**
  * Warns if the factory that moves messages stays outside the server's transactions. It opens a session in an empty
@@ -15,11 +14,11 @@ import jakarta.jms.Session;
  *
  * @param name of the factory in JNDI
  */
-record XaCheck(String port, String name, ConnectionFactory factory) implements Runnable {
+record XaCheck(String port, String name, LimitedFactory factory) implements Runnable {
     @Override
     public void run() {
         try {
-            ContextLoader.callAs(factory.getClass(), () -> {
+            ContextLoader.callAs(factory.type(), () -> {
                 UnitOfWork.ofThisServer().run(this::check);
                 return null;
             });
@@ -29,8 +28,8 @@ record XaCheck(String port, String name, ConnectionFactory factory) implements R
     }
 
     private void check() throws JMSException {
-        try (Connection connection = factory.createConnection()) {
-            if (!Enlistment.isXa(connection.createSession(false, Session.AUTO_ACKNOWLEDGE))) {
+        try (Opened opened = factory.open()) {
+            if (!Enlistment.isXa(opened.session())) {
                 DelegateMessage.MOVE_NOT_ATOMIC.log(port, "connection factory " + name + " does not use XA");
             }
         }

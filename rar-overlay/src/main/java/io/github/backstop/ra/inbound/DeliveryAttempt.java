@@ -207,6 +207,7 @@ final class DeliveryAttempt {
             // The endpoint has seen it. In a global transaction the server decides by the exception's class.
             refused = true;
         }
+        itsGuard.beanReturned(loop, refused);
         ClientLog.listen(loop);
         session.lastDeliverySucceeded = !refused;
         return !refused;

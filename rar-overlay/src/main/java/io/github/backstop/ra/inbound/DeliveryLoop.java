@@ -39,6 +39,7 @@ public final class DeliveryLoop {
     final Activation activation;
     final ProviderReports reports;
     final Dispatcher dispatcher;
+    final ConsumerLogin consumerLogin = new ConsumerLogin(this);
     private final MessageSource source;
     private final Requeue requeue;
     private final PortConnection connection;
@@ -113,13 +114,19 @@ public final class DeliveryLoop {
     /** Call it once, after {@link #stopDelivering}. */
     synchronized void close() {
         dispatcher.close();
+        closeFinders();
+        closeIf(pool.drop());
+    }
+
+    /** Call it after {@link #stopDelivering}, as a finder may be waiting for a session. */
+    synchronized void closeFinders() {
         for (Finder finder : started) {
             reports.closeQuietly("the consumer", () -> {
                 finder.close();
                 return null;
             });
         }
-        closeIf(pool.drop());
+        started.clear();
     }
 
     private void closeIf(boolean last) {
@@ -369,6 +376,8 @@ public final class DeliveryLoop {
             }
         } catch (JMSException | MQException | RuntimeException | Error e) {
             reports.sessionFailed(e);
+        } finally {
+            consumerLogin.deliveryEnded();
         }
         return attempt;
     }

@@ -31,6 +31,14 @@ final class PoisonGuard {
         return heldBack;
     }
 
+    /** With several sessions, IBM's connection consumer sees a message as soon as its transaction has rolled back. */
+    void beanReturned(DeliveryLoop loop, boolean threw) {
+        if (current != null && loop.settings().maximumSessions() > 1 && loop.consumerLogin.isNeededFor(current)
+                && (threw || loop.factory.isRollingBack())) {
+            loop.consumerLogin.send();
+        }
+    }
+
     /** The delivery is over. */
     public void ended(GatedEndpoint endpoint) {
         failure = endpoint.failure();
@@ -48,6 +56,9 @@ final class PoisonGuard {
         } else if (current != null && failure.isPresent()
                 && requeue.afterFailure(current, failure.get()) == MoveOutcome.NOT_DUE && precedesClient(loop)) {
             requeue.moveBeforeClient(current, failure.get());
+            if (loop.consumerLogin.isNeededFor(current) && !requeue.hasJustMoved(current.messageId())) {
+                loop.consumerLogin.send();
+            }
         }
     }
 

@@ -8,8 +8,8 @@ import com.ibm.mq.jakarta.jms.MQTopic;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.AddressStatus;
 import io.github.backstop.connector.MqConnector;
-import io.github.backstop.connector.internal.LoginHistory;
 import io.github.backstop.connector.internal.RefusedLogins;
+import io.github.backstop.port.internal.login.LoginHistory;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Connection;
@@ -69,7 +69,7 @@ public final class MqConnections {
                 return found;
             }
             Exception failure = found.stream().flatMap(status -> status.failure().stream())
-                    .min(Comparator.<Exception, Boolean>comparing(e -> !LoginHistory.isRefusal(e))
+                    .min(Comparator.<Exception, Boolean>comparing(e -> !RefusedLogins.isRefusal(e))
                             .thenComparing(MqConnections::isPausedLogin)).orElseThrow();
             throw failure instanceof JMSException jms ? jms
                     : (JMSException) new JMSException(failure.toString()).initCause(failure);

@@ -100,6 +100,12 @@ public final class SourceQueue {
         return known;
     }
 
+    /** Returns whether this backout count has reached BOTHRESH; false while the queue has not been asked. */
+    public boolean isKnownAsPoison(int backoutCount) {
+        RequeueRule known = rule;
+        return known != null && known.isPoison(backoutCount);
+    }
+
     /** The port's consumer has found that other handles may get from the queue beside it. */
     public void foundShared() {
         shared = true;

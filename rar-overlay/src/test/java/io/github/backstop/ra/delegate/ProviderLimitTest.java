@@ -13,6 +13,7 @@ import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.requeue.FakeProvider;
+import io.github.backstop.requeue.internal.LimitedFactory;
 import jakarta.resource.spi.ActivationSpec;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +127,7 @@ class ProviderLimitTest {
         check(ArtemisLimit.of(null, "Q"), "backoutThreshold", "10");
         FakeProvider down = new FakeProvider();
         down.down = true;
-        check(ArtemisLimit.of(down.factory(), "Q"), "maximumRetries", "10");
+        check(ArtemisLimit.of(new LimitedFactory(down.factory()), "Q"), "maximumRetries", "10");
         assertThat(log.lines()).hasSize(2).allSatisfy(line -> assertThat(line).startsWith("BSTP0162W")
                 .contains("max-delivery-attempts=10, unless").contains("drops the message"));
         assertThat(log.lines().get(1)).contains("nobody answers");

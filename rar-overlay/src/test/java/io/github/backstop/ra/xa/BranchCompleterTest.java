@@ -151,6 +151,7 @@ class BranchCompleterTest {
             resource.end(xid, XAResource.TMSUCCESS);
             resource.prepare(xid);
             standby.silent(false);
+            standby.cut(); // logins that it swallowed would hold up the next
             wire.silent(true);
             wire.cut();
 

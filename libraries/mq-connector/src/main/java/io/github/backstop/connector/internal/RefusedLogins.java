@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector.internal;
 
+import com.ibm.mq.MQException;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.port.internal.login.LoginHistory;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,8 +44,7 @@ public final class RefusedLogins {
         private static final long serialVersionUID = 1L;
 
         public NotSent() {
-            super("the queue manager refused this login; to keep the account from being locked, it is tried again "
-                    + "only once a minute, or when a port is started");
+            super("the queue manager " + LoginHistory.PAUSED);
         }
 
         public static boolean explains(Throwable failure) {
@@ -59,6 +61,11 @@ public final class RefusedLogins {
         nextCleanUp = nanoTime.getAsLong();
     }
 
+    public static boolean isRefusal(Throwable failure) {
+        return LinkedCauses.chain(failure).stream()
+                .anyMatch(cause -> cause instanceof MQException mq && mq.getReason() == CMQC.MQRC_NOT_AUTHORIZED);
+    }
+
     public synchronized LoginHistory of(Login login) {
         long now = nanoTime.getAsLong();
         if (now - nextCleanUp >= 0) {
@@ -67,8 +74,8 @@ public final class RefusedLogins {
             connections.values().forEach(same -> same.removeIf(opened -> opened.connection().get() == null));
             connections.values().removeIf(List::isEmpty);
         }
-        return histories.compute(login, (key, kept) -> new Kept(kept == null ? new LoginHistory(nanoTime)
-                : kept.history(), now + FORGET_AFTER.toNanos())).history();
+        return histories.compute(login, (key, kept) -> new Kept(kept != null ? kept.history()
+                : new LoginHistory(nanoTime, RefusedLogins::isRefusal), now + FORGET_AFTER.toNanos())).history();
     }
 
     public synchronized void opened(Object connection, Origin origin) {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.connector.internal;
+package io.github.backstop.port.internal.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import com.ibm.mq.MQException;
-import com.ibm.mq.constants.CMQC;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -22,20 +22,20 @@ class LoginHistoryTest {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final AtomicLong now = new AtomicLong();
-    private final LoginHistory history = new LoginHistory(now::get);
+    private final LoginHistory history = new LoginHistory(now::get, SecurityException.class::isInstance);
     private final AtomicInteger sent = new AtomicInteger();
 
-    private void fail(String address, int reason, int times) {
+    private void fail(String address, RuntimeException failure, int times) {
         for (int i = 0; i < times; i++) {
             history.admit(address, PATIENCE).ifPresent(turn -> assertThatThrownBy(() -> turn.send(() -> {
                 sent.incrementAndGet();
-                throw new MQException(CMQC.MQCC_FAILED, reason, this);
-            })).isInstanceOf(MQException.class));
+                throw failure;
+            })).isSameAs(failure));
         }
     }
 
     private void refuse(String address, int times) {
-        fail(address, CMQC.MQRC_NOT_AUTHORIZED, times);
+        fail(address, new SecurityException(), times);
     }
 
     private boolean connects(String address) {
@@ -85,7 +85,7 @@ class LoginHistoryTest {
         CompletableFuture<Void> answer = new CompletableFuture<>();
         List<Thread> callers = callers(10, () -> {
             answer.join();
-            throw new MQException(CMQC.MQCC_FAILED, CMQC.MQRC_NOT_AUTHORIZED, this);
+            throw new SecurityException();
         });
 
         answer.complete(null);
@@ -106,36 +106,65 @@ class LoginHistoryTest {
         answer.complete(null);
     }
 
-    @Test
-    void loginsThatHangHoldUpNobodyBeyondTheirLimitAndStillCount() {
-        List<LoginHistory.Turn> hanging = Stream.generate(() -> history.admit("a", PATIENCE).orElseThrow()).limit(2)
-                .toList();
-        now.addAndGet(PATIENCE.toNanos());
-        assertThat(connects("a")).isTrue();
-
-        for (LoginHistory.Turn turn : hanging) {
-            turn.close();
-            assertThatThrownBy(() -> turn.send(() -> {
-                throw new MQException(CMQC.MQCC_FAILED, CMQC.MQRC_NOT_AUTHORIZED, this);
-            })).isInstanceOf(MQException.class);
+    /** Sends a login, and gives it up once it is on its way. The result completes when the answer has counted. */
+    private CompletableFuture<?> giveUp(String address, CompletableFuture<Void> answer) {
+        int before = sent.get();
+        try (LoginHistory.Turn turn = history.admitIfAnswering(address, PATIENCE).orElseThrow()) {
+            CompletableFuture<?> ended = CompletableFuture.supplyAsync(() -> catchThrowable(() -> turn.send(() -> {
+                sent.incrementAndGet();
+                answer.join();
+                throw new SecurityException();
+            })), task -> new Thread(task).start());
+            await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> sent.get() > before);
+            return ended;
         }
+    }
+
+    @Test
+    void loginsThatWereGivenUpHoldUpTheirOwnAddressOnlyAndStillCount() {
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        List<CompletableFuture<?>> late = List.of(giveUp("a", answer), giveUp("a", answer));
+        now.addAndGet(LoginHistory.SLOWEST_REFUSAL.toNanos() - 1);
+        assertThat(history.admitIfAnswering("a", PATIENCE)).isEmpty();
+        assertThat(history.hasRefusals("a")).isFalse();
+        assertThat(connects("b")).isTrue();
+
+        answer.complete(null);
+        late.forEach(CompletableFuture::join);
 
         assertThat(connects("a")).isFalse();
     }
 
     @Test
+    void anAddressThatIsSilentForLongerThanAnyRefusalIsTriedAgain() {
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        List<CompletableFuture<?>> late = new ArrayList<>(List.of(giveUp("a", answer), giveUp("a", answer)));
+        now.addAndGet(LoginHistory.SLOWEST_REFUSAL.toNanos());
+        for (int i = 0; i < 3; i++) {
+            late.add(giveUp("a", answer));
+        }
+
+        assertThat(sent).hasValue(5);
+        answer.complete(null);
+        late.forEach(CompletableFuture::join);
+    }
+
+    @Test
     void afterARefusalNobodyOvertakesALoginWhoseAnswerIsLate() {
         refuse("a", 1);
-        assertThat(history.admit("a", PATIENCE)).isPresent();
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        CompletableFuture<?> late = giveUp("a", answer);
         now.addAndGet(PATIENCE.toNanos());
         assertThat(history.admit("a", Duration.ZERO)).isEmpty();
 
         now.addAndGet(LoginHistory.PAUSE.toNanos());
         assertThat(connects("a")).isTrue();
+        answer.complete(null);
+        late.join();
     }
 
     /** Returns when each waits, for its turn or for its answer. */
-    private List<Thread> callers(int count, LoginHistory.Call<Void, MQException> login) {
+    private List<Thread> callers(int count, LoginHistory.Call<Void, RuntimeException> login) {
         List<Thread> callers = Stream.generate(() -> new Thread(new FutureTask<>(() ->
                 history.admit("a", PATIENCE).orElseThrow().send(() -> {
                     sent.incrementAndGet();
@@ -145,6 +174,17 @@ class LoginHistoryTest {
         await().atMost(Duration.ofMinutes(1)).until(() -> callers.stream()
                 .allMatch(caller -> caller.getState().name().endsWith("WAITING")));
         return callers;
+    }
+
+    @Test
+    void aStartEndsAPauseThatBeganSoonAfterOtherPortsHadStarted() {
+        assertThat(connects("a")).isTrue();
+        history.allowNext("one");
+        refuse("a", 2);
+
+        history.allowNext("another");
+
+        assertThat(connects("a")).isTrue();
     }
 
     @Test
@@ -159,11 +199,11 @@ class LoginHistoryTest {
 
     @Test
     void otherFailuresNeitherBeginAPauseNorUseUpTheOneLogin() {
-        fail("a", CMQC.MQRC_HOST_NOT_AVAILABLE, 5);
+        fail("a", new IllegalStateException("no host"), 5);
         assertThat(sent).hasValue(5);
         refuse("b", 2);
         now.addAndGet(LoginHistory.PAUSE.toNanos());
-        fail("a", CMQC.MQRC_HOST_NOT_AVAILABLE, 1);
+        fail("a", new IllegalStateException("no host"), 1);
 
         assertThat(connects("b")).isTrue();
     }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.connector.internal;
+package io.github.backstop.port.internal.login;
 
-import com.ibm.mq.MQException;
-import com.ibm.mq.constants.CMQC;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,19 +12,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Keeps one login from locking its account. After two refusals it is sent once a minute. The first is not enough,
  * because a directory server can fail once. Logins that await their answer count as refused, so further callers wait.
+ * That holds also when their own callers have given up, because a queue manager delays its refusals on purpose.
  *
  * <p>All addresses share the count, as they usually share the account. While one of them accepts the login, each has
  * its own count instead: a member that refuses must not keep anybody from the others. Thread safe.
  */
 public final class LoginHistory {
-    static final Duration PAUSE = Duration.ofMinutes(1);
+    public static final Duration PAUSE = Duration.ofMinutes(1);
+    /** IBM MQ delays a refusal by FAILDLAY, at most 60 s. An address that takes longer is silent, not refusing. */
+    public static final Duration SLOWEST_REFUSAL = Duration.ofSeconds(70);
+    /** Why a login was not sent. It follows the name of whoever refused. */
+    public static final String PAUSED = "refused this login; to keep the account from being locked, it is tried again "
+            + "only once a minute, or when a port is started";
     private static final int REFUSALS_BEFORE_PAUSE = 2;
 
     private final LongSupplier nanoTime;
+    private final Predicate<Throwable> isRefusal;
     // guarded by this
     private final Map<String, Address> addresses = new HashMap<>();
     /** The ports that have started since one of them ended the pause. */
@@ -60,6 +66,9 @@ public final class LoginHistory {
         private final Address address;
         private final long began = nanoTime.getAsLong();
         private final Duration patience;
+        private volatile boolean sent;
+        /** Guarded by the outer object. */
+        private boolean givenUp;
 
         private Turn(Address address, Duration patience) {
             this.address = address;
@@ -68,50 +77,63 @@ public final class LoginHistory {
 
         /** An answer counts even if it comes after {@link #close}. */
         public <T, E extends Exception> T send(Call<T, E> login) throws E {
+            sent = true;
             try {
                 T result = login.call();
                 accepted(this);
                 return result;
             } catch (Exception e) {
-                if (isRefusal(e)) {
+                if (isRefusal.test(e)) {
                     refused(this);
                 }
                 throw e;
             } finally {
-                close();
+                ended(this);
             }
         }
 
         @Override
         public void close() {
-            ended(this);
+            closed(this);
+        }
+
+        private boolean isOverdue(long now) {
+            return givenUp || now - began >= patience.toNanos();
         }
     }
 
-    LoginHistory(LongSupplier nanoTime) {
+    public LoginHistory(LongSupplier nanoTime, Predicate<Throwable> isRefusal) {
+        this.isRefusal = isRefusal;
         this.nanoTime = nanoTime;
         startedUntil = nanoTime.getAsLong();
-    }
-
-    public static boolean isRefusal(Throwable failure) {
-        return LinkedCauses.chain(failure).stream()
-                .anyMatch(cause -> cause instanceof MQException mq && mq.getReason() == CMQC.MQRC_NOT_AUTHORIZED);
     }
 
     /**
      * Waits until the login may be sent to this address. Returns empty during the pause, and if the answer that
      * may begin it is late.
      *
-     * @param patience the longest that this caller waits for others, and, before any refusal, that others wait for it
+     * @param patience the longest that this caller waits for others. Before any refusal, it then goes ahead.
      */
-    public synchronized Optional<Turn> admit(String name, Duration patience) {
+    public Optional<Turn> admit(String name, Duration patience) {
+        return admit(name, patience, false);
+    }
+
+    /** As {@link #admit}, but also returns empty rather than overtake logins that this address has not answered. */
+    public Optional<Turn> admitIfAnswering(String name, Duration patience) {
+        return admit(name, patience, true);
+    }
+
+    private synchronized Optional<Turn> admit(String name, Duration patience, boolean givesUp) {
+        Address address = address(name);
         long now = nanoTime.getAsLong();
-        Address address = addresses.computeIfAbsent(name, key -> new Address(nanoTime.getAsLong()));
         long limit = now + patience.toNanos();
         long otherEnds = address.otherEnds;
         for (; !isPaused(address); now = nanoTime.getAsLong()) {
             // after an answer that is no refusal all go at once, or many ports would start one by one
             long wait = address.otherEnds == otherEnds ? untilFree(address, now) : 0;
+            if (wait > 0 && givesUp && isUnanswered(address, now, limit - now <= 0)) {
+                break;
+            }
             if (wait > 0 && limit - now > 0 && awaitChange(Math.min(wait, limit - now))) {
                 continue;
             }
@@ -123,6 +145,15 @@ public final class LoginHistory {
             return Optional.of(turn);
         }
         return Optional.empty();
+    }
+
+    private Address address(String name) {
+        return addresses.computeIfAbsent(name, key -> new Address(nanoTime.getAsLong()));
+    }
+
+    /** Returns whether a refusal counts against this address: its own, or one that it shares. */
+    public synchronized boolean hasRefusals(String name) {
+        return refusals(address(name)) > 0;
     }
 
     private Collection<Address> countedWith(Address address) {
@@ -139,13 +170,40 @@ public final class LoginHistory {
                 && countedWith(address).stream().anyMatch(peer -> now - peer.pausedUntil < 0);
     }
 
-    /** Returns 0 if one more login may be under way, and else the nanoseconds until the first is overdue. */
+    /** How many logins may await their answer at once. */
+    private int allowance(Address address) {
+        return Math.max(1, REFUSALS_BEFORE_PAUSE - refusals(address));
+    }
+
+    /** Whether its unanswered logins may yet be refused. A host that stays silent must not be avoided for ever. */
+    private boolean mayRefuseLate(Address address, long now) {
+        return refusals(address) > 0
+                || address.underWay.stream().allMatch(turn -> now - turn.began < SLOWEST_REFUSAL.toNanos());
+    }
+
+    private boolean isUnanswered(Address address, long now, boolean waitedInVain) {
+        return mayRefuseLate(address, now) && address.underWay.stream()
+                .filter(turn -> now - turn.began < SLOWEST_REFUSAL.toNanos() && (waitedInVain || turn.isOverdue(now)))
+                .count() >= allowance(address);
+    }
+
+    /** Returns 0 if one more login may be under way, and else the nanoseconds until the first no longer counts. */
     private long untilFree(Address address, long now) {
-        int refusals = refusals(address);
         List<Long> awaited = countedWith(address).stream().flatMap(peer -> peer.underWay.stream())
-                .map(turn -> turn.began + (refusals > 0 ? PAUSE : turn.patience).toNanos() - now)
+                .map(turn -> turn.began + countsFor(turn, address, now).toNanos() - now)
                 .filter(left -> left > 0).sorted().toList();
-        return awaited.size() < Math.max(1, REFUSALS_BEFORE_PAUSE - refusals) ? 0 : awaited.get(0);
+        return awaited.size() < allowance(address) ? 0 : awaited.get(0);
+    }
+
+    /** A login that was given up holds up no other address, or a dead host would keep everybody from its standby. */
+    private Duration countsFor(Turn turn, Address asking, long now) {
+        if (turn.address == asking && mayRefuseLate(asking, now)) {
+            return SLOWEST_REFUSAL;
+        }
+        if (turn.givenUp) {
+            return Duration.ZERO;
+        }
+        return refusals(asking) > 0 ? PAUSE : turn.patience;
     }
 
     private boolean awaitChange(long nanos) {
@@ -163,6 +221,7 @@ public final class LoginHistory {
         if (!address.accepts) {
             startedUntil = nanoTime.getAsLong();
         }
+        address.underWay.removeIf(older -> older != turn && older.isOverdue(nanoTime.getAsLong()));
         address.accepts = true;
         address.refusals = 0;
         address.lastRefusal = 0;
@@ -173,11 +232,23 @@ public final class LoginHistory {
     private synchronized void refused(Turn turn) {
         Address address = turn.address;
         address.underWay.remove(turn);
+        if (address.accepts) { // the next start belongs to none of those before
+            startedUntil = nanoTime.getAsLong();
+        }
         address.accepts = false;
         address.refusals = Math.min(address.refusals + 1, REFUSALS_BEFORE_PAUSE);
         address.lastRefusal = ++allRefusals;
         address.pausedUntil = nanoTime.getAsLong() + PAUSE.toNanos();
         notifyAll();
+    }
+
+    private synchronized void closed(Turn turn) {
+        if (turn.sent) {
+            turn.givenUp = true;
+            notifyAll();
+        } else {
+            ended(turn);
+        }
     }
 
     private synchronized void ended(Turn turn) {
