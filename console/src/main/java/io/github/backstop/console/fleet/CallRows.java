@@ -29,7 +29,7 @@ final class CallRows {
     static Optional<Callee> callee(Connection connection, String port, String self, String preferred)
             throws SQLException {
         return Sql.query(connection, "select s.id, s.name, s.public_key from backstop_server s join backstop_port p "
-                + "on p.server = s.id where p.port = ? and s.id <> ? and " + FleetRows.ANSWERS
+                + "on p.server = s.id where p.port = ? and s.id <> ? and s.public_key <> '' and " + FleetRows.ANSWERS
                 + " order by s.id = ? desc, s.id limit 1", row -> new Callee(row.getString(1), row.getString(2),
                         row.getString(3)), port, self, preferred).stream().findFirst();
     }

@@ -24,6 +24,21 @@ record Migrations(List<String> versions) {
      * higher one, and servers that share a database are upgraded one at a time. They run at every start.
      */
     private static final List<String> ADDITIONS = List.of("jobs.sql", "fleet.sql", "logins.sql");
+    /** Columns that those tables gained later. Each has a default, because an earlier console does not fill it. */
+    private static final List<Column> LATER_COLUMNS = List.of(
+            new Column("backstop_server", "public_key", "varchar not null default ''"),
+            new Column("backstop_job", "seen", "integer not null default 0"),
+            new Column("backstop_job", "last_refusal", "varchar not null default ''"));
+
+    private record Column(String table, String name, String type) {
+        /** Looks first, because PostgreSQL locks the table against all servers even for "if not exists". */
+        void addIfMissing(Connection connection) throws SQLException {
+            if (Sql.query(connection, "select 1 from information_schema.columns where table_schema = current_schema "
+                    + "and lower(table_name) = ? and lower(column_name) = ?", row -> true, table, name).isEmpty()) {
+                Sql.execute(connection, "alter table " + table + " add column " + name + ' ' + type);
+            }
+        }
+    }
 
     /** Call it under {@link Store#lock}. */
     void apply(Connection connection) throws SQLException {
@@ -35,6 +50,9 @@ record Migrations(List<String> versions) {
         }
         for (String script : ADDITIONS) {
             Sql.execute(connection, read(script));
+        }
+        for (Column column : LATER_COLUMNS) {
+            column.addIfMissing(connection);
         }
     }
 

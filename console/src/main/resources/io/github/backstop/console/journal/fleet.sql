@@ -1,4 +1,6 @@
 -- SPDX-License-Identifier: Apache-2.0
+-- A new column belongs in Migrations too, or an existing table will lack it.
+
 -- One row for each run of a console.
 create table if not exists backstop_server (
     id         varchar primary key,

@@ -1,4 +1,5 @@
 -- SPDX-License-Identifier: Apache-2.0
+-- A new column belongs in Migrations too, or an existing table will lack it.
 create table if not exists backstop_job (
     id              varchar primary key,
     action          varchar not null,
@@ -22,6 +23,7 @@ create table if not exists backstop_job (
     processed       integer not null default 0,
     failed_again    integer not null default 0,
     note            varchar not null default '',
+    last_refusal    varchar not null default '',
     ended_at        timestamp with time zone,
     kept_until      timestamp with time zone,
     -- items from next_item up to announced_until are in the audit, and may have been touched
