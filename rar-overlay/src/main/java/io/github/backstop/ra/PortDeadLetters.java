@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.dlq.management.Audit;
 import io.github.backstop.dlq.management.DeadLetterRegistration;
 import io.github.backstop.dlq.management.ManagedDeadLetters;
 import io.github.backstop.dlq.management.RulesSchedule;
 import io.github.backstop.port.ListenerPort;
+import io.github.backstop.port.MessageOperations;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.SourceQueue;
+import java.util.List;
 
 /**
  * A port's view of its queue manager's dead-letter queue. It stands apart, since IBM's client may be absent where
@@ -25,8 +28,20 @@ final class PortDeadLetters {
         MqConnections connections = new MqConnections(connection);
         ManagedDeadLetters letters = new ManagedDeadLetters(port.identity().name(), () -> origin.connect(connections),
                 task -> OwnThreads.start("dead-letters", port.identity().name(), task),
-                () -> schedule(port.snapshot().settings()), port.messages()::audit);
+                () -> schedule(port.snapshot().settings()), new PortAudit(port.messages()));
         port.onClose(DeadLetterRegistration.register(port.identity().name(), letters)::close);
+    }
+
+    private record PortAudit(MessageOperations messages) implements Audit {
+        @Override
+        public void record(String operator, String text, List<String> messageIds) {
+            messages.audit(operator, text, messageIds);
+        }
+
+        @Override
+        public void note(String operator, String text, List<String> messageIds) {
+            messages.note(operator, text, messageIds);
+        }
     }
 
     private static RulesSchedule schedule(PortSettings settings) {

@@ -18,7 +18,6 @@ import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.Caller;
-import io.github.backstop.console.text.ShortText;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -103,27 +102,21 @@ public class DeadLetterResource {
     @Operation(summary = "Start a job that redrives the matching dead letters, each in its own unit of work.")
     public Message startRedrive(@PathParam("port") String port, @BeanParam RedriveParameters parameters) {
         return new PortAudit(request, port, "redrive all")
-                .run(operator -> redrives().start(port, parameters.forMessage(""), ConsoleApi.requester(request)));
+                .run(operator -> new Redrives(letters, jobs).start(port, parameters.forMessage(""),
+                        ConsoleApi.requester(request)));
     }
 
     @GET
     @Path(ConsoleApi.PORT + "/redrive")
     @Operation(summary = "Get the progress of the current or last redrive.")
     public RedriveStatus getRedrive(@PathParam("port") String port) {
-        Redrives.Progress now = redrives().progress(port);
-        return new RedriveStatus(ShortText.cut(now.lastRefusal()), now.matched(), now.redriven(), now.refused(),
-                now.seen(), now.state());
+        return OpenRecords.read(RedriveStatus.class, letters.progress(port));
     }
 
     @POST
     @Path(ConsoleApi.PORT + "/redrive/cancel")
     @Operation(summary = "End the redrive after its current message.")
     public Message cancelRedrive(@PathParam("port") String port) {
-        return new PortAudit(request, port, "cancel redrive")
-                .run(operator -> redrives().cancel(port, ConsoleApi.requester(request)));
-    }
-
-    private Redrives redrives() {
-        return new Redrives(letters, jobs);
+        return new PortAudit(request, port, "cancel redrive").run(operator -> letters.cancel(port, operator));
     }
 }

@@ -43,6 +43,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.management.MBeanServer;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -95,22 +96,38 @@ public class QueueWorkResource {
     }
 
     private String work(String port, QueueWorkWish work, String operator) {
-        String fate = work.verb().equals("move") ? "moved from " + work.queue() + " to " + work.target()
-                : "deleted from " + work.queue();
-        return new Announcement(journal, new OperatorAction(operator, port, "", fate, leaving(port, work)))
-                .around(() -> letters.workOn(port, work, operator));
+        boolean move = work.verb().equals("move");
+        Supplier<String> unlimited = () -> letters.workOn(port, work, operator);
+        if (move ? work.target().isEmpty() : !work.verb().equals("delete")) {
+            return unlimited.get(); // it takes no message
+        } else if (!work.messageId().isEmpty()) {
+            return announced(port, work, List.of(MessageIds.withoutQualifier(work.messageId())), operator, unlimited);
+        } else if (!move && work.most() == 0) {
+            return unlimited.get(); // the port refuses it
+        }
+        List<String> ids;
+        try {
+            ids = first(port, work);
+        } catch (PortRefusedException | IllegalArgumentException unreadable) {
+            // The port meets the same obstacle, and its refusal is the one that scripts know.
+            if (letters.workOnListed(port, work, List.of(), operator).isPresent()) {
+                throw unreadable;
+            }
+            return unlimited.get();
+        }
+        return announced(port, work, ids, operator,
+                () -> letters.workOnListed(port, work, ids, operator).orElseGet(unlimited));
     }
 
-    /** Returns the ids of the messages that the work will take off their queue. */
-    private List<String> leaving(String port, QueueWorkWish work) {
-        boolean move = work.verb().equals("move");
-        if (!move && !work.verb().equals("delete")) {
-            return List.of();
-        } else if (!work.messageId().isEmpty()) {
-            return List.of(MessageIds.withoutQualifier(work.messageId()));
-        } else if (move ? work.target().isEmpty() : work.most() == 0) {
-            return List.of(); // the port refuses it
-        }
+    private String announced(String port, QueueWorkWish work, List<String> ids, String operator,
+            Supplier<String> action) {
+        String fate = work.verb().equals("move") ? "moved from " + work.queue() + " to " + work.target()
+                : "deleted from " + work.queue();
+        return new Announcement(journal, new OperatorAction(operator, port, "", fate, ids)).around(action);
+    }
+
+    /** Returns the ids of the messages that the work is to take off their queue. */
+    private List<String> first(String port, QueueWorkWish work) {
         PortDirectory ports = new PortDirectory(server);
         List<String> ids = new ArrayList<>();
         try (QueueSession session = ports.open(ports.route(port), 0)) {
@@ -121,8 +138,6 @@ public class QueueWorkResource {
                 batch.stream().limit(most - ids.size())
                         .forEach(message -> ids.add(MessageIds.withoutQualifier(message.name())));
             } while (!batch.isEmpty() && ids.size() < most);
-        } catch (PortRefusedException | IllegalArgumentException unreadable) {
-            // The work meets the same obstacle, and its refusal is the one that scripts know.
         }
         return ids;
     }

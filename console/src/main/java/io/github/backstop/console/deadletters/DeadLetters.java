@@ -5,6 +5,7 @@ import io.github.backstop.console.jmx.PortCall;
 import io.github.backstop.console.log.ConsoleMessage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -23,6 +24,7 @@ public final class DeadLetters {
     private static final String TYPE = "DeadLetterQueue";
     private static final String JOB = "the job of the server";
     private static final String TEXT = String.class.getName();
+    private static final String TEXTS = String[].class.getName();
 
     private final MBeanServer server;
 
@@ -55,16 +57,27 @@ public final class DeadLetters {
                 new String[] {TEXT, TEXT, "int", "double", "boolean", TEXT}));
     }
 
-    /** Returns what a redrive of many would take; empty if only the port itself can carry it out. */
+    /** Returns what a redrive of many would take; empty for an earlier adapter, which must carry it out itself. */
     public Optional<RedriveSelection> select(String portName, RedriveWish wish) {
-        return Optional.ofNullable((CompositeData) PortCall.on(TYPE, portName, name -> {
+        return ifKnown(portName, "selectForRedrive", new Object[] {wish.filter(), wish.most()}, TEXT, "int")
+                .map(CompositeData.class::cast).map(RedriveSelection::of);
+    }
+
+    private Optional<Object> ifKnown(String portName, String operation, Object[] arguments, String... signature) {
+        return Optional.ofNullable(PortCall.on(TYPE, portName, name -> {
             try {
-                return server.invoke(name, "selectForRedrive", new Object[] {wish.filter(), wish.most()},
-                        new String[] {TEXT, "int"});
+                return server.invoke(name, operation, arguments, signature);
             } catch (ReflectionException olderAdapter) {
                 return null;
             }
-        })).flatMap(RedriveSelection::of);
+        }));
+    }
+
+    /** Tells the port which messages a job has redriven. */
+    public void noteRedriven(String portName, String queue, List<String> messageIds, String operator) {
+        PortCall.on(TYPE, portName, name -> server.invoke(name, "noteRedriven",
+                new Object[] {queue, messageIds.toArray(String[]::new), operator},
+                new String[] {TEXT, TEXTS, TEXT}));
     }
 
     /** What it shows, or what was done. */
@@ -72,6 +85,13 @@ public final class DeadLetters {
         return (String) PortCall.on(TYPE, portName, name -> server.invoke(name, "workOn", new Object[] {wish.verb(),
                 wish.queue(), wish.target(), wish.messageId(), wish.most(), wish.body(), wish.input(), operator},
                 new String[] {TEXT, TEXT, TEXT, TEXT, "int", "int", TEXT, TEXT}));
+    }
+
+    /** Moves or deletes no messages but these. Returns empty for an earlier adapter, which has done nothing. */
+    public Optional<String> workOnListed(String portName, QueueWorkWish wish, List<String> ids, String operator) {
+        return ifKnown(portName, "workOnListed", new Object[] {wish.verb(), wish.queue(), wish.target(),
+                ids.toArray(String[]::new), wish.most(), operator}, TEXT, TEXT, TEXT, TEXTS, "int", TEXT)
+                .map(String.class::cast);
     }
 
     /** Has every port do by its rules what is due; none keeps another from it. */

@@ -2,6 +2,7 @@
 package io.github.backstop.console.failures;
 
 import io.github.backstop.console.deadletters.RedriveSelection;
+import io.github.backstop.console.deadletters.RedriveWish;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,8 @@ public interface BulkJobs {
     /** Fixes the set of messages and starts to work through it in the background. */
     JobStatus start(JobRequest request, Requester requester);
 
-    /** Starts a job that sends dead letters to the queues in their headers, as the port's user. */
-    JobStatus redrive(String port, RedriveSelection letters, double perSecond, Requester requester);
-
-    /** Returns the port's latest redrive on any server. */
-    Optional<RedriveJob> lastRedrive(String port);
+    /** Starts a job that sends dead letters to the queues in their headers, as the port's user: one at a time. */
+    JobStatus redrive(String port, RedriveSelection letters, RedriveWish wish, Requester requester);
 
     JobStatus status(String jobId);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.journal;
 
+import io.github.backstop.port.internal.log.LogMessage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +20,7 @@ record PendingEntry(List<String> fields) {
         fields = List.copyOf(fields);
     }
 
-    static PendingEntry event(Instant at, JournalMessage message, Object... facts) {
+    static PendingEntry event(Instant at, LogMessage message, Object... facts) {
         return new PendingEntry(List.of("kind", "EVENT", "at", at.toString(), "code", message.id(),
                 "text", message.text(facts)));
     }
@@ -28,7 +29,7 @@ record PendingEntry(List<String> fields) {
         return action(at, JournalMessage.AUDIT, action, messageIds);
     }
 
-    static PendingEntry action(Instant at, JournalMessage code, OperatorAction action, List<String> messageIds) {
+    static PendingEntry action(Instant at, LogMessage code, OperatorAction action, List<String> messageIds) {
         List<String> fields = new ArrayList<>(List.of("kind", "ACTION", "at", at.toString(), "port", action.port(),
                 "code", code.id(), "text", action.text(), "operator", action.operator(),
                 "job", action.job()));

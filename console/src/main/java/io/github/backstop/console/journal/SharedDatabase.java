@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.journal;
 
+import io.github.backstop.port.internal.log.LogMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -101,12 +102,12 @@ public final class SharedDatabase {
         return settings.enabled();
     }
 
-    private static void log(JournalMessage code, OperatorAction action) {
+    private static void log(LogMessage code, OperatorAction action) {
         code.log(action.operator(), action.port(),
                 action.text() + (action.messageIds().isEmpty() ? "" : ": " + String.join(" ", action.messageIds())));
     }
 
-    private void write(Connection connection, JournalMessage code, List<OperatorAction> actions) throws SQLException {
+    private void write(Connection connection, LogMessage code, List<OperatorAction> actions) throws SQLException {
         if (settings.enabled() && !actions.isEmpty()) {
             inserts.insert(connection, actions.stream()
                     .map(action -> PendingEntry.action(clock.instant(), code, action, action.messageIds())).toList());

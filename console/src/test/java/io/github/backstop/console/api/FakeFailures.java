@@ -69,7 +69,6 @@ public final class FakeFailures {
             case "browseQueue" -> browse(arguments[2]);
             case "plan" -> new JobPlan(3, Map.of(), 0, List.of(), TIME);
             case "start", "status", "cancel", "resume", "undo" -> job;
-            case "lastRedrive" -> Optional.empty();
             case "list" -> List.of(job);
             case "editAndResend" -> "ORDERS";
             default -> null;

@@ -2,7 +2,9 @@
 package io.github.backstop.console.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import com.ibm.mq.MQMessage;
 import io.github.backstop.console.fleet.TestServer;
 import io.github.backstop.console.journal.HistoryQuery;
 import io.github.backstop.console.journal.JournalEntry;
@@ -15,9 +17,11 @@ import org.junit.jupiter.api.Test;
 
 /** What the audit has at the moment when an action outside a job reaches its port, and what it has afterwards. */
 class AuditFirstTest extends Incident {
-    private static final Set<String> CHANGES = Set.of("handleMessage", "resendMessage", "redrive", "workOn", "edit");
+    private static final Set<String> CHANGES =
+            Set.of("handleMessage", "resendMessage", "redrive", "workOn", "workOnListed", "edit");
 
     private final List<String> announced = new CopyOnWriteArrayList<>();
+    private volatile Runnable afterAnnouncement = () -> { };
     private TestServer console;
     private List<FailedMessage> rows;
 
@@ -30,6 +34,7 @@ class AuditFirstTest extends Incident {
         console = new TestServer(WatchedCalls.of(operation -> {
             if (CHANGES.contains(operation)) {
                 announced.addAll(audited("about to be "));
+                afterAnnouncement.run();
             }
         }, operation -> { }), journal, directory);
     }
@@ -69,6 +74,19 @@ class AuditFirstTest extends Incident {
         assertThat(announced).isEqualTo(ids);
         assertThat(audited("about to be ")).isEmpty();
         assertThat(audited("refused or interrupted")).containsExactly(ids.get(2));
+    }
+
+    @Test
+    void workOnAQueueLeavesAMessageThatOvertakesTheAnnouncedOnes() {
+        MQMessage urgent = Sender.text("urgent");
+        urgent.priority = 9;
+        afterAnnouncement = () -> assertThatNoException().isThrownBy(() -> sender.put("BOQ", urgent));
+
+        assertThat(console.send("POST /ports/LP.ORDERS/queue-work?verb=delete&queue=BOQ&most=2"))
+                .contains("delete of queue BOQ: 2 messages");
+
+        assertThat(bodies("BOQ")).containsExactly("urgent");
+        assertThat(audited("delete of queue BOQ")).containsExactlyInAnyOrderElementsOf(announced);
     }
 
     private List<String> audited(String start) {

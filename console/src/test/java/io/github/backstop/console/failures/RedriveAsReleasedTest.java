@@ -2,23 +2,44 @@
 package io.github.backstop.console.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveWish;
+import io.github.backstop.console.jmx.PortCall;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.dlq.management.DeadLetterQueueMXBean;
+import io.github.backstop.dlq.management.OpenRedrive;
+import io.github.backstop.formats.MessageDescriptor;
+import io.github.backstop.qmgr.QueuedMessage;
+import io.github.backstop.qmgr.queue.LocalQueue;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
+import javax.management.JMX;
+import javax.management.ObjectName;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What programs saw of a redrive before it became a job. */
 class RedriveAsReleasedTest extends Incident {
     private static final String PORT = "LP.ORDERS";
+    private static final RedriveWish ALL = new RedriveWish("", "", 0, 0, false);
+    private static final RedriveWish SLOWLY = new RedriveWish("", "", 0, 0.001, false);
 
     private final Logger log = Logger.getLogger("io.github.backstop.dlq");
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final DeadLetters letters = new DeadLetters(MBEANS);
+    private final DeadLetterQueueMXBean mxBean = JMX.newMXBeanProxy(MBEANS,
+            (ObjectName) PortCall.on("DeadLetterQueue", PORT, name -> name), DeadLetterQueueMXBean.class);
     private Redrives redrives;
 
     @BeforeEach
@@ -35,11 +56,17 @@ class RedriveAsReleasedTest extends Incident {
     }
 
     @Test
-    void aJobLogsItsBeginningItsCancelAndItsEnd() {
-        redrives.start(PORT, new RedriveWish("", "", 0, 0.001, false), OPERATOR);
-        eventually().until(() -> redrives.progress(PORT).redriven() == 1);
-        redrives.cancel(PORT, OPERATOR);
+    void theMxBeanShowsAndCancelsAJobWhichLogsAllThat() {
+        redrives.start(PORT, SLOWLY, OPERATOR);
+        eventually().until(() -> mxBean.getRedrive().getRedriven() == 1);
+        assertThat(mxBean.getRedrive().getState()).isEqualTo("RUNNING");
 
+        mxBean.cancelRedrive(OPERATOR.name());
+
+        await("CANCELLED");
+        assertThat(depth("DLQ")).isEqualTo(2);
+        assertThatIllegalStateException().isThrownBy(() -> mxBean.cancelRedrive("x"))
+                .withMessage("no redrive is under way");
         eventually().untilAsserted(() -> assertThat(lines).contains(
                 "BSTP0620I port LP.ORDERS: " + OPERATOR.name() + " sends dead letters of queue DLQ back (all)",
                 "BSTP0623I port LP.ORDERS: " + OPERATOR.name() + " has cancelled the sending back of dead letters",
@@ -50,11 +77,93 @@ class RedriveAsReleasedTest extends Incident {
     @Test
     void theLatestRedriveIsShownWhoeverRanIt() {
         redrives.start(PORT, new RedriveWish("", "", 1, 0, false), OPERATOR);
-        eventually().until(() -> redrives.progress(PORT).state().equals("DONE"));
+        await("DONE");
 
-        letters.redrive(PORT, new RedriveWish("", "", 0, 0, false), OPERATOR.name());
-        eventually().until(() -> letters.progress(PORT).get("state").equals("DONE"));
+        letters.redrive(PORT, ALL, OPERATOR.name());
+        await("DONE");
 
-        assertThat(redrives.progress(PORT).redriven()).isEqualTo(2);
+        assertThat(mxBean.getRedrive().getRedriven()).isEqualTo(2);
+    }
+
+    @Test
+    void oneRunsAtATimeWhoeverStartsOrResumesIt() {
+        redrives.start(PORT, SLOWLY, OPERATOR);
+        assertRefused(() -> letters.redrive(PORT, ALL, "script"));
+        assertRefused(() -> redrives.start(PORT, ALL, OPERATOR));
+        mxBean.cancelRedrive("script");
+        await("CANCELLED");
+
+        letters.redrive(PORT, SLOWLY, "script");
+        assertRefused(() -> redrives.start(PORT, ALL, OPERATOR));
+        assertRefused(() -> jobs.resume(jobs.list().get(0).id(), OPERATOR));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MISSING, REASON(2085)", "'', REASON(2085)", "MISSING, REASON(2035)"})
+    void aJobReportsRefusalsOrNoMatchInThePortsWords(String destination, String filter) throws Exception {
+        sender.put("DLQ", Sender.dead(2085, destination, "", 0, Sender.text("stays")));
+        RedriveWish wish = new RedriveWish(filter, "", 0, 0, false);
+        letters.redrive(PORT, wish, OPERATOR.name());
+        eventually().until(() -> lines.size() == 2);
+        OpenRedrive ofPort = mxBean.getRedrive();
+
+        redrives.start(PORT, wish, OPERATOR);
+        await("DONE");
+
+        eventually().until(() -> lines.size() == 4);
+        assertThat(lines.subList(2, 4)).isEqualTo(lines.subList(0, 2));
+        assertThat(lines.get(3)).endsWith(filter.contains("2085") ? "the last one by " + ofPort.getLastRefusal()
+                : "DLQ: 0 of 0 messages were sent back");
+        assertThat(mxBean.getRedrive()).usingRecursiveComparison().ignoringFields("began").isEqualTo(ofPort);
+    }
+
+    @Test
+    void aJobIsAmongThePortsEventsAndOnlyOnceInTheAudit() {
+        redrives.start(PORT, ALL, OPERATOR);
+        await("DONE");
+
+        assertThat(new Ports(MBEANS).history(PORT)).filteredOn(event -> event.get("id").equals("BSTP0756I"))
+                .extracting(event -> event.get("text")).containsExactly("redriven from DLQ");
+        assertThat(auditedIds("redriven from DLQ")).hasSize(3);
+    }
+
+    @Test
+    void aDestinationWithAnAtSignStaysAndTheOthersGoAsAJob() throws Exception {
+        sender.put("DLQ", Sender.dead(2085, "OTHER@QM1", "", 0, Sender.text("stays")));
+
+        redrives.start(PORT, ALL, OPERATOR);
+        await("DONE");
+
+        assertThat(jobs.list()).extracting(JobStatus::done, JobStatus::refused).containsExactly(tuple(3, 1));
+        assertThat(mxBean.getRedrive().getLastRefusal()).startsWith("queue OTHER@QM1: ");
+        assertThat(depth("DLQ")).isOne();
+    }
+
+    /** An MQPUT would give the message an id, so it is placed on the queue directly. */
+    @Test
+    void messagesWithoutAnIdGoAsAJobAndNoOtherGoesInTheirPlace() throws Exception {
+        MQMessage model = Sender.dead(2085, "OTHER", "", 0, Sender.text("nameless"));
+        model.persistence = CMQC.MQPER_NOT_PERSISTENT;
+        sender.put("BOQ", model);
+        QueuedMessage copy = queueManager.queue("BOQ").browse().get(0);
+        for (int i = 0; i < 2; i++) {
+            ((LocalQueue) queueManager.queue("DLQ")).put(copy.descriptor().toBuilder()
+                    .messageId(MessageDescriptor.NO_ID).build(), copy.data(), false, Integer.MAX_VALUE);
+        }
+
+        redrives.start(PORT, new RedriveWish("REASON(2085)", "", 0, 0, false), OPERATOR);
+        await("DONE");
+
+        assertThat(bodies("OTHER")).containsExactly("nameless", "nameless");
+        assertThat(jobs.list()).extracting(JobStatus::done).containsExactly(2);
+        assertThat(depth("DLQ")).isEqualTo(3);
+    }
+
+    private void await(String state) {
+        eventually().until(() -> mxBean.getRedrive().getState().equals(state));
+    }
+
+    private static void assertRefused(ThrowingCallable start) {
+        assertThatThrownBy(start).hasMessage("a redrive is under way; cancel it, or wait for its end");
     }
 }

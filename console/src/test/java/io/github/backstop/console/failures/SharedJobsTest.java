@@ -7,6 +7,8 @@ import static io.github.backstop.console.failures.JobRequest.Action.RESEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.console.api.model.OpenRecords;
+import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.service.FailureServices;
@@ -158,7 +160,6 @@ class SharedJobsTest extends FleetIncident {
         sender.put("DLQ", 70, i -> Sender.dead(i % 7 == 0 ? 2085 : 2053, "OTHER", "QM1", 0, Sender.text("order " + i)));
         List<String> ids = list(MessageQuery.ALL).stream().filter(row -> row.cause().reasonCode() == 2053)
                 .map(FailedMessage::messageId).toList();
-        Redrives onOne = new Redrives(new DeadLetters(MBEANS), jobs);
         freezeAfter = 20;
 
         assertThat(two.send("POST /ports/LP.ORDERS/redrive?filter=REASON(2053)")).startsWith("200");
@@ -166,9 +167,9 @@ class SharedJobsTest extends FleetIncident {
 
         JobStatus job = jobs.list().get(0);
         assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
-        assertThat(onOne.progress("LP.ORDERS").state()).isIn("RUNNING", "DONE");
+        assertThat(redrive().state()).isIn("RUNNING", "DONE");
         takenOver(job);
-        assertThat(onOne.progress("LP.ORDERS")).isEqualTo(new Redrives.Progress("DONE", 70, 60, 60, 0, ""));
+        eventually().until(this::redrive, new RedriveStatus("", 60, 60, 0, 70, "DONE")::equals);
         assertThat(bodies("OTHER")).hasSize(60).doesNotHaveDuplicates().startsWith("order 1");
         assertThat(depth("DLQ")).isEqualTo(10);
         assertThat(audit(job)).containsAll(ids);
@@ -182,16 +183,21 @@ class SharedJobsTest extends FleetIncident {
                 Sender.dead(2053, "OTHER", "", 0, Sender.text("second")));
         Redrives onOne = new Redrives(new DeadLetters(MBEANS), jobs);
         two.send("POST /ports/LP.ORDERS/redrive?perSecond=0.001");
-        eventually().until(() -> onOne.progress("LP.ORDERS").redriven() == 1);
+        eventually().until(() -> redrive().redriven() == 1);
 
         assertThatThrownBy(() -> onOne.start("LP.ORDERS", new RedriveWish("", "", 0, 0, false), OPERATOR))
                 .hasMessageContaining("a redrive is under way");
-        onOne.cancel("LP.ORDERS", OPERATOR);
+        onOne.letters().cancel("LP.ORDERS", OPERATOR.name());
 
         eventually().untilAsserted(() -> assertThat(two.send("GET /ports/LP.ORDERS/redrive"))
                 .contains("\"state\":\"CANCELLED\"", "\"refused\":1", "the message names no queue"));
         assertThat(end(jobs.resume(jobs.list().get(0).id(), OPERATOR)).state()).isEqualTo(JobState.DONE);
         assertThat(bodies("OTHER")).containsExactly("first", "second");
+        assertThat(redrive().lastRefusal()).as("after the resume").endsWith("the message names no queue");
+    }
+
+    private RedriveStatus redrive() {
+        return OpenRecords.read(RedriveStatus.class, new DeadLetters(MBEANS).progress("LP.ORDERS"));
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.github.backstop.console.fleet.FleetMXBean;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.Logins;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.port.internal.redrive.RedriveJobsMXBean;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Properties;
 import java.util.zip.GZIPInputStream;
+import javax.management.JMX;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -47,21 +49,37 @@ class SharedTablesTest {
     private static final Requester OPERATOR = new Requester("olga", true);
     private static final Instant LOGGED_IN = Instant.parse("2026-01-01T00:00:00Z");
     private static final String COOKIE = "1".repeat(64) + "-" + "2".repeat(64) + "-" + "3".repeat(64);
+    /** Leaves the tables that the first console with jobs and a fleet made. */
+    private static final String TO_FIRST_TABLES = """
+            alter table backstop_server drop column public_key;
+            alter table backstop_job drop column seen;
+            alter table backstop_job drop column last_refusal;
+            drop table backstop_call, backstop_search_match, backstop_search;
+            """;
 
     private final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
     @TempDir
     private Path directory;
 
     @Test
-    void opensOnH2() throws IOException {
+    void opensOnH2AlsoWithoutTheLaterColumns() throws IOException {
         try (InputStream in = new GZIPInputStream(getClass().getResourceAsStream("shared-tables-1.mv.db.gz"))) {
             Files.copy(in, directory.resolve("journal.mv.db"));
         }
         try (Journal journal = Journal.inDirectory(directory, jmx)) {
             await().atMost(Duration.ofMinutes(2)).until(journal::flush);
 
-            assertHasTheJobs(journal);
+            assertHasTheJobs(journal, 2);
             assertHasTheLogin(journal);
+            journal.database().durably(connection -> {
+                Sql.execute(connection, TO_FIRST_TABLES);
+                return null;
+            });
+        }
+
+        try (Journal journal = Journal.inDirectory(directory, jmx)) {
+            await().atMost(Duration.ofMinutes(2)).until(journal::flush);
+            assertHasTheJobs(journal, 0);
         }
     }
 
@@ -78,8 +96,20 @@ class SharedTablesTest {
             // or the server would be forgotten, as it has been silent for more than a day
             POSTGRES.sql("update backstop_server set seen_at = now()");
             try (Journal journal = POSTGRES.journal("later", jmx, directory)) {
-                assertHasTheJobs(journal);
+                assertHasTheJobs(journal, 2);
                 assertHasTheLogin(journal);
+                assertHasTheFleet(journal);
+            }
+        }
+
+        @Test
+        void opensWithoutTheLaterColumns() throws IOException {
+            POSTGRES.sql(text("shared-tables-1.postgres.sql"));
+            POSTGRES.journal("later", jmx, directory).close();
+            POSTGRES.sql(TO_FIRST_TABLES + "update backstop_server set seen_at = now()");
+
+            try (Journal journal = POSTGRES.journal("later", jmx, directory)) {
+                assertHasTheJobs(journal, 0);
                 assertHasTheFleet(journal);
             }
         }
@@ -95,7 +125,7 @@ class SharedTablesTest {
         }
     }
 
-    private void assertHasTheJobs(Journal journal) {
+    private void assertHasTheJobs(Journal journal, int seen) {
         // the lease goes by the database's clock, whatever that shows here
         journal.database().transaction(connection ->
                 Sql.update(connection, "update backstop_job set renewed_at = ?", Instant.EPOCH));
@@ -106,11 +136,17 @@ class SharedTablesTest {
                             tuple(MOVE, JobState.INTERRUPTED, 3, 1, Map.of("OTHER", 3), true, false),
                             tuple(REDRIVE, JobState.DONE, 1, 1, Map.of("OTHER@QM1", 1), false, false),
                             tuple(DELETE, JobState.DONE, 1, 1, Map.of(), false, true));
-            assertThat(services.jobs().lastRedrive("LP.ORDERS").orElseThrow().seen()).isEqualTo(2);
+            assertThat(redrives().last("LP.ORDERS").seen()).isEqualTo(seen);
             String move = services.jobs().list().get(0).id();
             assertThatThrownBy(() -> services.jobs().resume(move, OPERATOR)).hasMessageContaining("port LP.ORDERS");
             assertThat(StoredItems.of(journal, move)).containsExactly("BOQ to OTHER", "BOQ to OTHER", "BOQ to OTHER");
         }
+    }
+
+    private RedriveJobsMXBean redrives() {
+        return JMX.newMXBeanProxy(jmx, jmx.queryNames(null, null).stream()
+                .filter(name -> name.toString().startsWith(RedriveJobsMXBean.NAME)).findAny().orElseThrow(),
+                RedriveJobsMXBean.class);
     }
 
     private static void assertHasTheLogin(Journal journal) {

@@ -18,6 +18,7 @@ import io.github.backstop.formats.text.TextFileException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * What operators do with messages of a backout or dead-letter queue: each message in a unit of work of its own. Not
@@ -95,12 +96,12 @@ final class QueueTools {
         }
     }
 
-    int move(String target) throws MQException {
-        return take(letters -> letters.moveTo(Target.local(target), true), moved -> { });
+    int move(String target, Predicate<String> allowed) throws MQException {
+        return take(letters -> letters.moveTo(Target.local(target), true), allowed, moved -> { });
     }
 
-    int delete(Consumer<Letter> deleted) throws MQException {
-        return take(DeadLetterQueue::delete, deleted);
+    int delete(Predicate<String> allowed, Consumer<Letter> deleted) throws MQException {
+        return take(DeadLetterQueue::delete, allowed, deleted);
     }
 
     /** All messages of a file; one that is refused ends it. */
@@ -147,7 +148,7 @@ final class QueueTools {
         Outcome of(DeadLetterQueue letters) throws MQException;
     }
 
-    private int take(Taking taking, Consumer<Letter> taken) throws MQException {
+    private int take(Taking taking, Predicate<String> allowed, Consumer<Letter> taken) throws MQException {
         try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
             int there = letters.depth();
             int count = 0;
@@ -155,6 +156,8 @@ final class QueueTools {
                 Optional<Letter> next = next(letters, DeadLetterQueue.HEAD);
                 if (next.isEmpty()) {
                     break;
+                } else if (!allowed.test(next.get().messageId())) {
+                    continue;
                 }
                 Outcome outcome = taking.of(letters);
                 if (outcome.kind() == Outcome.Kind.REFUSED) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
+import io.github.backstop.port.internal.redrive.RedriveMessage;
+
 /**
  * How far a redrive has come.
  *
@@ -41,8 +43,7 @@ public record RedriveProgress(State state, int seen, int matched, int redriven, 
     /** In a sentence. */
     public String text(boolean dryRun) {
         String what = dryRun ? matched + " of " + seen + " messages would be sent back"
-                : redriven + " of " + matched + " messages were sent back";
-        return what + (refused == 0 ? "" : ", " + refused + " refused, the last one by " + lastRefusal)
-                + (state == State.CANCELLED ? "; it was cancelled, the others are where they were" : "");
+                : RedriveMessage.sentBack(redriven, matched);
+        return what + RedriveMessage.rest(refused, lastRefusal, state == State.CANCELLED);
     }
 }

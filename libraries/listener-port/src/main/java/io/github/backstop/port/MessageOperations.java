@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** What operators do with a port and its messages: each change is logged and goes into the port's history. */
@@ -127,10 +128,20 @@ public final class MessageOperations {
      * @param text what was done, such as "deleted from ORDERS.BOQ"
      */
     public void audit(String operator, String text, List<String> messageIds) {
+        report(operator, text, messageIds, history::add);
+    }
+
+    /** As {@link #audit}, for what is in the journal already. */
+    public void note(String operator, String text, List<String> messageIds) {
+        report(operator, text, messageIds, (entry, ids) -> history.keep(entry));
+    }
+
+    private void report(String operator, String text, List<String> messageIds,
+            BiConsumer<HistoryEntry, List<String>> record) {
         for (int from = 0; from == 0 || from < messageIds.size(); from += IDS_PER_LINE) {
             List<String> ids = messageIds.subList(from, Math.min(from + IDS_PER_LINE, messageIds.size()));
             log.write(PortMessage.AUDIT, port, text, name(operator), ids.isEmpty() ? "" : ": " + String.join(" ", ids));
-            history.add(new HistoryEntry(clock.instant(), PortMessage.AUDIT.id(), oneLine(text),
+            record.accept(new HistoryEntry(clock.instant(), PortMessage.AUDIT.id(), oneLine(text),
                     ids.size() == 1 ? oneLine(ids.get(0)) : "", name(operator)), ids);
         }
     }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
-import io.github.backstop.console.failures.RedriveMessage;
 import io.github.backstop.console.failures.index.FailuresMessage;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.index.MessageIndex;
@@ -45,6 +45,7 @@ final class BulkJob implements Runnable {
     private final CompletableFuture<Void> suspended = new CompletableFuture<>();
     private final Map<List<String>, PortRoute> routes = new HashMap<>();
     private final Map<List<String>, ResendFollower> followers = new HashMap<>();
+    private final RedriveReport report;
     private final boolean continued;
     private volatile boolean cancelled;
     private volatile JobPosition saved;
@@ -58,6 +59,7 @@ final class BulkJob implements Runnable {
         continued = from.announcedUntil() > 0;
         progress = new JobProgress(job, from, operator);
         progress.audit(opening);
+        report = new RedriveReport(new DeadLetters(context.ports().server()), operator);
         sessions = new SessionGroup(context.ports(), job.perSecond());
     }
 
@@ -71,6 +73,10 @@ final class BulkJob implements Runnable {
 
     JobDefinition definition() {
         return job;
+    }
+
+    JobPosition position() {
+        return saved;
     }
 
     JobLog log() {
@@ -97,6 +103,7 @@ final class BulkJob implements Runnable {
     public void run() {
         try (sessions) {
             JobState state = attempt();
+            report.flush();
             indexer.expire();
             if (state == JobState.CANCELLED && !cancelled && log instanceof StoredJobLog stored) {
                 progress.note("");
@@ -108,8 +115,8 @@ final class BulkJob implements Runnable {
             progress.end(state, indexer.now());
             save(List.of());
             if (job.action() == JobRequest.Action.REDRIVE) {
-                RedriveMessage.logEnd(job.actors().get(0), patiently(() -> log.items(0, 1)).stream()
-                        .map(JobItem::source).findFirst().orElse("DEADQ"), status());
+                patiently(() -> log.items(0, 1))
+                        .forEach(first -> RedriveReport.logEnd(first.actor(), first.source(), job.total(), saved));
             }
             if (state == JobState.DONE || state == JobState.STOPPED) {
                 followToTheEnd();
@@ -221,6 +228,8 @@ final class BulkJob implements Runnable {
                 progress.done(item);
                 if (job.isResend()) {
                     follower(item).sent(item);
+                } else if (job.action() == JobRequest.Action.REDRIVE) {
+                    report.redriven(item);
                 }
                 if (!job.dryRun()) {
                     removeFromIndex(item);

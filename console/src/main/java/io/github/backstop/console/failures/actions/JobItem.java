@@ -30,9 +30,16 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
 
     static JobItem ofLetter(int number, String port, RedriveSelection letters) {
         String name = letters.names().get(number);
-        String target = letters.targets().get(number);
+        String queue = letters.queues().get(number);
+        String manager = letters.managers().get(number);
+        String refusal = "";
+        if (queue.isEmpty()) {
+            refusal = "&DESTQ: the message names no queue";
+        } else if (queue.contains("@")) { // in a target, it would start the name of the queue manager
+            refusal = "queue " + queue + ": an MQ name cannot contain '@'";
+        }
         return new JobItem(number, name, name.split("-", 2)[0], "", port, port, "", letters.queue(), letters.queue(),
-                target, target.isEmpty() ? "the message names no queue" : "");
+                refusal.isEmpty() ? queue + (manager.isEmpty() ? "" : '@' + manager) : "", refusal);
     }
 
     boolean isMissing() {

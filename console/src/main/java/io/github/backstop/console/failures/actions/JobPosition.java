@@ -8,13 +8,15 @@ import java.util.Optional;
 /**
  * How far a job has come.
  *
+ * @param lastRefusal    where and why; unlike the note, it outlasts a resume
  * @param next           the first item without an outcome
  * @param announcedUntil the items from {@code next} up to this one are in the audit, and may have been touched
  */
 record JobPosition(JobState state, int done, int gone, int refused, int processed, int failedAgain, String note,
-        Optional<Instant> ended, Optional<Instant> keptUntil, int next, int announcedUntil) {
+        String lastRefusal, Optional<Instant> ended, Optional<Instant> keptUntil, int next, int announcedUntil) {
 
     static JobPosition start(int missing) {
-        return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, "", Optional.empty(), Optional.empty(), 0, 0);
+        return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, "", "", Optional.empty(), Optional.empty(),
+                0, 0);
     }
 }

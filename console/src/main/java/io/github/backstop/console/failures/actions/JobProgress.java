@@ -32,6 +32,7 @@ final class JobProgress {
     private int doubtUntil;
     private long revision;
     private String refusal = "";
+    private String lastRefusal;
     private String note = "";
 
     /** @param operator in whose name this run acts */
@@ -43,6 +44,7 @@ final class JobProgress {
         refused = from.refused();
         processed = from.processed();
         failedAgain = from.failedAgain();
+        lastRefusal = from.lastRefusal();
         next = from.next();
         doubtUntil = job.dryRun() ? 0 : from.announcedUntil();
     }
@@ -80,6 +82,7 @@ final class JobProgress {
 
     void refused(JobItem item, String why) {
         refused++;
+        lastRefusal = why;
         refusal = "Message " + item.name() + " was refused: " + why;
         finish(item, JobItem.Outcome.REFUSED);
     }
@@ -144,7 +147,7 @@ final class JobProgress {
         int announcedUntil = Math.max(doubtUntil, next + coming.size());
         boolean keeps = !job.keep().isZero() && announcedUntil > 0;
         Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, processed,
-                failedAgain, (note + ' ' + refusal).strip(), ended,
+                failedAgain, (note + ' ' + refusal).strip(), lastRefusal, ended,
                 keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil),
                 Map.copyOf(outcomes), actions(audit), actions(announced));
         outcomes.clear();

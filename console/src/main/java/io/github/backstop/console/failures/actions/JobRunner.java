@@ -2,12 +2,12 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.deadletters.RedriveSelection;
+import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
-import io.github.backstop.console.failures.RedriveJob;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.index.IndexedMessage;
@@ -22,6 +22,7 @@ import io.github.backstop.console.journal.Announcement;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.OperatorAction;
+import io.github.backstop.port.internal.redrive.RedriveMessage;
 import java.time.Duration;
 import java.util.AbstractList;
 import java.util.Comparator;
@@ -36,8 +37,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Checks requests, and starts, finds and controls the jobs of all servers that share the journal's database. */
 public final class JobRunner implements BulkJobs, AutoCloseable {
@@ -52,6 +53,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
     private final LocalJobs local;
     private final Trash trash;
     private final JobKeeper keeper;
+    private final RedriveJobs redrives;
 
     public JobRunner(Indexer indexer, Selector selector, PortDirectory ports, Journal journal, Executor threads,
             ThreadFactory timers) {
@@ -63,6 +65,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         stored = new StoredJobs(journal.database());
         local = new LocalJobs(context, stored, threads);
         trash = new Trash(ports, journal.database());
+        redrives = new RedriveJobs(this, stored, local, ports.server());
         keeper = new JobKeeper(context, stored, local, trash, timers);
     }
 
@@ -160,26 +163,19 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
     }
 
     @Override
-    public JobStatus redrive(String port, RedriveSelection letters, double perSecond, Requester requester) {
+    public JobStatus redrive(String port, RedriveSelection letters, RedriveWish wish, Requester requester) {
         requester.requireOperator("redrive dead letters");
         List<JobItem> items = IntStream.range(0, letters.names().size())
                 .mapToObj(number -> JobItem.ofLetter(number, port, letters)).toList();
-        return start(JobDefinition.ofRedrive(port, letters.seen(), perSecond, requester.name(), items, indexer.now()),
-                items);
-    }
-
-    @Override
-    public Optional<RedriveJob> lastRedrive(String port) {
-        Stream<RedriveJob> shared;
-        try {
-            shared = stored.lastRedrive(port).stream()
-                    .map(job -> new RedriveJob(job.status(), job.definition().seen()));
-        } catch (JournalUnavailableException down) {
-            shared = Stream.empty();
-        }
-        return Stream.concat(shared, local.all().stream().filter(job -> job.definition().isRedriveOf(port))
-                .map(job -> new RedriveJob(job.status(), job.definition().seen())))
-                .max(Comparator.comparing(redrive -> redrive.job().started()));
+        return redrives.alone(port, () -> {
+            RedriveMessage.BEGINS.log(port, requester.name(), letters.queue(),
+                    wish.filter().isEmpty() ? "all" : wish.filter());
+            if (items.isEmpty()) { // a job knows its queue only from its messages
+                RedriveReport.logEnd(port, letters.queue(), 0, JobPosition.start(0));
+            }
+            return start(JobDefinition.ofRedrive(port, letters.seen(), wish.perSecond(), requester.name(), items,
+                    indexer.now()), items);
+        });
     }
 
     @Override
@@ -236,9 +232,12 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
             throw new PortRefusedException("Job " + jobId + " cannot be resumed: it is running, has nothing left to "
                     + "do, or was started while the journal was unavailable.");
         }
-        requireAbleToRun(find(jobId));
-        return local.continueWith(stored.resume(jobId, requester.name()).orElseThrow(
+        StoredJobs.Job job = find(jobId);
+        requireAbleToRun(job);
+        Supplier<JobStatus> resume = () -> local.continueWith(stored.resume(jobId, requester.name()).orElseThrow(
                 () -> new PortRefusedException("Job " + jobId + " has just been resumed.")), "resumed the job");
+        return job.definition().action() == JobRequest.Action.REDRIVE
+                ? redrives.alone(job.definition().actors().get(0), resume) : resume.get();
     }
 
     private void requireAbleToRun(StoredJobs.Job job) {
@@ -314,6 +313,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
 
     @Override
     public void close() {
+        redrives.close();
         keeper.close();
         local.close();
     }

@@ -98,9 +98,10 @@ final class StoredJobs {
         return select("where kept_until is not null order by kept_until");
     }
 
+    /** An earlier one that has been resumed comes first. */
     Optional<Job> lastRedrive(String port) {
-        return select("where action = 'REDRIVE' and actors = ? order by started_at desc limit 1", port + END).stream()
-                .findFirst();
+        return select("where action = 'REDRIVE' and actors = ? order by (state = 'RUNNING' and renewed_at > "
+                + Sql.ago(ABANDONED) + ") desc, started_at desc limit 1", port + END).stream().findFirst();
     }
 
     private List<Job> select(String condition, Object... values) {
@@ -170,8 +171,9 @@ final class StoredJobs {
                 expired && row.getBoolean("abandoned") ? JobState.INTERRUPTED
                         : JobState.valueOf(row.getString("state")),
                 row.getInt("done"), row.getInt("gone"), row.getInt("refused"), row.getInt("processed"),
-                row.getInt("failed_again"), row.getString("note"), Sql.instant(row, "ended_at"),
-                Sql.instant(row, "kept_until"), row.getInt("next_item"), row.getInt("announced_until"));
+                row.getInt("failed_again"), row.getString("note"), row.getString("last_refusal"),
+                Sql.instant(row, "ended_at"), Sql.instant(row, "kept_until"), row.getInt("next_item"),
+                row.getInt("announced_until"));
         return new Job(definition, position, row.getString("acting_operator"), row.getString("server"),
                 Sql.instant(row, "renewed_at").orElseThrow(), expired, row.getBoolean("cancelled"));
     }

@@ -42,6 +42,10 @@ public final class PortDirectory {
         borrowed = new BorrowedPorts(this, elsewhere);
     }
 
+    public MBeanServer server() {
+        return server;
+    }
+
     public BorrowedPorts borrowed() {
         return borrowed;
     }

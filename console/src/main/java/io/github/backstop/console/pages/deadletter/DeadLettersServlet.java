@@ -2,8 +2,6 @@
 package io.github.backstop.console.pages.deadletter;
 
 import io.github.backstop.console.deadletters.DeadLetters;
-import io.github.backstop.console.failures.BulkJobs;
-import io.github.backstop.console.failures.Redrives;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
@@ -20,7 +18,6 @@ public class DeadLettersServlet extends ViewServlet {
     private static final int BODY_BYTES = 4000;
 
     @Inject transient DeadLetters letters;
-    @Inject transient BulkJobs jobs;
 
     @Override
     protected View view(Visit visit) {
@@ -40,7 +37,7 @@ public class DeadLettersServlet extends ViewServlet {
     }
 
     private RedrivePage redrive(Visit visit, String port) {
-        return RedrivePage.of(visit, new Redrives(letters, jobs).progress(port));
+        return RedrivePage.of(visit, letters.progress(port));
     }
 
     private DeadLetterPage read(Visit visit, String port) {

@@ -3,8 +3,6 @@ package io.github.backstop.console.pages.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.console.api.FakeFailures;
-import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.FakeDeadLetters;
@@ -26,7 +24,6 @@ class DeadLettersServletTest {
             http.parameter(parameters[i], parameters[i + 1]);
         }
         pages.letters = ports.deadLetters();
-        pages.jobs = new FakeFailures().as(BulkJobs.class);
         pages.doGet(http.request(), http.response());
         return http.body.toString();
     }

@@ -9,4 +9,8 @@ public interface Audit {
     Audit NONE = (operator, text, messageIds) -> { };
 
     void record(String operator, String text, List<String> messageIds);
+
+    /** Mentions what somebody else has recorded already. */
+    default void note(String operator, String text, List<String> messageIds) {
+    }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.management;
 
+import java.util.List;
+
 /**
  * The dead-letter queue of the queue manager that a listener port is connected to, with the authority of the port's
  * user: {@code io.github.backstop:type=DeadLetterQueue,name="LP.ORDERS"}. All of it, not only what was meant for the
@@ -46,7 +48,12 @@ public interface DeadLetterQueueMXBean {
         throw new UnsupportedOperationException("selectForRedrive");
     }
 
-    /** The redrive that is under way, or the last one. */
+    /** Adds messages that such a caller has redriven and audited to the port's log and history. */
+    default void noteRedriven(String queue, List<String> messageIds, String operator) {
+        throw new UnsupportedOperationException("noteRedriven");
+    }
+
+    /** The redrive that is under way, or the last one; also one that the console runs as a job. */
     OpenRedrive getRedrive();
 
     /** Ends the redrive after the message that is on its way: each message is where it was, or where it belongs. */
@@ -65,6 +72,12 @@ public interface DeadLetterQueueMXBean {
      */
     String workOn(String verb, String queue, String target, String messageId, int most, int body, String input,
                   String operator);
+
+    /** Moves or deletes as {@link #workOn} does, but only messages with these ids, which the caller has audited. */
+    default String workOnListed(String verb, String queue, String target, List<String> messageIds, int most,
+            String operator) {
+        throw new UnsupportedOperationException("workOnListed");
+    }
 
     /**
      * Works through the queue by a rules table, once. What has tries left and is not due by RETRYINT is left for a

@@ -23,10 +23,12 @@ import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.rules.InvalidRulesException;
 import io.github.backstop.dlq.rules.Pattern;
 import io.github.backstop.dlq.rules.RulesTable;
+import io.github.backstop.port.internal.redrive.RedriveMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Lock;
@@ -37,12 +39,14 @@ import java.util.function.Supplier;
 /** One dead-letter queue, on a connection that is made for each piece of work. Thread-safe. */
 public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     private static final int MOST = 1000;
+    private static final String REDRIVEN_FROM = "redriven from ";
 
     private final String port;
     private final Connecting connections;
     private final Executor work;
     private final Audit audit;
     private final ScheduledRules scheduled;
+    private final ConsoleRedrives jobs;
     private Redrive redrive;
     private long redriveBegan;
     private DeadLetterHandler handler;
@@ -64,6 +68,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
                               Audit audit) {
         this.audit = audit;
         scheduled = new ScheduledRules(port, schedule, this::handle);
+        jobs = new ConsoleRedrives(port);
         this.port = port;
         this.connections = connections;
         this.work = work;
@@ -114,19 +119,24 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         return on((manager, queue) -> OpenSelection.read(manager, queue, order));
     }
 
+    @Override
+    public void noteRedriven(String queue, List<String> messageIds, String operator) {
+        audit.note(operator, REDRIVEN_FROM + queue, messageIds);
+    }
+
     private AuditBatch redriven(String queue, String operator) {
-        return new AuditBatch(audit, operator, "redriven from " + queue);
+        return new AuditBatch(audit, operator, REDRIVEN_FROM + queue);
     }
 
     private String run(Redrive one, String queue, String what, RedriveOrder order, String operator)
             throws MQException {
-        OperatorMessage.REDRIVE_BEGINS.log(port, operator, queue, what);
+        RedriveMessage.BEGINS.log(port, operator, queue, what);
         RedriveProgress end = one.run();
         if (order.messageId().isPresent() && end.matched() == 0) {
             throw new IllegalStateException("the message is not on queue " + queue
                     + ", or somebody works on it at this moment");
         }
-        OperatorMessage.REDRIVE_ENDS.log(port, queue, end.text(order.dryRun()));
+        RedriveMessage.ENDS.log(port, queue, end.text(order.dryRun()));
         if (order.messageId().isPresent() && end.refused() > 0) {
             throw new IllegalStateException("it stays: " + end.lastRefusal());
         }
@@ -138,10 +148,10 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         Redrive begun;
         AuditBatch ids;
         String queue;
+        boolean jobRuns = jobs.last().filter(OpenRedrive::running).isPresent(); // slow, so outside the lock
         synchronized (this) {
-            if (closed || redrive != null && redrive.progress().state() == RedriveProgress.State.RUNNING) {
-                throw new IllegalStateException(closed ? "the port is closing"
-                        : "a redrive is under way; cancel it, or wait for its end");
+            if (closed || ownRedrive().running() || jobRuns || jobs.runsHere()) {
+                throw new IllegalStateException(closed ? "the port is closing" : RedriveMessage.UNDER_WAY);
             }
             try {
                 manager = connections.connect();
@@ -168,11 +178,11 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     private void finish(Redrive begun, MQQueueManager manager, String queue, String what, String operator) {
-        OperatorMessage.REDRIVE_BEGINS.log(port, operator, queue, what);
+        RedriveMessage.BEGINS.log(port, operator, queue, what);
         try {
-            OperatorMessage.REDRIVE_ENDS.log(port, queue, begun.run().text(false));
+            RedriveMessage.ENDS.log(port, queue, begun.run().text(false));
         } catch (MQException e) {
-            OperatorMessage.REDRIVE_FAILED.log(port, queue, Reasons.explain(e),
+            RedriveMessage.FAILED.log(port, queue, Reasons.explain(e),
                     begun.progress().text(false));
         } finally {
             disconnect(manager);
@@ -180,25 +190,50 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     @Override
-    public synchronized OpenRedrive getRedrive() {
+    public OpenRedrive getRedrive() {
+        OpenRedrive own = ownRedrive();
+        return own.running() ? own
+                : jobs.last().filter(job -> job.running() || job.getBegan() >= own.getBegan()).orElse(own);
+    }
+
+    private synchronized OpenRedrive ownRedrive() {
         return redrive == null ? OpenRedrive.none() : OpenRedrive.of(redrive.progress(), redriveBegan);
     }
 
     @Override
-    public synchronized String cancelRedrive(String operator) {
-        if (redrive == null || redrive.progress().state() != RedriveProgress.State.RUNNING) {
+    public String cancelRedrive(String operator) {
+        if (!cancelOwnRedrive() && !jobs.cancel(operator)) {
             throw new IllegalStateException("no redrive is under way");
         }
-        redrive.cancel();
-        OperatorMessage.REDRIVE_CANCELLED.log(port, operator);
+        RedriveMessage.CANCELLED.log(port, operator);
         return "it ends after the message that is on its way";
+    }
+
+    private synchronized boolean cancelOwnRedrive() {
+        boolean running = ownRedrive().running();
+        if (running) {
+            redrive.cancel();
+        }
+        return running;
     }
 
     @Override
     public String workOn(String verb, String queue, String target, String messageId, int most, int body, String input,
             String operator) {
-        return connected(new OperatorsWork(port, QueueWork.of(verb, queue, target, messageId, most, body), input,
-                operator, audit)::on);
+        OperatorsWork asked = new OperatorsWork(port, QueueWork.of(verb, queue, target, messageId, most, body), input,
+                operator, audit);
+        return connected(manager -> asked.on(manager, id -> true));
+    }
+
+    @Override
+    public String workOnListed(String verb, String queue, String target, List<String> messageIds, int most,
+            String operator) {
+        QueueWork taking = QueueWork.of(verb, queue, target, "", most, 0);
+        if (taking.verb() != QueueWork.Verb.MOVE && taking.verb() != QueueWork.Verb.DELETE) {
+            throw new IllegalArgumentException(verb + ": move and delete are allowed");
+        }
+        OperatorsWork asked = new OperatorsWork(port, taking, "", operator, audit);
+        return connected(manager -> asked.on(manager, Set.copyOf(messageIds)::contains));
     }
 
     /** One at a time: tries are counted from call to call. */

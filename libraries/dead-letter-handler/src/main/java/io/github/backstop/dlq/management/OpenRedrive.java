@@ -40,6 +40,11 @@ public final class OpenRedrive {
                 progress.refused(), progress.lastRefusal(), began);
     }
 
+    /** Not a getter, or it would be an item of the composite data. */
+    boolean running() {
+        return state.equals("RUNNING");
+    }
+
     /** NONE, RUNNING, DONE, CANCELLED or FAILED. */
     public String getState() {
         return state;

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
 
 /** Work that an operator has a port do on a queue, with a line in the log. */
 record OperatorsWork(String port, QueueWork work, String input, String operator, Audit audit) {
@@ -37,7 +38,8 @@ record OperatorsWork(String port, QueueWork work, String input, String operator,
         }
     }
 
-    String on(MQQueueManager manager) throws MQException {
+    /** @param allowed the ids that a move or delete may take */
+    String on(MQQueueManager manager, Predicate<String> allowed) throws MQException {
         StringBuilder shown = new StringBuilder();
         String target = work.target().isEmpty() ? "" : " to " + work.target();
         try (AuditBatch ids = new AuditBatch(audit, operator, work.verb() + " of queue " + work.queue() + target)) {
@@ -47,7 +49,7 @@ record OperatorsWork(String port, QueueWork work, String input, String operator,
                     throw new IllegalStateException("there is more than can be shown here; ask for fewer messages");
                 }
                 shown.append(part);
-            }, line -> OperatorMessage.log(line + " on port " + port + " by " + operator), ids::add);
+            }, line -> OperatorMessage.log(line + " on port " + port + " by " + operator), ids::add, allowed);
             OperatorMessage.WORKED_ON.log(port, operator, work.verb(), work.queue(), target, count);
             return shown.isEmpty() ? work.verb() + " of queue " + work.queue() + ": " + count + " messages"
                     : shown.toString();

@@ -41,6 +41,11 @@ public final class PortHistory implements PortEventListener {
     /** Adds one entry here, and one for each of the messages to the journal. */
     public synchronized void add(HistoryEntry entry, List<String> messageIds) {
         JournalRecorder.OF_THIS_SERVER.happened(port, entry, messageIds);
+        keep(entry);
+    }
+
+    /** Adds an entry without passing it to the journal. */
+    public synchronized void keep(HistoryEntry entry) {
         entries.addLast(entry);
         if (entries.size() > MOST_ENTRIES) {
             entries.removeFirst();
