@@ -50,6 +50,10 @@
         @endif
         @if(!status.note().isEmpty())<p class="notice">${status.note()}</p>@endif
         <dl class="facts">
+          @if(!job.ports().isEmpty())
+            <dt>${job.ports().size() == 1 ? "Port" : "Ports"}</dt>
+            <dd id="ports">@for(String port : job.ports())<a href="${Link.port(port).href()}">${port}</a> @endfor</dd>
+          @endif
           @template.job.targets(status.targets())
           <dt>Started</dt><dd>@template.part.time(status.started()) by <bdi>${status.operator()}</bdi></dd>
           @if(status.ended().isPresent())<dt>Ended</dt><dd>@template.part.time(status.ended().get())</dd>@endif
@@ -59,7 +63,11 @@
       </div>
     </div>
     <p class="buttons">
-      <a class="button" href="failures">Back to failed messages</a>
+      @if(job.isRedrive())
+        <a class="button" href="${Link.port(job.ports().get(0)).at("dead-letters").href()}">Back to dead letters</a>
+      @else
+        <a class="button" href="failures">Back to failed messages</a>
+      @endif
       <a class="button" href="${Link.to("history").with("job", status.id()).href()}">Audit of this job</a>
     </p>
   </div>

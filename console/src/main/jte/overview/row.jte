@@ -35,7 +35,7 @@
     <td class="wide-only">@template.port.chart(row.chart())</td>
   @endif
   <td class="fill">
-    @if(!row.headline().isEmpty() && !row.isWorstHere())
+    @if(!row.headline().isEmpty() && !row.isExplained())
       <a class="clip toned" href="${Link.port(row.name()).href()}">${row.headline()}</a>
     @elseif(!row.headline().isEmpty())
       <details>

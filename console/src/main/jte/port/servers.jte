@@ -25,7 +25,7 @@
             ${port.figures().activeSessions()} of ${port.figures().maximumSessions()}</td>
           <td class="fill">
             @if(!port.condition().summary().isEmpty())${PortStory.capital(port.condition().summary())}.@endif
-            <bdi class="quiet">${port.reason()}</bdi></td>
+            <bdi class="quiet">${page.brief(port.reason())}</bdi></td>
           @if(page.visit().operator())
             <td><p class="buttons">
               <button data-action="start" data-server="${port.server().id()}" data-server-name="${name}"

@@ -25,7 +25,7 @@
     @endif
     <p class="buttons">
       <a class="button" href="${failures.at("history").href()}">History</a>
-      @if(row.here())<a class="button" href="${failures.at("explain").href()}">Explain</a>@endif
+      <a class="button" href="${failures.at("explain").href()}">Explain</a>
       @if(page.visit().operator())@template.port.controls(row, page.servers())@endif
     </p>
   </div>
@@ -36,9 +36,9 @@
       <bdi>${stop.operator()}</bdi>, @template.part.time(stop.at())<br>It stays stopped on a server that starts later.
     </p>
   @endif
-  @if(!row.headline().isEmpty() && row.isWorstHere())
+  @if(!row.headline().isEmpty() && row.isExplained())
     <section class="notice stack ${row.tone()}">
-      <h2 class="toned">${row.headline()}</h2>
+      <h2 class="toned">${page.brief(row.headline())}</h2>
       @template.port.remedy(page.visit(), row)
     </section>
   @endif
@@ -49,7 +49,12 @@
       <div><dt>Dead-lettered</dt><dd>@template.port.count(row.deadLettered(), failures)</dd></div>
       <div><dt>Oldest</dt><dd>${row.oldest().map(Format::age).orElse("–")}</dd></div>
       <div><dt>${page.servers().areSeveral() ? "This server" : "Last 15 minutes"}</dt>
-        <dd>@template.port.chart(row.chart())</dd></div>
+        @if(row.source() == PortRow.Source.THIS_SERVER)
+          <dd>@template.port.chart(row.chart())</dd>
+        @else
+          <dd class="quiet">not deployed</dd>
+        @endif
+      </div>
       <div><dt>Delivered</dt><dd>${Format.number(figures.delivered())}</dd></div>
       <div><dt>Committed</dt><dd>${Format.number(figures.committed())}</dd></div>
       <div><dt>Rolled back</dt><dd>${Format.number(figures.rolledBack())}</dd></div>
@@ -65,7 +70,7 @@
     <dl class="card padded facts">
       <dt>Bean</dt><dd>${Format.or(port.application(), "Unknown")}</dd>
       <dt>Destination</dt><dd>${Format.or(port.destination(), "None")}</dd>
-      @if(row.here())
+      @if(row.source() != PortRow.Source.NONE)
       <dt>Backout queue</dt><dd>${row.signals().backout().map(QueueSignal::queue).orElse("None known")}</dd>
       <dt>Dead-letter queue</dt><dd>${row.signals().deadLetter().map(QueueSignal::queue).orElse("None known")}</dd>
       <dt>Maximum retries</dt><dd>${port.maximumRetries() < 0 ? "No limit" : Format.number(port.maximumRetries())}</dd>

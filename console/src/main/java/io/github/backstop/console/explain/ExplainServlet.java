@@ -4,6 +4,7 @@ package io.github.backstop.console.explain;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
+import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ public class ExplainServlet extends ViewServlet {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Explanations explanations;
+    @Inject transient Explanations explanations;
 
     /** @param answer empty until something is asked */
     public record Page(Visit visit, Optional<Explanations.Answer> answer) {
@@ -30,14 +31,6 @@ public class ExplainServlet extends ViewServlet {
         public String inForce(String name) {
             return answer.map(known -> known.values().get(name)).orElse("");
         }
-    }
-
-    public ExplainServlet() {
-        this(Explanations.ofThisServer());
-    }
-
-    public ExplainServlet(Explanations explanations) {
-        this.explanations = explanations;
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.github.backstop.console.explain;
 
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,10 +47,6 @@ public final class Explanations {
     @Inject
     public Explanations(MBeanServer server) {
         this.server = server;
-    }
-
-    public static Explanations ofThisServer() {
-        return new Explanations(ManagementFactory.getPlatformMBeanServer());
     }
 
     /**

@@ -40,7 +40,11 @@ public record CommandOutcome(boolean done, String text) {
             text.add("A later command has replaced this one on " + (asked - answers.size()) + " of " + asked
                     + " servers.");
         }
-        states.forEach((state, servers) -> text.add("On " + names(servers) + ", " + port + " is now " + state + "."));
+        states.forEach((state, servers) -> {
+            String[] andReason = state.split(": ", 2);
+            text.add(port + " is now " + andReason[0] + " on " + names(servers)
+                    + (andReason.length > 1 ? ": " + andReason[1] : "") + ".");
+        });
         if (!gone.isEmpty()) {
             text.add("Gone, and not reached: " + names(gone) + ".");
         }
@@ -49,8 +53,10 @@ public record CommandOutcome(boolean done, String text) {
     }
 
     private static String names(List<String> servers) {
-        return servers.size() <= MOST_NAMED ? String.join(", ", servers)
-                : String.join(", ", servers.subList(0, MOST_NAMED)) + " and " + (servers.size() - MOST_NAMED) + " more";
+        int listed = Math.min(servers.size() - 1, MOST_NAMED);
+        int rest = servers.size() - listed;
+        return listed == 0 ? servers.get(0) : String.join(", ", servers.subList(0, listed)) + " and "
+                + (rest == 1 ? servers.get(listed) : rest + " more");
     }
 
     /** Returns the text, or throws it as a refusal. */

@@ -16,8 +16,16 @@ import java.util.stream.Collectors;
 public record FleetPort(String name, String application, String destination, int servers, List<Share> conditions,
         PortFigures figures, Optional<FleetStop> stoppedEverywhere) {
 
-    /** How many servers have the port in one condition. */
-    public record Share(PortCondition condition, int servers) {
+    /**
+     * How many servers have the port in one condition.
+     *
+     * @param other the name of one of them; empty if there is only the server that asks
+     */
+    public record Share(PortCondition condition, int servers, String other) {
+
+        private Share plus(Share more) {
+            return new Share(condition, servers + more.servers, other.isEmpty() ? more.other : other);
+        }
     }
 
     /** Returns a port that only this server has. */
@@ -26,13 +34,12 @@ public record FleetPort(String name, String application, String destination, int
     }
 
     static FleetPort of(List<PortReport> reports, Optional<FleetStop> stop) {
-        Map<PortCondition, Integer> counts = reports.stream()
-                .collect(Collectors.toMap(PortReport::condition, PortReport::servers, Integer::sum));
+        Map<PortCondition, Share> shares = reports.stream().collect(Collectors.toMap(PortReport::condition,
+                report -> new Share(report.condition(), report.servers(), report.server()), Share::plus));
         PortReport first = reports.get(0);
         return new FleetPort(first.port(), first.application(), first.destination(),
                 reports.stream().mapToInt(PortReport::servers).sum(),
-                counts.keySet().stream().sorted(PortCondition.WORST_FIRST)
-                        .map(condition -> new Share(condition, counts.get(condition))).toList(),
+                shares.keySet().stream().sorted(PortCondition.WORST_FIRST).map(shares::get).toList(),
                 reports.stream().map(PortReport::figures).reduce(PortFigures.NONE, PortFigures::plus), stop);
     }
 

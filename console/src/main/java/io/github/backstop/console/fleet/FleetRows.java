@@ -81,12 +81,12 @@ final class FleetRows {
     /** Lets the database add up, so that the answer grows with the ports and not with the servers. */
     static List<PortReport> ofOthers(Connection connection, String self) throws SQLException {
         return Sql.query(connection, "select port, min(application) as application, min(destination) as destination, "
-                + "count(*) as servers, " + CONDITION + ", "
+                + "count(*) as servers, min(s.name) as first_server, " + CONDITION + ", "
                 + FIGURES.stream().map(name -> "sum(" + name + ") as " + name).collect(Collectors.joining(", "))
                 + " from backstop_port p join backstop_server s on s.id = p.server where s.id <> ? and " + ANSWERS
                 + " group by port, " + CONDITION, row -> new PortReport(row.getString("port"),
                         row.getString("application"), row.getString("destination"), condition(row), "", figures(row),
-                        row.getInt("servers")), self);
+                        row.getInt("servers"), row.getString("first_server")), self);
     }
 
     static List<ServerPort> ofPort(Connection connection, String port) throws SQLException {

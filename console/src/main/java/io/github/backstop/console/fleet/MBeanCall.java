@@ -26,8 +26,7 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
     private static final Set<String> METHODS = Set.of("isRegistered", "getAttribute", "getAttributes", "invoke");
     private static final Set<String> TYPES = Set.of("ListenerPort", "DeadLetterQueue", "QueueAccess", "Members");
     /** These change the port on one server, which the operator must choose. */
-    private static final Set<String> OF_ONE_SERVER =
-            Set.of("start", "stop", "startEverywhere", "stopEverywhere", "tryNow", "dismissOutage");
+    private static final Set<String> OF_ONE_SERVER = Set.of("start", "stop", "startEverywhere", "stopEverywhere");
 
     private enum Ending { RETURNED, INVALID, REFUSED, NO_MBEAN, NO_OPERATION }
 

@@ -8,12 +8,13 @@ import io.github.backstop.console.ports.PortView;
  * What one server, or several in the same condition, say about a port.
  *
  * @param reason empty for several
+ * @param server the name of the first; empty for this one
  */
 record PortReport(String port, String application, String destination, PortCondition condition, String reason,
-        PortFigures figures, int servers) {
+        PortFigures figures, int servers, String server) {
 
     static PortReport of(PortView port) {
         return new PortReport(port.name(), port.application(), port.destination(), PortCondition.of(port),
-                port.isStarted() ? port.problem() : PortStory.reason(port), PortFigures.of(port), 1);
+                port.isStarted() ? port.problem() : PortStory.reason(port), PortFigures.of(port), 1, "");
     }
 }

@@ -3,6 +3,7 @@ package io.github.backstop.console.ports;
 
 import io.github.backstop.console.text.ShortText;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -42,12 +43,30 @@ public record MemberView(String queueManager, String queueManagerId, String addr
 
     /** Says of each member that gave no answer that a list of messages, which has just been read, leaves it out. */
     public static List<String> notListed(List<MemberView> members) {
+        return incomplete(members, MemberView::noAnswer);
+    }
+
+    /** The same without the errors, for a page that shows the members too. */
+    public static List<String> notListedInBrief(List<MemberView> members) {
+        return incomplete(members, member -> member.noConnection() + '.');
+    }
+
+    private static List<String> incomplete(List<MemberView> members, Function<MemberView, String> why) {
         return members.stream().filter(member -> !member.unanswered.isEmpty())
-                .map(member -> "The list is incomplete: " + member.noAnswer()).toList();
+                .map(member -> "The list is incomplete: " + why.apply(member)).toList();
     }
 
     public String noAnswer() {
-        return "no connection to member " + (queueManager + " at ").stripLeading() + addresses + ": " + unanswered;
+        return noConnection() + ": " + unanswered;
+    }
+
+    private String noConnection() {
+        return "no connection to member " + (queueManager + " at ").stripLeading() + addresses;
+    }
+
+    /** Returns the error that the port's problem quotes; usually empty. */
+    public String error() {
+        return problem.isEmpty() ? unanswered : problem;
     }
 
     public String label() {

@@ -76,7 +76,9 @@ class ExplainServletTest {
     private String get(Map<String, String> parameters) throws Exception {
         Http http = Http.get("/explain", null).as(Http.VIEWER);
         parameters.forEach(http::parameter);
-        new ExplainServlet(new Explanations(server)).doGet(http.request(), http.response());
+        ExplainServlet page = new ExplainServlet();
+        page.explanations = new Explanations(server);
+        page.doGet(http.request(), http.response());
         return http.body.toString();
     }
 

@@ -3,11 +3,13 @@ package io.github.backstop.console.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.console.explain.Explanations;
 import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.fleet.TestServer;
 import io.github.backstop.console.journal.Sql;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,20 @@ class OtherServersPortTest extends FleetIncident {
         assertThat(two.send("GET /ports/LP.TYPO/messages")).startsWith("404");
         assertThat(texts("select id from backstop_call")).isEmpty();
         assertThat(texts("select content from seen")).isNotEmpty().noneMatch(text -> text.contains("card 4111"));
+    }
+
+    @Test
+    void itsPageHasTheLastFailureTheQueuesAndAnExplanation() throws Exception {
+        startedPort("REFUNDS", 5);
+        sender.put("REFUNDS", Sender.text("refund"));
+        awaitDepth("SHARED", 1);
+        eventually().until(() -> two.fleet.portsElsewhere().contains("LP.REFUNDS"));
+
+        eventually().untilAsserted(() -> assertThat(two.page("LP.REFUNDS")).contains("Last failure", "sold out",
+                "<dt>Backout queue</dt><dd>SHARED<", "<dt>Maximum retries</dt><dd>5<", "explain?port=LP.REFUNDS"));
+        assertThat(new Explanations(two.fleet.mbeans()).ask("LP.REFUNDS", Map.of("BOTHRESH", "3")).values())
+                .containsEntry("BOTHRESH", "3").containsEntry("BOQNAME", "SHARED");
+        assertThat(two.send("POST /ports/LP.REFUNDS/try-now")).as("it is not paused").startsWith("409");
     }
 
     @Test

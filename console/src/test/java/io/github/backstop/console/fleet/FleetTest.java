@@ -66,7 +66,7 @@ class FleetTest {
 
         eventually().untilAsserted(() -> assertThat(one.overview()).containsOnlyOnce("data-port=\"lp/orders\"")
                 .contains("2 servers.", "data-state=\"Stopped\"", ">1 of 2<", ">42 /", "<title>1 down",
-                        "Stopped by a poison message, on another server", "data-action=\"stop-everywhere\"")
+                        "Stopped by a poison message, on two", "data-action=\"stop-everywhere\"")
                 .doesNotContain("data-action=\"stop\""));
         eventually().untilAsserted(() -> assertThat(one.page("lp/orders"))
                 .contains("<dd>42</dd>", "Stop on one", "Start on two", "after &lt;3&gt; failed deliveries"));
@@ -77,13 +77,13 @@ class FleetTest {
     @Test
     void aStopCoversAllServersOrTheChosenOneAndSaysWhich() {
         assertThat(one.send("POST /ports/lp/orders/stop?server=two")).startsWith("200")
-                .contains("On two, lp/orders is now stopped.");
+                .contains("lp/orders is now stopped on two.");
         assertThat(List.of(one.state("lp/orders"), two.state("lp/orders"))).containsExactly("STARTED", "STOPPED");
         assertThat(onTwo.asked).filteredOn(call -> call.startsWith("stop")).singleElement().asString()
                 .contains(Http.OPERATOR.user());
 
         assertThat(two.send("POST /ports/lp/orders/stop-everywhere")).startsWith("200")
-                .contains("On one, two, lp/orders is now stopped.", "server that starts later");
+                .contains("lp/orders is now stopped on one and two.", "server that starts later");
         assertThat(one.state("lp/orders")).isEqualTo("STOPPED");
 
         assertThat(one.send("POST /start-ports?port=lp/orders&everywhere=true")).startsWith("200");
@@ -160,7 +160,7 @@ class FleetTest {
         onTwo.refusal = new IllegalStateException("its application has ended");
 
         assertThat(one.send("POST /ports/lp/orders/stop-everywhere")).startsWith("409")
-                .contains("Not done on two: its application has ended.", "On one, lp/orders is now stopped.");
+                .contains("Not done on two: its application has ended.", "lp/orders is now stopped on one.");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.github.backstop.console.security.PortRoles;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /**
  * A bulk job in words.
@@ -31,6 +32,15 @@ public record JobPage(Visit visit, JobStatus status, long newFailures) {
     public String title() {
         return Format.label(status.action().name()) + ' ' + Format.count(status.total(), "message")
                 + (status.dryRun() ? " (dry run)" : "");
+    }
+
+    /** Returns the known ports of its messages, or the port through which it redrives. */
+    public List<String> ports() {
+        return status.ports().stream().filter(port -> !port.isEmpty()).toList();
+    }
+
+    public boolean isRedrive() {
+        return status.action() == JobRequest.Action.REDRIVE;
     }
 
     public String doneLabel() {

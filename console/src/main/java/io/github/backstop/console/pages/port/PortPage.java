@@ -4,6 +4,7 @@ package io.github.backstop.console.pages.port;
 import io.github.backstop.console.fleet.ServerPort;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.ports.MemberView;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.text.ShortText;
 import java.util.Arrays;
@@ -45,6 +46,15 @@ public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> eve
 
     public String title() {
         return (row.isDown() ? row.state() + ": " : "") + row.name();
+    }
+
+    /** Leaves out the errors that stand in the table of members. */
+    public String brief(String text) {
+        String brief = text;
+        for (MemberView member : row.signals().members()) {
+            brief = member.error().isEmpty() ? brief : brief.replace(": " + member.error(), "");
+        }
+        return brief;
     }
 
     /** Returns where the messages of the tab are loaded from. */

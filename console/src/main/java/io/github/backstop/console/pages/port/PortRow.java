@@ -23,14 +23,17 @@ import java.util.stream.Stream;
  * @param cause   the largest group of those
  * @param handled what an operator has done with the message that stopped the port; empty if nothing
  * @param fleet   the port on all servers
- * @param here    whether this server has the port; if not, the signals hold little more than its name
+ * @param source  of the signals
  */
 public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> counts, Optional<FailureGroup> cause,
-        ActivityChart chart, String handled, FleetPort fleet, boolean here) {
+        ActivityChart chart, String handled, FleetPort fleet, Source source) {
+
+    /** Without a source, the signals hold little more than the port's name. */
+    public enum Source { THIS_SERVER, OTHER_SERVER, NONE }
 
     static PortRow elsewhere(FleetPort port, Optional<FailureOverview.PortCounts> counts) {
         return new PortRow(PortSignals.named(port.name(), port.application(), port.destination()), counts,
-                Optional.empty(), ActivityChart.of(List.of()), "", port, false);
+                Optional.empty(), ActivityChart.of(List.of()), "", port, Source.NONE);
     }
 
     public PortView port() {
@@ -80,9 +83,9 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
         return fleet.worst().condition();
     }
 
-    /** Returns whether this server's own details explain the row's state. */
-    public boolean isWorstHere() {
-        return here && worst().equals(PortCondition.of(port()));
+    /** Returns whether the signals explain the row's state. */
+    public boolean isExplained() {
+        return source != Source.NONE && worst().equals(PortCondition.of(port()));
     }
 
     /** Returns on how many servers the port has the row's state. */
@@ -106,9 +109,10 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
 
     /** Returns why the port is not simply running, or an empty string. */
     public String headline() {
-        if (!isWorstHere()) {
+        if (!isExplained()) {
             return worst().tone().equals("started") ? "" : PortStory.capital(Format.or(worst().summary(), state()))
-                    + (fleet.worst().servers() == 1 ? ", on another server" : ", on other servers");
+                    + ", on " + fleet.worst().other()
+                    + (fleet.worst().servers() == 1 ? "" : " and " + (fleet.worst().servers() - 1) + " more");
         }
         if (!handled.isEmpty()) {
             return "Ready to start";
@@ -131,7 +135,7 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
     }
 
     public boolean isBlocked() {
-        return isWorstHere() && port().hasMessageInItsWay() && handled.isEmpty();
+        return isExplained() && port().hasMessageInItsWay() && handled.isEmpty();
     }
 
     /** The provider's client does not report the messages that it moves. */

@@ -6,6 +6,7 @@ import io.github.backstop.console.failures.FailureOverview;
 import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.fleet.FleetPort;
 import io.github.backstop.console.fleet.FleetView;
+import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.JournalStatus;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.ports.PendingTransactions;
@@ -64,8 +65,18 @@ public class PortRows {
         FleetPort port = all.ports().stream().filter(one -> one.name().equals(name)).findFirst()
                 .orElseThrow(() -> new NoSuchElementException(name));
         Servers servers = Servers.of(all);
-        return PortPage.of(visit, row(port, own, messages.overview()), ports, servers,
-                servers.areSeveral() ? fleet.servers(name) : List.of());
+        PortRow row = own.containsKey(name) ? row(port, own, messages.overview()) : relayed(port, messages.overview());
+        return PortPage.of(visit, row, ports, servers, servers.areSeveral() ? fleet.servers(name) : List.of());
+    }
+
+    /** Asks a server that has the port. That takes too long for each row of the overview. */
+    private PortRow relayed(FleetPort port, FailureOverview failures) {
+        try {
+            return detailed(port, ports.withQueues(port.name()), ActivityChart.of(List.of()), failures,
+                    PortRow.Source.OTHER_SERVER);
+        } catch (PortRefusedException | NoSuchElementException silent) {
+            return row(port, Map.of(), failures);
+        }
     }
 
     private Map<String, PortSignals> ownPorts() {
@@ -75,18 +86,25 @@ public class PortRows {
 
     private PortRow row(FleetPort everywhere, Map<String, PortSignals> own, FailureOverview failures) {
         PortSignals port = own.get(everywhere.name());
-        Optional<FailureOverview.PortCounts> counts = Optional.ofNullable(failures.ports().get(everywhere.name()));
-        if (port == null) {
-            return PortRow.elsewhere(everywhere, counts);
-        }
+        return port == null ? PortRow.elsewhere(everywhere, counts(everywhere, failures))
+                : detailed(everywhere, port, ActivityChart.of(activity.of(port.view())), failures,
+                        PortRow.Source.THIS_SERVER);
+    }
+
+    private static Optional<FailureOverview.PortCounts> counts(FleetPort port, FailureOverview failures) {
+        return Optional.ofNullable(failures.ports().get(port.name()));
+    }
+
+    private PortRow detailed(FleetPort everywhere, PortSignals port, ActivityChart chart, FailureOverview failures,
+            PortRow.Source source) {
+        Optional<FailureOverview.PortCounts> counts = counts(everywhere, failures);
         PortView view = port.view();
-        ActivityChart chart = ActivityChart.of(activity.of(view));
         try {
             return new PortRow(port, counts, counts.flatMap(FailureOverview.PortCounts::oldest)
                     .flatMap(any -> messages.groups(view.name()).groups().stream().findFirst()), chart, handled(view),
-                    everywhere, true);
+                    everywhere, source);
         } catch (NoSuchElementException undeployed) {
-            return new PortRow(port, counts, Optional.empty(), chart, "", everywhere, true);
+            return new PortRow(port, counts, Optional.empty(), chart, "", everywhere, source);
         }
     }
 

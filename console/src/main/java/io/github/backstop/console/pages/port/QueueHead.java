@@ -26,6 +26,6 @@ public record QueueHead(Visit visit, String place, List<Row> rows, List<String> 
 
     static QueueHead of(Visit visit, String place, Ports ports) {
         List<Row> rows = Arrays.stream(ports.messages(visit.get("name"), place, SIZE)).map(Row::of).toList();
-        return new QueueHead(visit, place, rows, MemberView.notListed(ports.members(visit.get("name"))));
+        return new QueueHead(visit, place, rows, MemberView.notListedInBrief(ports.members(visit.get("name"))));
     }
 }

@@ -64,6 +64,15 @@ class JobsServletTest {
                 .doesNotContain("resume-job", "undo-job", "cancel-job");
     }
 
+    @Test
+    void aRedriveNamesItsPortAndLeadsBackToItsDeadLetters() throws IOException {
+        JobStatus redrive = new JobStatus("j1", JobRequest.Action.REDRIVE, false, "alice", JobState.DONE, 9, 9, 0, 0,
+                Map.of(), "", STARTED, Optional.of(STARTED), 0, 0, 0, "one", List.of("", "LP"), false,
+                Optional.empty());
+
+        assertThat(page(redrive, 0)).contains("<dt>Port</dt>", "\"port?name=LP\">LP<", "\"dead-letters?name=LP\"");
+    }
+
     private String page(JobRequest.Action action, boolean dryRun, Instant ended, int failed) throws IOException {
         return page(new JobStatus("j1", action, dryRun, "alice", JobState.DONE,
                 9, 9, 0, 0, Map.of("ORDERS", 9), "", STARTED, Optional.of(ended), 6, 2, 1, "one", List.of(), false,

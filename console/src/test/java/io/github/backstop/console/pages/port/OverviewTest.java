@@ -75,7 +75,7 @@ class OverviewTest {
         new FakePort(name, stoppedBy.isEmpty() ? "STARTED" : "STOPPED").with("StoppedBy", stoppedBy).in(server);
         return new PortRow(new PortSignals(ports.view(name), Map.of(), Map.of(), null,
                 List.of(queue("INPUT", waiting), queue("BACKOUT", backedOut))), Optional.empty(), Optional.empty(),
-                ActivityChart.of(List.of()), "", FleetPort.alone(ports.view(name)), true);
+                ActivityChart.of(List.of()), "", FleetPort.alone(ports.view(name)), PortRow.Source.THIS_SERVER);
     }
 
     private static QueueSignal queue(String place, int depth) {

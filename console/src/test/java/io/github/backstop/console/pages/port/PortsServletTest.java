@@ -8,6 +8,7 @@ import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.ports.PortActivity;
 import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.testing.FakeMembers;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
@@ -70,6 +71,17 @@ class PortsServletTest {
 
         assertThat(get("")).contains("<!DOCTYPE html>", "Stopped by a poison message", "after 3 failed deliveries",
                 "fails again, the port stops again", "ID:4711", "delivery 3", "java.io.IOException: disk");
+    }
+
+    @Test
+    void aLostMembersErrorStandsOnceOnItsPortsPage() throws Exception {
+        new FakePort("LP", "STARTED").with("Problem", "member QM2 at b(1414) is not read: <b>no answer").in(server);
+        FakeMembers.register(server, "LP");
+        Http http = Http.get("/port", null).parameter("name", "LP").as(Http.OPERATOR);
+
+        page.doGet(http.request(), http.response());
+
+        assertThat(http.body.toString()).contains("Member QM2 at b(1414) is not read<").containsOnlyOnce("no answer");
     }
 
     @Test
