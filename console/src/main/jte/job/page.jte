@@ -40,14 +40,12 @@
           <div><dt>Refused</dt><dd>${Format.number(status.refused())}</dd></div>
           <div><dt>Already gone</dt><dd>${Format.number(status.gone())}</dd></div>
           <div><dt>Remaining</dt><dd>${Format.number(status.total() - job.handled())}</dd></div>
-        </dl>
-        @if(job.followsMessages())
-          <dl class="numbers">
+          @if(job.followsMessages())
             <div><dt>Processed</dt><dd id="processed">${Format.number(status.processed())}</dd></div>
             <div><dt>Failed again</dt><dd id="failed-again">${Format.number(status.failedAgain())}</dd></div>
             <div><dt>Waiting at last check</dt><dd id="waiting">${Format.number(status.waiting())}</dd></div>
-          </dl>
-        @endif
+          @endif
+        </dl>
         @if(!status.note().isEmpty())<p class="notice">${status.note()}</p>@endif
         <dl class="facts">
           @if(!job.ports().isEmpty())

@@ -36,7 +36,7 @@
   @endif
   <td class="fill">
     @if(!row.headline().isEmpty() && !row.isExplained())
-      <a class="clip toned" href="${Link.port(row.name()).href()}">${row.headline()}</a>
+      <a class="toned" href="${Link.port(row.name()).href()}">${row.headline()}</a>
     @elseif(!row.headline().isEmpty())
       <details>
         <summary>

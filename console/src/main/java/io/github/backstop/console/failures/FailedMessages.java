@@ -11,6 +11,9 @@ public interface FailedMessages {
 
     FailureOverview overview();
 
+    /** Begins to read the queues of a port that only other servers have, so that a later overview counts them. */
+    void include(String port);
+
     /** Returns the warnings of {@link Freshness} that concern these ports. */
     List<String> warnings(Predicate<String> ports);
 

@@ -65,7 +65,8 @@ class OtherServersPortTest extends FleetIncident {
         eventually().until(() -> two.fleet.portsElsewhere().contains("LP.REFUNDS"));
 
         eventually().untilAsserted(() -> assertThat(two.page("LP.REFUNDS")).contains("Last failure", "sold out",
-                "<dt>Backout queue</dt><dd>SHARED<", "<dt>Maximum retries</dt><dd>5<", "explain?port=LP.REFUNDS"));
+                "<dt>Backout queue</dt><dd>SHARED<", "<dt>Maximum retries</dt><dd>5<", "explain?port=LP.REFUNDS")
+                .containsPattern("(?s)Dead-lettered</dt><dd>\\s*<[^>]*>0<"));
         assertThat(new Explanations(two.fleet.mbeans()).ask("LP.REFUNDS", Map.of("BOTHRESH", "3")).values())
                 .containsEntry("BOTHRESH", "3").containsEntry("BOQNAME", "SHARED");
         assertThat(two.send("POST /ports/LP.REFUNDS/try-now")).as("it is not paused").startsWith("409");

@@ -69,6 +69,11 @@ public final class IndexedFailedMessages implements FailedMessages {
     }
 
     @Override
+    public void include(String port) {
+        selector.borrowInBackground(port);
+    }
+
+    @Override
     public List<String> warnings(Predicate<String> ports) {
         return indexer.freshness(ports).warnings();
     }

@@ -151,6 +151,12 @@ public final class Selector {
         }
     }
 
+    void borrowInBackground(String port) {
+        if (ports.borrowed().borrow(port)) {
+            indexer.requestRefresh();
+        }
+    }
+
     private void refresh() {
         if (!indexer.refresh(PATIENCE)) {
             throw new PortRefusedException("The queues are still being read. Try again shortly.");

@@ -72,6 +72,7 @@ public class PortRows {
     /** Asks a server that has the port. That takes too long for each row of the overview. */
     private PortRow relayed(FleetPort port, FailureOverview failures) {
         try {
+            messages.include(port.name());
             return detailed(port, ports.withQueues(port.name()), ActivityChart.of(List.of()), failures,
                     PortRow.Source.OTHER_SERVER);
         } catch (PortRefusedException | NoSuchElementException silent) {
