@@ -153,7 +153,7 @@ public final class Selector {
 
     void borrowInBackground(String port) {
         if (ports.borrowed().borrow(port)) {
-            indexer.requestRefresh();
+            indexer.refresh(Duration.ZERO);
         }
     }
 
