@@ -2,7 +2,7 @@
 package io.github.backstop.ejb;
 
 import io.github.backstop.port.event.JournalRecorder;
-import io.github.backstop.port.internal.platform.ActiveMqSession;
+import io.github.backstop.port.internal.platform.ProviderNames;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryLedger;
@@ -26,8 +26,6 @@ import java.util.Optional;
 final class BackoutGuard {
 
     private static final int LEDGER_CAPACITY = 10_000;
-    /** It hands a message on several times after a rollback: its count tells of deliveries that no bean has seen. */
-    private static final String OPENMQ = "com.sun.messaging.";
 
     private final String bean;
     private final BackoutSettings settings;
@@ -57,9 +55,7 @@ final class BackoutGuard {
 
     Delivery begin(Message message) throws JMSException {
         String id = message.getJMSMessageID();
-        // ActiveMQ counts a delivery for every prefetched message when a consumer closes.
-        boolean overcounts = message.getClass().getName().startsWith(OPENMQ) || ActiveMqSession.isActiveMq(message);
-        DeliveryLedger counting = overcounts ? ownCountOnly : ledger;
+        DeliveryLedger counting = ProviderNames.overcounts(message) ? ownCountOnly : ledger;
         Fingerprint fingerprint = Fingerprint.of(JmsTraits.ifNeeded(id, message));
         return new Delivery(id, fingerprint, counting.begun(fingerprint.key(id), deliveryCount(message)), counting,
                 message);

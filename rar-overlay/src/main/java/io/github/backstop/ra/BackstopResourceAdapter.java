@@ -125,7 +125,8 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         String bean = PortNames.bean(factory).text();
         try {
             UnsupportedHosts.refuse(factory);
-            platform.beanActivates(PortNames.bean(factory));
+            platform.beanActivates(PortNames.bean(factory),
+                    Optional.ofNullable(threads).map(ServerThreads::transactions).orElse(null));
             activate(factory, spec, Optional.empty());
         } catch (InvalidPropertyException e) {
             // some servers swallow the exception, so it is logged as well

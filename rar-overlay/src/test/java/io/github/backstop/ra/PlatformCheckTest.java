@@ -10,9 +10,12 @@ import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.ra.delegate.ActiveMqContext;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestRegistry;
 import io.github.backstop.ra.server.TestServer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +45,8 @@ class PlatformCheckTest {
         system.setProperty(property, "/srv");
         PlatformCheck check = new PlatformCheck(system);
         check.adapterStarts(getClass(), server);
-        check.beanActivates(PortNames.bean(bean));
-        check.beanActivates(PortNames.bean(bean));
+        check.beanActivates(PortNames.bean(bean), TestRegistry.CLOSED);
+        check.beanActivates(PortNames.bean(bean), TestRegistry.CLOSED);
         return lines();
     }
 
@@ -59,6 +62,10 @@ class PlatformCheckTest {
         "com.sun.aas.instanceRoot, PoolingException, exhausted connection pool",
         "com.sun.aas.instanceRoot, bean names, does not find its stored state",
         "jboss.server.data.dir, bean names, does not find its stored state",
+        "com.sun.aas.instanceRoot, getRemainingTimeout, can count against a good message",
+        "server.output.dir, completeTxTimeout, can count against a good message",
+        "server.output.dir, ServerQuiesceListener, drain one after another",
+        "server.output.dir, MDBRuntimeImpl, drain one after another",
         "server.output.dir, TransactionManagerFactory, cannot commit"})
     void aServerWithoutANameIsToldOnceWhatItLoses(String property, String name, String loss) {
         List<String> lines = startOn(property);
@@ -96,6 +103,28 @@ class PlatformCheckTest {
         assertThat(lines()).singleElement().asString().contains("BSTP2100W", "IBM's client", "CCDT", "is refused");
     }
 
+    @ParameterizedTest
+    @CsvSource({"JMSWMQ2023, JMSWMQ9999, without a warning", "XMSC_INSERT_EXCEPTION, XMSC_CAUSE, without a warning",
+        "JMSCC0108, JMSCC9999, needless warnings"})
+    void aClientThatLogsDifferentlyIsFound(String name, String replacement, String loss) throws Exception {
+        new PlatformCheck(new Properties()).adapterStarts(
+                new Patching(name, replacement, "").load(ActiveMQResourceAdapter.class), server);
+
+        assertThat(lines()).singleElement().asString().contains("BSTP2100W", "log entry", loss);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/tmp/micro-123, 1", "/tmp/payaramicro-rt123tmp, 0", "/tmp/gfembed123tmp, 0", "/tmp/test/domain1, 0"})
+    void aTemporaryDirectoryWithAnUnknownNameGetsAWarning(String root, int warnings) {
+        Properties system = new Properties();
+        system.setProperty("java.io.tmpdir", "/tmp/");
+        system.setProperty("com.sun.aas.instanceRoot", root);
+
+        new PlatformCheck(system).adapterStarts(getClass(), server);
+
+        assertThat(lines()).filteredOn(line -> line.startsWith("BSTP2104W")).hasSize(warnings);
+    }
+
     @Test
     void aRenamedMemberIsFound() throws Exception {
         Class<?> patched = new Patching("endpointWorkers", "endpointRunners", "").load(ActiveMQResourceAdapter.class);
@@ -112,7 +141,7 @@ class PlatformCheckTest {
                 .contains(Arrays.stream(PrivateName.values()).map(PrivateName::simpleName).toList());
     }
 
-    /** Defines one class again, with a name in it replaced by another of the same length, and hides one class. */
+    /** Replaces a name in resources, and in one class by another of the same length. It also hides one class. */
     private static final class Patching extends ClassLoader {
         private final String name;
         private final String replacement;
@@ -133,10 +162,23 @@ class PlatformCheckTest {
             return super.loadClass(wanted, resolve);
         }
 
+        @Override
+        public InputStream getResourceAsStream(String resource) {
+            try (InputStream in = super.getResourceAsStream(resource)) {
+                return in == null ? null : new ByteArrayInputStream(patch(in));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private byte[] patch(InputStream in) throws IOException {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replace(name, replacement)
+                    .getBytes(StandardCharsets.ISO_8859_1);
+        }
+
         Class<?> load(Class<?> original) throws IOException {
             try (InputStream in = original.getResourceAsStream(original.getSimpleName() + ".class")) {
-                byte[] bytes = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replace(name, replacement)
-                        .getBytes(StandardCharsets.ISO_8859_1);
+                byte[] bytes = patch(in);
                 return defineClass(original.getName(), bytes, 0, bytes.length);
             }
         }

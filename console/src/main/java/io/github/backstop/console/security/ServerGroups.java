@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
+import io.github.backstop.port.internal.platform.PrivateName;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
@@ -61,7 +62,7 @@ final class ServerGroups {
 
     private static List<String> onPayara() {
         try {
-            Class<?> group = Class.forName("org.glassfish.security.common.Group");
+            Class<?> group = PrivateName.PAYARA_GROUP.type();
             return subject().getPrincipals().stream().filter(group::isInstance).map(Principal::getName).toList();
         } catch (ReflectiveOperationException anotherServer) {
             return List.of();

@@ -2,6 +2,7 @@
 package io.github.backstop.requeue;
 
 import io.github.backstop.port.internal.platform.ActiveMqSession;
+import io.github.backstop.port.internal.platform.ProviderNames;
 import io.github.backstop.requeue.RequeueConnection.NotConnectedException;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.ConnectionFactory;
@@ -122,16 +123,12 @@ public enum AnsweredSend {
         }
     }
 
-    private static final String ARTEMIS = "org.apache.activemq.artemis.";
-    private static final String ACTIVEMQ = "org.apache.activemq.";
-
     /** By whose connection factory it is. */
     public static AnsweredSend with(ConnectionFactory factory) {
-        String name = factory.getClass().getName();
-        if (name.startsWith(ARTEMIS)) {
+        if (ProviderNames.isOfArtemis(factory)) {
             return COMPLETION;
         }
-        return name.startsWith(ACTIVEMQ) ? RESPONSE_REQUIRED : WAITS;
+        return ProviderNames.isOfActiveMq(factory) ? RESPONSE_REQUIRED : WAITS;
     }
 
     /** What a message is sent with. */

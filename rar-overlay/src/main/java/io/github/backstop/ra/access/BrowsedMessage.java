@@ -13,6 +13,7 @@ import io.github.backstop.formats.FormatException;
 import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.internal.platform.ProviderNames;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.ra.requeue.MessageOrigin;
 import io.github.backstop.ra.requeue.MessageTraits;
@@ -70,8 +71,7 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
 
     /** IBM's client gives a dead letter a new MsgId, so only the fingerprint of all its data leads to its cause. */
     boolean hasLostItsId() {
-        return letter.header().filter(header -> header.putApplName().startsWith("MQ JMS ConnectionConsumer"))
-                .isPresent();
+        return letter.header().filter(header -> ProviderNames.isIbmsClient(header.putApplName())).isPresent();
     }
 
     boolean isText() {

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.internal.platform.ActiveMqInternals;
+import io.github.backstop.port.internal.platform.ProviderNames;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.requeue.internal.LimitedFactory;
 import io.github.backstop.requeue.internal.LimitedFactory.Opened;
@@ -83,7 +84,7 @@ record BrokerPing(DelegateSource source) {
         try {
             session.createQueue(ANY_QUEUE);
         } catch (JMSException e) {
-            if (!String.valueOf(e.getMessage()).contains("There is no queue with name")) {
+            if (!ProviderNames.saysNoSuchQueue(e)) {
                 throw e;
             }
         }

@@ -2,7 +2,6 @@
 package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.internal.platform.ServerTransactions;
-import io.github.backstop.port.policy.FailureCause;
 import jakarta.resource.ResourceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -74,7 +73,7 @@ public final class EndpointBatch {
     @SuppressWarnings("ReturnValueIgnored") // the rollback is excused either way
     private boolean excuse(Throwable thrown) {
         outage.test(thrown); // it reports one
-        if (thrown != null && ServerTransactions.saysTimedOut(FailureCause.of(thrown).line())) {
+        if (ServerTransactions.reportsTimeout(thrown)) {
             culprit = null;
         }
         return true;

@@ -88,7 +88,7 @@ final class RollbackDiagnosis implements Synchronization {
                     : "another resource of the transaction") + " refused to commit" + detail, "");
         }
         if (branch.isPastTimeout(seconds) || ServerTransactions.isExpired(transaction)
-                || ServerTransactions.saysTimedOut(detail)) {
+                || ServerTransactions.reportsTimeout(thrown)) {
             return timeout(seconds);
         }
         if (progress == Progress.RETURNED) {

@@ -13,6 +13,13 @@ enum Loss {
     REMOVED_USERS("removing a user may not end a password login at the console; shorten "
             + "backstop.login.passwordLoginSeconds"),
     ROLE_GROUPS("a user who leaves a group without a role must also log in to the console again"),
+    LISTED_GROUPS("the console learns of a password login's groups only through its roles; map each group to a role of "
+            + "the same name"),
+    TIMEOUTS("a transaction timeout is reported as another kind of rollback, and in a batch it can count against a "
+            + "good message; set maximumMessages=1"),
+    CLIENT_LOG("a message that IBM's client cannot read is moved without a warning or a journal entry; watch "
+            + "mqjms.log"),
+    GONE_MESSAGES("a port whose message another session has taken may log needless warnings"),
     STOP_SCOPE("ports may drain one after another, or pause briefly, when the server ends beans"),
     UNDEPLOYMENT("a message that arrives during an undeployment can count as poison, or be committed "
             + "unseen; stop the ports first"),

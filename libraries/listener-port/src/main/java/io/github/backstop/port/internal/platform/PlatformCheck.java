@@ -22,6 +22,7 @@ public final class PlatformCheck {
     /** Takes the adapter's class and the server's BootstrapContext. */
     public void adapterStarts(Class<?> adapter, Object context) {
         clientStarts(adapter);
+        PayaraDirectory.check(system);
         server.ifPresent(product -> {
             boolean api = product.check(SeenFrom.ADAPTER, adapter);
             boolean connectors = product.check(SeenFrom.CONTEXT, context.getClass());
@@ -33,16 +34,24 @@ public final class PlatformCheck {
     private static void clientStarts(Class<?> beside) {
         if (beside.getResource("/com/ibm/mq/MQException.class") != null) {
             Product.IBM_CLIENT.check(SeenFrom.ADAPTER, beside);
+            IbmClientLog.check(beside);
         }
     }
 
-    /** The server's EJB container can be seen only once it activates a bean. */
-    public void beanActivates(BeanName bean) {
+    /**
+     * The server's EJB container and transaction manager can be seen only once it activates a bean.
+     *
+     * @param registry the server's TransactionSynchronizationRegistry; null if it offers none
+     */
+    public void beanActivates(BeanName bean, Object registry) {
         server.filter(product -> !beanSeen.getAndSet(true)).ifPresent(product -> {
             Optional<String> unknown = bean.unknownForm(product, system);
             unknown.ifPresent(product::warnOfBeanName);
-            if (product.check(SeenFrom.ENDPOINT_FACTORY, bean.factory().getClass()) && unknown.isEmpty()
-                    && !namesMissing) {
+            boolean container = product.check(SeenFrom.ENDPOINT_FACTORY, bean.factory().getClass());
+            boolean transactions = ServerTransactions.libertyManager(Object.class)
+                    .or(() -> Optional.ofNullable(registry))
+                    .map(manager -> product.check(SeenFrom.TRANSACTIONS, manager.getClass())).orElse(true);
+            if (container && transactions && unknown.isEmpty() && !namesMissing) {
                 product.logComplete();
             }
         });

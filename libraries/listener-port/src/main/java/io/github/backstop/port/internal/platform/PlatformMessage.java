@@ -14,7 +14,10 @@ public enum PlatformMessage {
             + "adapter's classes in memory until the server restarts"),
     UNKNOWN_ACTIVEMQ("BSTP2103W", Level.WARNING, "this version of ActiveMQ's adapter does not deliver through %s, so "
             + "it may acknowledge a message that fails; use a tested version, or a container transaction with "
-            + "useRAManagedTransaction=false");
+            + "useRAManagedTransaction=false"),
+    TEMPORARY_DIRECTORY("BSTP2104W", Level.WARNING, "the server runs in %s, which may be gone after a restart, and "
+            + "with it the commits that Backstop has yet to finish; set stateDirectory, or start Payara Micro with a "
+            + "--rootdir outside the temporary directory");
 
     private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
 

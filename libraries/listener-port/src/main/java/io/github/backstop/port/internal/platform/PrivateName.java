@@ -25,6 +25,10 @@ public enum PrivateName {
             "com.sun.enterprise.connectors.inbound.ConnectorMessageBeanClient", ""),
     PAYARA_ADAPTER_STOP(Product.PAYARA, SeenFrom.ENDPOINT_FACTORY, Loss.STOP_SCOPE,
             "com.sun.enterprise.connectors.inbound.ActiveInboundResourceAdapterImpl", "destroy"),
+    PAYARA_TIMEOUT(Product.PAYARA, SeenFrom.TRANSACTIONS, Loss.TIMEOUTS,
+            "com.sun.enterprise.transaction.JavaEETransactionImpl", "getRemainingTimeout"),
+    PAYARA_GROUP(Product.PAYARA, SeenFrom.CONSOLE, Loss.LISTED_GROUPS,
+            "org.glassfish.security.common.Group", ""),
     PAYARA_REALM(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
             "com.sun.enterprise.security.auth.realm.Realm", "getInstance"),
     PAYARA_DEFAULT_REALM(Product.PAYARA, SeenFrom.CONSOLE, Loss.REMOVED_USERS,
@@ -67,6 +71,12 @@ public enum PrivateName {
             "com.ibm.tx.jta.TransactionManagerFactory", "getTransactionManager"),
     LIBERTY_PAUSE(Product.LIBERTY, SeenFrom.ENDPOINT_FACTORY, Loss.STOP_SCOPE,
             "com.ibm.ws.ejbcontainer.mdb.internal.MessageEndpointFactoryImpl", "pause"),
+    LIBERTY_STOP(Product.LIBERTY, SeenFrom.ENDPOINT_FACTORY, Loss.STOP_SCOPE,
+            "com.ibm.wsspi.kernel.service.utils.ServerQuiesceListener", "serverStopping"),
+    LIBERTY_RECONFIGURATION(Product.LIBERTY, SeenFrom.ENDPOINT_FACTORY, Loss.STOP_SCOPE,
+            "com.ibm.ws.ejbcontainer.mdb.internal.MDBRuntimeImpl", "removeEndPointActivationService"),
+    LIBERTY_TIMEOUT(Product.LIBERTY, SeenFrom.TRANSACTIONS, Loss.TIMEOUTS,
+            "com.ibm.tx.jta.embeddable.impl.EmbeddableTranManagerImpl", "completeTxTimeout"),
     ACTIVEMQ_CONSUMERS(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.LEFT_CONSUMER,
             "org.apache.activemq.ra.ActiveMQResourceAdapter", "endpointWorkers"),
     ACTIVEMQ_WORKER_RUNNING(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.LEFT_CONSUMER,
@@ -110,7 +120,9 @@ public enum PrivateName {
     IBM_TABLE_PARSER(Product.IBM_CLIENT, SeenFrom.ADAPTER, Loss.TABLE_CIPHERS,
             "com.ibm.mq.jmqi.system.internal.CCDT", "getChannelDefinitions"),
     IBM_ENVIRONMENT(Product.IBM_CLIENT, SeenFrom.ADAPTER, Loss.TABLE_CIPHERS,
-            "com.ibm.mq.internal.MQCommonServices", "jmqiEnv");
+            "com.ibm.mq.internal.MQCommonServices", "jmqiEnv"),
+    IBM_LOGGER(Product.IBM_CLIENT, SeenFrom.ADAPTER, Loss.CLIENT_LOG,
+            "com.ibm.msg.client.commonservices.j2se.log.DefaultLogger", "");
 
     private static final int MOST_ANONYMOUS_CLASSES = 20;
 
@@ -121,7 +133,7 @@ public enum PrivateName {
     private final String member;
 
     /** Servers hide their modules from an adapter, so a name is looked up beside an object that the product gave us. */
-    public enum SeenFrom { ADAPTER, CONTEXT, ENDPOINT_FACTORY, PROVIDER, MOVER, INTERCEPTOR, CONSOLE }
+    public enum SeenFrom { ADAPTER, CONTEXT, ENDPOINT_FACTORY, TRANSACTIONS, PROVIDER, MOVER, INTERCEPTOR, CONSOLE }
 
     /** @param member a field or method; empty if only the class matters */
     PrivateName(Product product, SeenFrom seenFrom, Loss loss, String className, String member) {

@@ -41,13 +41,16 @@ public enum Product {
                 .filter(name -> !name.resolves(beside.getClassLoader()))
                 .collect(Collectors.groupingBy(PrivateName::loss, () -> new EnumMap<>(Loss.class),
                         Collectors.mapping(PrivateName::qualifiedName, Collectors.joining(" or "))));
-        missing.forEach((loss, names) -> PlatformMessage.NAME_MISSING.log(label, names, loss.text()));
+        missing.forEach((loss, names) -> warn(names, loss));
         return missing.isEmpty();
     }
 
     public void warnOfBeanName(String unknownForm) {
-        PlatformMessage.NAME_MISSING.log(label, "bean names of the known form (" + unknownForm + ")",
-                Loss.BEAN_NAMES.text());
+        warn("bean names of the known form (" + unknownForm + ")", Loss.BEAN_NAMES);
+    }
+
+    void warn(String missing, Loss loss) {
+        PlatformMessage.NAME_MISSING.log(label, missing, loss.text());
     }
 
     public void logComplete() {

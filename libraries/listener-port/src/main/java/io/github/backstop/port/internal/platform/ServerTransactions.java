@@ -2,11 +2,16 @@
 package io.github.backstop.port.internal.platform;
 
 import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the servers' transaction managers reveal only in their own ways. */
 public final class ServerTransactions {
     private static final Optional<Method> LIBERTY_FACTORY = libertyFactory();
+    /** A chain of causes can be a ring. */
+    private static final int DEEPEST = 30;
 
     private ServerTransactions() { }
 
@@ -33,21 +38,21 @@ public final class ServerTransactions {
         }).filter(type::isInstance).map(type::cast);
     }
 
-    /** Liberty reveals a timeout only in the text of its exception. */
-    public static boolean saysTimedOut(String failure) {
-        return failure.contains("Transaction is ended due to timeout");
+    /** Liberty reveals a timeout only by where its exception was thrown. Takes null too. */
+    public static boolean reportsTimeout(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(DEEPEST)
+                .flatMap(cause -> Arrays.stream(cause.getStackTrace()).limit(1))
+                .anyMatch(frame -> frame.getMethodName().equals(PrivateName.LIBERTY_TIMEOUT.member()));
     }
 
     /**
      * Payara and GlassFish give resources no timeout, but their transaction key is the transaction, which knows.
-     * Payara Server hides that class from an adapter, so it cannot be checked at start.
      *
      * @param key may be null
      */
     public static boolean isExpired(Object key) {
         try {
-            return key != null && key.getClass().getMethod("getRemainingTimeout")
-                    .invoke(key) instanceof Integer remaining && remaining < 0;
+            return key != null && PrivateName.PAYARA_TIMEOUT.call(key) instanceof Integer remaining && remaining < 0;
         } catch (ReflectiveOperationException | RuntimeException anotherServer) {
             return false;
         }
