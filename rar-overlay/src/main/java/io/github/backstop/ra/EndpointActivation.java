@@ -266,7 +266,7 @@ final class EndpointActivation implements ActiveBean {
         port().open(left);
         startWatch.run();
         if (config.delegate().isEmpty()) {
-            PortDeadLetters.register(port(), config.connection(), origin);
+            PortDeadLetters.register(port(), config.connection(), origin, group);
             QueueAccess.register(port(), new MqConnections(config.connection()), origin,
                     hasQueue() ? config.destination() : "");
         }

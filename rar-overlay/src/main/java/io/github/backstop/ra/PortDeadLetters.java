@@ -9,10 +9,12 @@ import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.MessageOperations;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.internal.members.GroupPort;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.SourceQueue;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A port's view of its queue manager's dead-letter queue. It stands apart, since IBM's client may be absent where
@@ -24,11 +26,13 @@ final class PortDeadLetters {
     }
 
     /** Until the port closes. */
-    static void register(ListenerPort port, ConnectionSettings connection, SourceQueue origin) {
+    static void register(ListenerPort port, ConnectionSettings connection, SourceQueue origin,
+                         Optional<GroupPort> group) {
         MqConnections connections = new MqConnections(connection);
         ManagedDeadLetters letters = new ManagedDeadLetters(port.identity().name(), () -> origin.connect(connections),
                 task -> OwnThreads.start("dead-letters", port.identity().name(), task),
                 () -> schedule(port.snapshot().settings()), new PortAudit(port.messages()));
+        group.ifPresent(members -> letters.applyRulesOn(members::answeringMembers));
         port.onClose(DeadLetterRegistration.register(port.identity().name(), letters)::close);
     }
 

@@ -5,6 +5,7 @@ import static io.github.backstop.ra.inbound.Consumers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.dlq.management.DeadLetterQueueMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenHistoryEntry;
 import io.github.backstop.ra.BackstopActivationSpec;
@@ -12,6 +13,7 @@ import io.github.backstop.ra.server.Group;
 import io.github.backstop.ra.server.TestBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLTransientConnectionException;
 import java.util.Collections;
@@ -21,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.management.JMException;
+import javax.management.JMX;
 import javax.management.ObjectName;
 import javax.management.openmbean.CompositeData;
 import org.junit.jupiter.api.AfterEach;
@@ -102,6 +105,26 @@ class ReadAllMembersTest {
         }
         awaitMembers("QM1 READING", "QM2 READING");
         assertThat(port.getProblem()).isEmpty();
+    }
+
+    @Test
+    void deadLetterRulesCoverEveryMemberEvenIfOneFails(@TempDir Path directory) throws Exception {
+        Path rules = Files.writeString(directory.resolve("rules"), "ACTION(FWD) FWDQ(BOQ)\n");
+        start(spec -> spec.setDeadLetterRules(rules.toString()));
+        DeadLetterQueueMXBean letters = JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
+                new ObjectName("io.github.backstop:type=DeadLetterQueue,name=\"group\""), DeadLetterQueueMXBean.class);
+        for (int member = 1; member <= 2; member++) {
+            group.member(member).mqsc("DEFINE QLOCAL(DLQ)\nALTER QMGR DEADQ(DLQ)");
+            group.deadLetter(member, "DLQ");
+        }
+
+        assertThat(letters.handleScheduled("timer")).contains("on QM1, 1 messages", "on QM2, 1 messages");
+
+        group.deadLetter(2, "DLQ");
+        assertThat(letters.handle("INPUTQM(QM1)\nACTION(DISCARD)", "alice")).doesNotContain("QM2");
+        group.member(1).mqsc("ALTER QMGR DEADQ(' ')");
+        assertThatThrownBy(() -> letters.handle("ACTION(FWD) FWDQ(BOQ)", "alice")).hasMessageContaining("on QM1");
+        assertThat(List.of(group.depth(1, "BOQ"), group.depth(2, "BOQ"))).containsExactly(1, 2);
     }
 
     @Test

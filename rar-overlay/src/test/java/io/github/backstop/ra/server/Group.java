@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.headers.MQDLH;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.qmgr.ClientChannel;
 import io.github.backstop.qmgr.ClientChannelTable;
@@ -68,9 +69,26 @@ public final class Group implements AutoCloseable {
         return member(number).queue(queue).depth();
     }
 
+    private MQQueueManager connect(int number) throws MQException {
+        return new MqConnector(Map.of("hostName", "127.0.0.1", "port", String.valueOf(member(number).port())))
+                .baseConnection();
+    }
+
+    /** Puts a message that was meant for Q1, with a dead-letter header. */
+    public void deadLetter(int number, String queue) throws MQException, IOException {
+        MQDLH header = new MQDLH();
+        header.setReason(CMQC.MQRC_Q_FULL);
+        header.setDestQName("Q1");
+        MQMessage message = new MQMessage();
+        message.format = CMQC.MQFMT_DEAD_LETTER_HEADER;
+        header.write(message);
+        MQQueueManager sender = connect(number);
+        sender.put(queue, message);
+        sender.disconnect();
+    }
+
     public void send(int number, String... bodies) throws MQException, IOException {
-        MQQueueManager sender = new MqConnector(Map.of("hostName", "127.0.0.1",
-                "port", String.valueOf(member(number).port()))).baseConnection();
+        MQQueueManager sender = connect(number);
         for (String body : bodies) {
             MQMessage message = new MQMessage();
             message.format = CMQC.MQFMT_STRING;

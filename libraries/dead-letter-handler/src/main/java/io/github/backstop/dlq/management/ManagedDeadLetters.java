@@ -19,6 +19,7 @@ import io.github.backstop.dlq.RedriveOrder;
 import io.github.backstop.dlq.RedriveProgress;
 import io.github.backstop.dlq.RulesFile;
 import io.github.backstop.dlq.Standing;
+import io.github.backstop.dlq.internal.GroupMember;
 import io.github.backstop.dlq.internal.OperatorQueue;
 import io.github.backstop.dlq.rules.InvalidRulesException;
 import io.github.backstop.dlq.rules.Pattern;
@@ -27,7 +28,10 @@ import io.github.backstop.port.internal.redrive.RedriveMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -53,7 +57,9 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     private boolean closed;
     private final Lock handling = new ReentrantLock();
     private String lastRules = "";
-    private Standing standing = new Standing();
+    /** By QMID, or by an empty string without a group. */
+    private final Map<String, Standing> standings = new HashMap<>();
+    private volatile Supplier<List<? extends GroupMember>> group; // null unless the port reads all members
 
     /**
      * @param port     for logs
@@ -222,7 +228,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             String operator) {
         OperatorsWork asked = new OperatorsWork(port, QueueWork.of(verb, queue, target, messageId, most, body), input,
                 operator, audit);
-        return connected(manager -> asked.on(manager, id -> true));
+        return connected(connections, manager -> asked.on(manager, id -> true));
     }
 
     @Override
@@ -233,7 +239,12 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             throw new IllegalArgumentException(verb + ": move and delete are allowed");
         }
         OperatorsWork asked = new OperatorsWork(port, taking, "", operator, audit);
-        return connected(manager -> asked.on(manager, Set.copyOf(messageIds)::contains));
+        return connected(connections, manager -> asked.on(manager, Set.copyOf(messageIds)::contains));
+    }
+
+    /** For Backstop's own use: from now on rules are applied on each member that answers. */
+    public void applyRulesOn(Supplier<List<? extends GroupMember>> members) {
+        group = members;
     }
 
     /** One at a time: tries are counted from call to call. */
@@ -250,24 +261,49 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             throw new IllegalStateException("rules are being applied at this moment");
         }
         try {
-            return on((manager, queue) -> pass(manager, table, rules, queue, operator));
+            return group != null ? passOnMembers(table, rules, operator)
+                    : on((manager, queue) -> pass(manager, table, standing(rules, ""), queue, operator, ""));
         } finally {
             handling.unlock();
         }
     }
 
-    private String pass(MQQueueManager manager, RulesTable table, String rules, String queue, String operator)
-            throws MQException {
+    /** A member that fails keeps no other from its turn. */
+    private String passOnMembers(RulesTable table, String rules, String operator) {
+        String named = table.control().inputManager();
+        List<String> results = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        for (GroupMember member : group.get()) {
+            String where = "on " + member.name() + ", ";
+            try {
+                if (named.isBlank() || named.equals(member.name())) {
+                    results.add(on(member::connect, (manager, queue) ->
+                            pass(manager, table, standing(rules, member.queueManagerId()), queue, operator, where)));
+                }
+            } catch (IllegalStateException e) {
+                failures.add(where + e.getMessage());
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException(String.join("; ", failures.stream().sorted().toList()));
+        } else if (results.isEmpty()) {
+            throw new IllegalArgumentException("rules: INPUTQM(" + named + ") is no member that answers");
+        }
+        return String.join("; ", results);
+    }
+
+    private String pass(MQQueueManager manager, RulesTable table, Standing standing, String queue, String operator,
+            String where) throws MQException {
         String named = table.control().inputManager();
         if (!named.isBlank() && !named.equals(manager.getAttributeString(CMQC.MQCA_Q_MGR_NAME,
                 CMQC.MQ_Q_MGR_NAME_LENGTH).strip())) {
             throw new IllegalArgumentException("rules: INPUTQM(" + named + ") is not the port's queue manager");
         }
         DeadLetterHandler one = new DeadLetterHandler(manager, table.control().inputQueue().isEmpty() ? queue
-                : table.control().inputQueue(), table, standing(rules), OperatorMessage::log);
+                : table.control().inputQueue(), table, standing, OperatorMessage::log);
         begun(one);
         HandlerResult result = one.pass();
-        String text = result.taken() + " messages were taken away, " + result.refused() + " tries were refused"
+        String text = where + result.taken() + " messages were taken away, " + result.refused() + " tries were refused"
                 + (result.cancelled() ? "; it was cancelled" : "");
         if (result.taken() + result.refused() > 0) {
             OperatorMessage.RULES_APPLIED.log(port, operator, text);
@@ -284,12 +320,12 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     /** Another table begins anew. */
-    private synchronized Standing standing(String rules) {
+    private synchronized Standing standing(String rules, String queueManagerId) {
         if (!rules.equals(lastRules)) {
             lastRules = rules;
-            standing = new Standing();
+            standings.clear();
         }
-        return standing;
+        return standings.computeIfAbsent(queueManagerId, first -> new Standing());
     }
 
     private synchronized void begun(DeadLetterHandler one) {
@@ -319,7 +355,11 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     private <T> T on(Call<T> call) {
-        return connected(manager -> {
+        return on(connections, call);
+    }
+
+    private static <T> T on(Connecting connections, Call<T> call) {
+        return connected(connections, manager -> {
             String queue = name(manager);
             try {
                 return call.on(manager, queue);
@@ -334,7 +374,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         });
     }
 
-    private <T> T connected(Working<T> call) {
+    private static <T> T connected(Connecting connections, Working<T> call) {
         try {
             MQQueueManager manager = connections.connect();
             try {

@@ -7,11 +7,13 @@ import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.MqMessages;
 import io.github.backstop.ra.requeue.MqQueueProbe;
 import io.github.backstop.ra.requeue.SourceQueue;
 import io.github.backstop.ra.watch.PortWatch;
 import io.github.backstop.ra.watch.QueueWatches;
+import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,6 +45,19 @@ public final class GroupPort {
     /** Returns one bean's consumer, given how to create that for one member. */
     public Delegate engine(Function<Member, Delegate> engines) {
         return new GroupEngine(port, roster, engines);
+    }
+
+    /**
+     * Returns the members that answer now. The port's problem names the others.
+     *
+     * @throws IllegalStateException if none does
+     */
+    public List<Member> answeringMembers() {
+        try {
+            return roster.survey();
+        } catch (JMSException e) {
+            throw new IllegalStateException(MqFailure.of(e).text() + " on " + roster.connections());
+        }
     }
 
     public QueuedMessages messages() {

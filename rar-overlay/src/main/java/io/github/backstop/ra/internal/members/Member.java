@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.members;
 
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import io.github.backstop.dlq.internal.GroupMember;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.SourceQueue;
 
@@ -10,4 +13,11 @@ import io.github.backstop.ra.requeue.SourceQueue;
  * @param connections lead to this member or fail
  * @param queue       the port's input queue on this member
  */
-public record Member(String name, String queueManagerId, MqConnections connections, SourceQueue queue) { }
+public record Member(String name, String queueManagerId, MqConnections connections, SourceQueue queue)
+        implements GroupMember {
+
+    @Override
+    public MQQueueManager connect() throws MQException {
+        return connections.baseConnection();
+    }
+}
