@@ -10,13 +10,14 @@ import jakarta.jms.JMSSecurityRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The {@link LoginHistory} of a login that another provider's adapter sends, to an address that only it knows. */
 public final class ProviderLogin {
     private static final String ADDRESS = "";
-    /** IBM MQ has accepted the login, and refused to open a queue. */
-    private static final String OPEN_FAILED = "JMSWMQ2008";
+    /** With its other codes, IBM's client was logged in and lacked the authority for one queue or topic. */
+    private static final Set<String> IBM_NOT_CONNECTED = Set.of("JMSWMQ2013", "JMSWMQ0018");
     /** A chain of causes can be a ring. */
     private static final int DEEPEST = 30;
 
@@ -44,12 +45,17 @@ public final class ProviderLogin {
     private static boolean isRefusal(Throwable failure) {
         List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, ProviderLogin::cause).limit(DEEPEST)
                 .toList();
-        return causes.stream().anyMatch(ProviderLogin::isSecurityFailure) && causes.stream()
-                .noneMatch(cause -> cause instanceof JMSException jms && OPEN_FAILED.equals(jms.getErrorCode()));
+        List<String> ibmCodes = causes.stream().filter(JMSException.class::isInstance)
+                .map(cause -> String.valueOf(((JMSException) cause).getErrorCode()))
+                .filter(code -> code.startsWith("JMSWMQ")).toList();
+        return causes.stream().anyMatch(ProviderLogin::isSecurityFailure)
+                && (ibmCodes.isEmpty() || ibmCodes.stream().anyMatch(IBM_NOT_CONNECTED::contains));
     }
 
+    /** An application, and so the interceptor, may not see the Connectors API. */
     private static boolean isSecurityFailure(Throwable cause) {
-        return cause instanceof JMSSecurityRuntimeException || cause instanceof jakarta.resource.spi.SecurityException
+        return cause instanceof JMSSecurityRuntimeException
+                || cause.getClass().getName().equals("jakarta.resource.spi.SecurityException")
                 || PutReason.of(cause).equals(ReasonCode.NOT_AUTHORIZED);
     }
 
