@@ -84,6 +84,7 @@ final class Attempt<C, E extends Exception> {
             ConnectorMessage.SILENT.log(route.address(), limit.toSeconds());
         }
         Runnable returned = book.gaveUp(route);
+        turn.giveUp();
         result.whenComplete((late, failure) -> {
             returned.run();
             if (late != null) {

@@ -68,6 +68,7 @@ class IndirectLoginTest extends RefusingSite {
     @ParameterizedTest
     @CsvSource({"1, EXCEPTION", "3, EXCEPTION", "3, ROLLBACK_ONLY", "3, NO_TRANSACTION"})
     void poisonAfterAPasswordChangeCostsAllPortsTwoLogins(String sessions, Failure failure) throws Exception {
+        site.adapter().setQueueWatchInterval("0"); // a login that is accepted late would let all others go
         site.server().offer(TestRegistry.CLOSED);
         List<ListenerPortMXBean> ports = new ArrayList<>();
         try {
@@ -100,7 +101,6 @@ class IndirectLoginTest extends RefusingSite {
     @Test
     void refusalsThatComeAfterAddressTimeoutAreNotOvertaken() throws Exception {
         site.adapter().setConnectionNameList("127.0.0.1(" + site.queueManager().port() + ")");
-        connections().connection().close(); // loads the client, which may take longer than the limit below
         site.adapter().setAddressTimeout("1");
         alterRules("FAILDLAY(3)");
         changePassword("the new one");

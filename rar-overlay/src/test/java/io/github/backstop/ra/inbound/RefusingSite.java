@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.record.Verb;
+import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ abstract class RefusingSite {
     private Path directory;
 
     @BeforeEach
-    void start() throws IOException {
+    void start() throws IOException, JMSException {
         String mqsc = """
                 DEFINE QLOCAL(Q1)
                 DEFINE QLOCAL(BOQ)
@@ -40,6 +41,7 @@ abstract class RefusingSite {
                 """.formatted(channel);
         site = new Site(mqsc, EmbeddedQueueManager.named("QM1").mqsc(mqsc).users(users("secret")).start());
         site.adapter().setChannel(channel);
+        site.bodies("Q1"); // loads the client, which may take longer than one login waits for another
     }
 
     @AfterEach

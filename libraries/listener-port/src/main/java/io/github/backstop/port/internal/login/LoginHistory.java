@@ -61,12 +61,11 @@ public final class LoginHistory {
         T call() throws E;
     }
 
-    /** The permission to send the login once. Close it when nobody waits for the answer any more. */
+    /** The permission to send the login once. Close it in case it was not sent. */
     public final class Turn implements AutoCloseable {
         private final Address address;
         private final long began = nanoTime.getAsLong();
         private final Duration patience;
-        private volatile boolean sent;
         /** Guarded by the outer object. */
         private boolean givenUp;
 
@@ -75,9 +74,8 @@ public final class LoginHistory {
             this.patience = patience;
         }
 
-        /** An answer counts even if it comes after {@link #close}. */
+        /** An answer counts even if it comes after {@link #giveUp}. */
         public <T, E extends Exception> T send(Call<T, E> login) throws E {
-            sent = true;
             try {
                 T result = login.call();
                 accepted(this);
@@ -90,6 +88,11 @@ public final class LoginHistory {
             } finally {
                 ended(this);
             }
+        }
+
+        /** Nobody waits for the answer any more, but the login is on its way. */
+        public void giveUp() {
+            gaveUp(this);
         }
 
         @Override
@@ -242,11 +245,13 @@ public final class LoginHistory {
         notifyAll();
     }
 
+    private synchronized void gaveUp(Turn turn) {
+        turn.givenUp = true;
+        notifyAll();
+    }
+
     private synchronized void closed(Turn turn) {
-        if (turn.sent) {
-            turn.givenUp = true;
-            notifyAll();
-        } else {
+        if (!turn.givenUp) {
             ended(turn);
         }
     }

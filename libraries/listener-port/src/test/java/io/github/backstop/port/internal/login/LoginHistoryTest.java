@@ -116,6 +116,7 @@ class LoginHistoryTest {
                 throw new SecurityException();
             })), task -> new Thread(task).start());
             await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> sent.get() > before);
+            turn.giveUp();
             return ended;
         }
     }
