@@ -1,34 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
-import io.github.backstop.port.text.SafeText;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.github.backstop.port.internal.log.LogMessage;
 
 /** What single sign-on, roles by port and shared logins log. */
-enum LoginMessage {
+final class LoginMessage {
+    static final LogMessage ACCESS_ENDED = LogMessage.ofConsole("BSTP2700W", "audit: %s: the login has ended: %s");
+    static final LogMessage PROVIDER_UNAVAILABLE = LogMessage.ofConsole("BSTP2701W",
+            "console: cannot use the identity provider %s: %s");
+    static final LogMessage ROLES_FILE_BROKEN = LogMessage.ofConsole("BSTP2702W",
+            "console: the roles file %s gives nobody a role until it is fixed: %s");
+    static final LogMessage NO_REFRESH_TOKEN = LogMessage.ofConsole("BSTP2703W",
+            "console: the identity provider gave %s no refresh token, so the login ends at its first check; allow "
+                    + "refresh tokens, or add offline_access to backstop.login.oidc.scopes");
+    static final LogMessage NOT_RECHECKED = LogMessage.ofConsole("BSTP2705I",
+            "console: the server's realm cannot look %s up by name, so removing that user will not end this login, "
+                    + "which lasts up to %d s; backstop.login.passwordLoginSeconds shortens that");
+    static final LogMessage REALM_UNAVAILABLE = LogMessage.ofConsole("BSTP2706W",
+            "console: cannot check for removed users in %s: %s");
 
-    ACCESS_ENDED("BSTP2700W", "audit: %s: the login has ended: %s"),
-    PROVIDER_UNAVAILABLE("BSTP2701W", "console: cannot use the identity provider %s: %s"),
-    ROLES_FILE_BROKEN("BSTP2702W", "console: the roles file %s gives nobody a role until it is fixed: %s"),
-    NO_REFRESH_TOKEN("BSTP2703W", "console: the identity provider gave %s no refresh token, so the login ends at its "
-            + "first check; allow refresh tokens, or add offline_access to backstop.login.oidc.scopes"),
-    NOT_RECHECKED("BSTP2705I", "console: the server's realm cannot look %s up by name, so removing that user will not "
-            + "end this login, which lasts up to %d s; backstop.login.passwordLoginSeconds shortens that"),
-    REALM_UNAVAILABLE("BSTP2706W", "console: cannot check for removed users in %s: %s");
-
-    private static final Logger LOGGER = System.getLogger("io.github.backstop.console");
-
-    private final String id;
-    private final String text;
-
-    LoginMessage(String id, String text) {
-        this.id = id;
-        this.text = text;
-    }
-
-    void log(Object... values) {
-        LOGGER.log(id.endsWith("I") ? Level.INFO : Level.WARNING,
-                () -> id + " " + SafeText.line(String.format(text, values)));
+    private LoginMessage() {
     }
 }
