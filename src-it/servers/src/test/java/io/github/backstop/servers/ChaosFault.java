@@ -20,7 +20,9 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         /** By the server's own command. */
         SERVER_STOP,
         /** An immediate shutdown, where DATABASE_RESTART is a fast one. */
-        DATABASE_CRASH
+        DATABASE_CRASH,
+        /** The server dies while the outcomes of its transactions wait for the database. */
+        DATABASE_RESTART_AND_SERVER_KILL
     }
 
     /** A cut on either side of every step, the other faults at commit, then random ones up to {@code count}. */
@@ -32,12 +34,13 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         }
         Stream.of(Kind.values())
                 .filter(kind -> kind != Kind.CUT && kind != Kind.SERVER_KILL && kind != Kind.SERVER_STOP
-                        && kind != Kind.DATABASE_CRASH)
+                        && kind != Kind.DATABASE_CRASH && kind != Kind.DATABASE_RESTART_AND_SERVER_KILL)
                 .forEach(kind -> plan.add(new ChaosFault(kind, Step.COMMIT, false)));
         for (int i = 0; i < (count + 50) / 100; i++) { // few, because a server takes long to start
             plan.add(new ChaosFault(Kind.SERVER_KILL, i % 2 == 0 ? Step.PREPARE : Step.COMMIT, true));
             plan.add(new ChaosFault(i % 2 == 0 ? Kind.SERVER_STOP : Kind.SERVER_SIGTERM, Step.PREPARE, true));
             plan.add(new ChaosFault(Kind.DATABASE_CRASH, Step.COMMIT, false));
+            plan.add(new ChaosFault(Kind.DATABASE_RESTART_AND_SERVER_KILL, Step.COMMIT, false));
         }
         List<Kind> kinds = new ArrayList<>(Collections.nCopies(30, Kind.CUT));
         kinds.addAll(Collections.nCopies(5, Kind.CUT_ALL));
@@ -63,6 +66,11 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         return kind == Kind.CUT || kind == Kind.CUT_ALL || kind == Kind.SILENCE;
     }
 
+    boolean stopsDatabase() {
+        return kind == Kind.DATABASE_RESTART || kind == Kind.DATABASE_CRASH
+                || kind == Kind.DATABASE_RESTART_AND_SERVER_KILL;
+    }
+
     /** Whether an administrator ends the beans, which takes longer than an XA call can be held. */
     boolean isCommand() {
         return kind == Kind.REDEPLOY || kind == Kind.ADAPTER_RESTART || kind == Kind.SERVER_STOP;
@@ -70,7 +78,7 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
 
     @Override
     public String toString() {
-        return isCommand() || kind == Kind.DATABASE_RESTART || kind == Kind.DATABASE_CRASH ? kind.name()
+        return isCommand() || stopsDatabase() ? kind.name()
                 : kind + " at " + step + (reply ? " reply" : " request");
     }
 }

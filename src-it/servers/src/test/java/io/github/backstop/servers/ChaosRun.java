@@ -34,10 +34,8 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
             System.out.println(LocalTime.now() + " fault " + i + ": " + fault);
             if (fault.isCommand()) {
                 command(i, fault.kind());
-            } else if (fault.kind() == Kind.DATABASE_RESTART) {
-                restartDatabase(i, "fast");
-            } else if (fault.kind() == Kind.DATABASE_CRASH) {
-                restartDatabase(i, "immediate");
+            } else if (fault.stopsDatabase()) {
+                restartDatabase(i, fault.kind());
             } else {
                 inject(i, fault, random.nextInt(fault.step() == ChaosNetwork.Step.ROLLBACK ? 3 : 24));
             }
@@ -95,12 +93,19 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
     }
 
     /** Stops it while four transactions are in their two-phase commit, and the others wherever they happen to be. */
-    private void restartDatabase(int number, String mode) throws Exception {
+    private void restartDatabase(int number, Kind kind) throws Exception {
         databaseNetwork.holdCommits();
         feedUntil(number, databaseNetwork::isHolding);
-        database.stop(mode);
+        database.stop(kind == Kind.DATABASE_CRASH ? "immediate" : "fast");
         sitOut(number);
-        database.start();
+        if (kind == Kind.DATABASE_RESTART_AND_SERVER_KILL) {
+            server.kill();
+            network.cutAll();
+            database.start();
+            server.restart();
+        } else {
+            database.start();
+        }
     }
 
     /** Keeps the queues filled until every port has failed often. */
