@@ -80,7 +80,7 @@ class RedriveAsReleasedTest extends Incident {
         await("DONE");
 
         letters.redrive(PORT, ALL, OPERATOR.name());
-        await("DONE");
+        awaitEnds(2);
 
         assertThat(mxBean.getRedrive().getRedriven()).isEqualTo(2);
     }
@@ -96,6 +96,8 @@ class RedriveAsReleasedTest extends Incident {
         letters.redrive(PORT, SLOWLY, "script");
         assertRefused(() -> redrives.start(PORT, ALL, OPERATOR));
         assertRefused(() -> jobs.resume(jobs.list().get(0).id(), OPERATOR));
+        mxBean.cancelRedrive("script");
+        awaitEnds(2);
     }
 
     @ParameterizedTest
@@ -104,13 +106,13 @@ class RedriveAsReleasedTest extends Incident {
         sender.put("DLQ", Sender.dead(2085, destination, "", 0, Sender.text("stays")));
         RedriveWish wish = new RedriveWish(filter, "", 0, 0, false);
         letters.redrive(PORT, wish, OPERATOR.name());
-        eventually().until(() -> lines.size() == 2);
+        awaitEnds(1);
         OpenRedrive ofPort = mxBean.getRedrive();
 
         redrives.start(PORT, wish, OPERATOR);
         await("DONE");
+        awaitEnds(2);
 
-        eventually().until(() -> lines.size() == 4);
         assertThat(lines.subList(2, 4)).isEqualTo(lines.subList(0, 2));
         assertThat(lines.get(3)).endsWith(filter.contains("2085") ? "the last one by " + ofPort.getLastRefusal()
                 : "DLQ: 0 of 0 messages were sent back");
@@ -161,6 +163,11 @@ class RedriveAsReleasedTest extends Incident {
 
     private void await(String state) {
         eventually().until(() -> mxBean.getRedrive().getState().equals(state));
+    }
+
+    /** The port logs an end on a thread of its own, and a late line would reach the next test. */
+    private void awaitEnds(int count) {
+        eventually().until(() -> lines.stream().filter(line -> line.startsWith("BSTP0621I")).count() == count);
     }
 
     private static void assertRefused(ThrowingCallable start) {
