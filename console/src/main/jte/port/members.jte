@@ -25,7 +25,7 @@
           <code>${member.addresses()}</code>
           @if(!member.problem().isEmpty())<span class="quiet">${member.problem()}</span>
           @elseif(!member.unanswered().isEmpty())<span class="quiet">No new connection: ${member.unanswered()}</span>@endif
-          @if(member.primary())<span class="quiet">Dead-letter rules cover only this member.</span>@endif
+          @if(member.primary())<span class="quiet">Redrives cover only this member.</span>@endif
         </td>
       </tr>
     @endfor

@@ -17,7 +17,7 @@ import javax.management.openmbean.CompositeData;
  * @param queueManager empty if it has never answered
  * @param state        READING, UNAVAILABLE or IDLE
  * @param unanswered   why the port's last attempt got no connection to it; otherwise empty
- * @param primary      whether dead-letter rules work on it
+ * @param primary      whether redrives work on it
  */
 public record MemberView(String queueManager, String queueManagerId, String addresses, String state, String problem,
                          String unanswered, boolean primary) {

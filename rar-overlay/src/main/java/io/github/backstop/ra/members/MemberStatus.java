@@ -10,7 +10,7 @@ package io.github.backstop.ra.members;
  * @param state          READING, UNAVAILABLE, or IDLE if the port does not want to read it now
  * @param problem        why it is unavailable; otherwise empty
  * @param unanswered     why the last survey got no connection to it; otherwise empty
- * @param primary        whether the port's dead-letter rules work on this member
+ * @param primary        whether the port's redrives work on this member
  */
 public record MemberStatus(String queueManager, String queueManagerId, String addresses, String state, String problem,
                            String unanswered, boolean primary) { }

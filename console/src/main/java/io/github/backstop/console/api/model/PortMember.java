@@ -13,7 +13,7 @@ public record PortMember(
         @Schema(description = "Whether the port reads it.", enumeration = {"READING", "UNAVAILABLE", "IDLE"})
         String state,
         @Schema(description = "Why it is unavailable; otherwise empty.") String problem,
-        @Schema(description = "Whether dead-letter rules work on this member.") boolean primary,
+        @Schema(description = "Whether redrives work on this member.") boolean primary,
         @Schema(description = "Messages on its input queue; null if unknown.", nullable = true) Long inputDepth,
         @Schema(description = "Messages on its backout queue; null if unknown.", nullable = true) Long backoutDepth) {
 
