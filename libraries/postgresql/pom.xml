@@ -17,6 +17,12 @@
 
   <dependencies>
     <dependency>
+      <!-- for Payara's private names, which the adapter checks; the few classes are copied into the jar -->
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-listener-port</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <version>42.7.13</version>
@@ -41,5 +47,44 @@
 
   <build>
     <finalName>backstop-postgresql</finalName>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- or a second build would shade the shaded jar -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <minimizeJar>true</minimizeJar>
+              <filters>
+                <filter>
+                  <artifact>io.github.backstop:backstop-listener-port</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>**/package-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <!-- The jar lies in a class loader above the adapter's, where it must hide none of its classes. -->
+                <relocation>
+                  <pattern>io.github.backstop.port</pattern>
+                  <shadedPattern>io.github.backstop.postgresql.internal.port</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

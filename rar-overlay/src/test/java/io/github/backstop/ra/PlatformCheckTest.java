@@ -56,6 +56,7 @@ class PlatformCheckTest {
 
     @ParameterizedTest
     @CsvSource({"com.sun.aas.instanceRoot, ConnectorsRecoveryResourceHandler, no longer waits for the queue manager",
+        "com.sun.aas.instanceRoot, spi.RecoveryResourceHandler, does not wait for PostgreSQL",
         "com.sun.aas.instanceRoot, ConnectorMessageBeanClient, can count as poison",
         "com.sun.aas.instanceRoot, getAutomaticRecovery, nothing warns if automatic recovery is off",
         "jboss.server.data.dir, EJBComponentUnavailableException, be committed unseen",

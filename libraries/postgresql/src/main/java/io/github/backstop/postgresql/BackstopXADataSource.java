@@ -51,9 +51,14 @@ public class BackstopXADataSource extends PGXADataSource implements ObjectFactor
     @Override
     public XAConnection getXAConnection(String user, String password) throws SQLException {
         Login login = new Login(getUrl(), user, password, DecisionFiles.of(stateDirectory, System.getProperties()));
-        Connection physical = getConnection(user, password);
+        CrashRecoveryGate gate = CrashRecoveryGate.forCaller(System.getProperties());
+        return gate.repeat(login, () -> connect(login, gate));
+    }
+
+    private XAConnection connect(Login login, CrashRecoveryGate gate) throws SQLException {
+        Connection physical = getConnection(login.user(), login.password());
         try {
-            return new CompletingConnection(physical.unwrap(BaseConnection.class), login);
+            return new CompletingConnection(physical.unwrap(BaseConnection.class), login, gate);
         } catch (SQLException | RuntimeException e) {
             physical.close();
             throw e;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.postgresql;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import org.postgresql.xa.PGXAConnection;
 final class CompletingConnection extends PGXAConnection {
     private final BaseConnection physical;
     private final Login login;
+    private final CrashRecoveryGate gate;
     private final Backend backend;
     private final BranchCompleter completer;
 
@@ -28,10 +30,11 @@ final class CompletingConnection extends PGXAConnection {
     /** The branch whose one-phase commit may or may not have arrived. */
     private volatile BranchId undetermined;
 
-    CompletingConnection(BaseConnection physical, Login login) throws SQLException {
+    CompletingConnection(BaseConnection physical, Login login, CrashRecoveryGate gate) throws SQLException {
         super(physical);
         this.physical = physical;
         this.login = login;
+        this.gate = gate;
         backend = Backend.of(physical);
         completer = BranchCompleter.of(login);
     }
@@ -143,12 +146,23 @@ final class CompletingConnection extends PGXAConnection {
         try {
             prepared = super.recover(flags);
         } catch (XAException e) {
-            // only this code makes a server scan again on a new connection
-            throw isLost(e) ? failure(e.getMessage(), e.getCause(), XAException.XAER_RMFAIL) : e;
+            if (!isLost(e) || !gate.waits()) {
+                // only this code makes a server scan again on a new connection
+                throw isLost(e) ? failure(e.getMessage(), e.getCause(), XAException.XAER_RMFAIL) : e;
+            }
+            prepared = gate.repeat(login, () -> recoverOnNewConnection(flags));
         }
         return (flags & TMSTARTRSCAN) == 0 ? prepared
                 : Stream.concat(Arrays.stream(prepared).map(BranchId::of), completer.unacknowledged().stream())
                         .distinct().toArray(Xid[]::new);
+    }
+
+    private Xid[] recoverOnNewConnection(int flags) throws XAException {
+        try (Connection connection = login.connect()) {
+            return new PGXAConnection(connection.unwrap(BaseConnection.class)).recover(flags);
+        } catch (SQLException e) {
+            throw failure(e.getMessage(), e, XAException.XAER_RMFAIL);
+        }
     }
 
     private Completion abandon(String step, BranchId branch, XAException cause) {

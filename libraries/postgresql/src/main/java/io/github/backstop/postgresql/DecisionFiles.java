@@ -3,6 +3,7 @@ package io.github.backstop.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.backstop.port.internal.platform.PayaraDirectory;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -32,7 +33,7 @@ record DecisionFiles(Path directory) {
         // without --rootdir, Payara Micro starts in a new temporary directory each time
         Path state = !stateDirectory.isEmpty() ? Path.of(stateDirectory)
                 : Optional.ofNullable(system.getProperty("com.sun.aas.instanceRoot"))
-                        .filter(root -> !root.matches(".*payaramicro-rt\\d+tmp.*"))
+                        .filter(root -> !PayaraDirectory.isTemporary(root))
                         .or(() -> Optional.ofNullable(system.getProperty("jboss.server.data.dir")))
                         .or(() -> Optional.ofNullable(system.getProperty("server.output.dir")))
                         .map(root -> Path.of(root, "backstop"))

@@ -18,7 +18,9 @@ enum LogMessage {
     BAD_FILE("BSTP2814E", "cannot read or delete the transaction decision %s: %s; if pg_prepared_xacts lists its "
             + "branch, finish that as the file's extension says; then delete the file"),
     COMMIT_STANDS("BSTP2815I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "
-            + "decided to commit; the commit stands");
+            + "decided to commit; the commit stands"),
+    RECOVERY_WAITS("BSTP2816W", "%s: recovery after a crash is waiting for the database: %s; to go on without it, "
+            + "delete %s, and finish the branches in pg_prepared_xacts by hand before the next restart");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.postgresql");
 

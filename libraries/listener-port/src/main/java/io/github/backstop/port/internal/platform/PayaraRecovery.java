@@ -2,6 +2,7 @@
 package io.github.backstop.port.internal.platform;
 
 import java.lang.annotation.Annotation;
+import java.util.Arrays;
 
 /** Payara's recovery after a crash, which no standard API shows. */
 public final class PayaraRecovery {
@@ -11,6 +12,13 @@ public final class PayaraRecovery {
     public static boolean isCaller() {
         return StackWalker.getInstance().walk(frames -> frames
                 .anyMatch(frame -> frame.getClassName().equals(PrivateName.PAYARA_RECOVERY.className())));
+    }
+
+    /** As {@link #isCaller}, for pools of any kind. The handler of JDBC pools is in a module that cannot be checked. */
+    public static boolean isAnyHandlerCaller() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(frames -> frames
+                .flatMap(frame -> Arrays.stream(frame.getDeclaringClass().getInterfaces()))
+                .anyMatch(type -> type.getName().equals(PrivateName.PAYARA_RECOVERY_HANDLER.className())));
     }
 
     /** It is off by default. Returns false on other servers, and if the setting cannot be read. */

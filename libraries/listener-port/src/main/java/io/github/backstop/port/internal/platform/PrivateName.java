@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 public enum PrivateName {
     PAYARA_RECOVERY(Product.PAYARA, SeenFrom.CONTEXT, Loss.RECOVERY_WAIT,
             "com.sun.enterprise.resource.recovery.ConnectorsRecoveryResourceHandler", ""),
+    PAYARA_RECOVERY_HANDLER(Product.PAYARA, SeenFrom.CONTEXT, Loss.DATABASE_WAIT,
+            "com.sun.enterprise.transaction.spi.RecoveryResourceHandler", ""),
     PAYARA_EMPTY_POOL(Product.PAYARA, SeenFrom.CONTEXT, Loss.EMPTY_POOL,
             "com.sun.appserv.connectors.internal.api.PoolingException", ""),
     PAYARA_SERVICES(Product.PAYARA, SeenFrom.ADAPTER, Loss.PAYARA_SERVICES,
