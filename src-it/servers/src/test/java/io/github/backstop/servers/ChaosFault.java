@@ -22,7 +22,9 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         /** An immediate shutdown, where DATABASE_RESTART is a fast one. */
         DATABASE_CRASH,
         /** The server dies while the outcomes of its transactions wait for the database. */
-        DATABASE_RESTART_AND_SERVER_KILL
+        DATABASE_RESTART_AND_SERVER_KILL,
+        /** The server and the database die together, and the server starts first. */
+        POWER_LOSS
     }
 
     /** A cut on either side of every step, the other faults at commit, then random ones up to {@code count}. */
@@ -34,13 +36,15 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         }
         Stream.of(Kind.values())
                 .filter(kind -> kind != Kind.CUT && kind != Kind.SERVER_KILL && kind != Kind.SERVER_STOP
-                        && kind != Kind.DATABASE_CRASH && kind != Kind.DATABASE_RESTART_AND_SERVER_KILL)
+                        && kind != Kind.DATABASE_CRASH && kind != Kind.DATABASE_RESTART_AND_SERVER_KILL
+                        && kind != Kind.POWER_LOSS)
                 .forEach(kind -> plan.add(new ChaosFault(kind, Step.COMMIT, false)));
         for (int i = 0; i < (count + 50) / 100; i++) { // few, because a server takes long to start
             plan.add(new ChaosFault(Kind.SERVER_KILL, i % 2 == 0 ? Step.PREPARE : Step.COMMIT, true));
             plan.add(new ChaosFault(i % 2 == 0 ? Kind.SERVER_STOP : Kind.SERVER_SIGTERM, Step.PREPARE, true));
             plan.add(new ChaosFault(Kind.DATABASE_CRASH, Step.COMMIT, false));
             plan.add(new ChaosFault(Kind.DATABASE_RESTART_AND_SERVER_KILL, Step.COMMIT, false));
+            plan.add(new ChaosFault(Kind.POWER_LOSS, Step.COMMIT, false));
         }
         List<Kind> kinds = new ArrayList<>(Collections.nCopies(30, Kind.CUT));
         kinds.addAll(Collections.nCopies(5, Kind.CUT_ALL));
@@ -68,7 +72,7 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
 
     boolean stopsDatabase() {
         return kind == Kind.DATABASE_RESTART || kind == Kind.DATABASE_CRASH
-                || kind == Kind.DATABASE_RESTART_AND_SERVER_KILL;
+                || kind == Kind.DATABASE_RESTART_AND_SERVER_KILL || kind == Kind.POWER_LOSS;
     }
 
     /** Whether an administrator ends the beans, which takes longer than an XA call can be held. */

@@ -96,6 +96,10 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
     private void restartDatabase(int number, Kind kind) throws Exception {
         databaseNetwork.holdCommits();
         feedUntil(number, databaseNetwork::isHolding);
+        if (kind == Kind.POWER_LOSS) {
+            losePower();
+            return;
+        }
         database.stop(kind == Kind.DATABASE_CRASH ? "immediate" : "fast");
         sitOut(number);
         if (kind == Kind.DATABASE_RESTART_AND_SERVER_KILL) {
@@ -106,6 +110,23 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         } else {
             database.start();
         }
+    }
+
+    private void losePower() throws Exception {
+        server.kill();
+        network.cutAll();
+        database.stop("immediate");
+        CompletableFuture<Void> restart = restartUntilRecovery("BSTP2816W");
+        database.start();
+        restart.join();
+    }
+
+    /** Returns when recovery has logged that it waits, or has gone on. */
+    private CompletableFuture<Void> restartUntilRecovery(String waiting) {
+        CompletableFuture<Void> restart = CompletableFuture.runAsync(server::restart);
+        await().pollInterval(Duration.ofMillis(500)).atMost(PATIENCE.multipliedBy(3))
+                .until(() -> server.logged(waiting) > 0 || (restart.isDone() && server.hasTriedRecovery()));
+        return restart;
     }
 
     /** Keeps the queues filled until every port has failed often. */
@@ -192,9 +213,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         network.cutAll();
         assertThat(eventually(() -> !queueManager.texts("HALT").isEmpty())).as("it is backed out").isTrue();
         queueManager.kill();
-        CompletableFuture<Void> restart = CompletableFuture.runAsync(server::restart);
-        await().pollInterval(Duration.ofMillis(500)).atMost(PATIENCE.multipliedBy(3))
-                .until(() -> server.logged("BSTP0441W") > 0 || (restart.isDone() && server.hasTriedRecovery()));
+        CompletableFuture<Void> restart = restartUntilRecovery("BSTP0441W");
         if (server.logged("BSTP0441W") == 0) {
             queueManager.start();
         } else { // Payara scans only once, so break that too
@@ -222,8 +241,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
             return;
         }
         ProcessHandle java = server.process.java();
-        new Command(server.site.directory(), "threads", Path.of(System.getProperty("java.home"), "bin", "jstack"),
-                java.pid()).run();
+        server.dumpThreads(java);
         try (ServerPorts ports = ServerPorts.of(java)) {
             throw new AssertionError("a port delivers nothing after " + after + ": " + ChaosQueueManager.INPUTS
                     .stream().map(ports::port).map(port -> port + " " + port.state() + " " + port.text("Reason"))

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.apache.commons.io.FileUtils;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** An application server that runs the booking beans, and can be killed and restarted. */
 abstract class ChaosServer implements AutoCloseable {
@@ -89,11 +90,21 @@ abstract class ChaosServer implements AutoCloseable {
     void endBy(Runnable action) throws IOException {
         ProcessHandle java = process.java();
         action.run();
-        await().atMost(ChaosRun.PATIENCE).until(() -> java.info().command().isEmpty());
+        try {
+            await().atMost(ChaosRun.PATIENCE).until(() -> java.info().command().isEmpty());
+        } catch (ConditionTimeoutException stillRunning) {
+            dumpThreads(java);
+            throw stillRunning;
+        }
         close();
         Path log = site.directory().resolve("server.log");
         Files.move(log, log.resolveSibling("server-" + ++kills + ".log"));
         Files.createFile(log);
+    }
+
+    void dumpThreads(ProcessHandle java) {
+        new Command(site.directory(), "threads", Path.of(System.getProperty("java.home"), "bin", "jstack"), java.pid())
+                .run();
     }
 
     @Override
