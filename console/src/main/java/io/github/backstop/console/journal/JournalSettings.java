@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.journal;
 
+import io.github.backstop.port.internal.platform.PayaraDirectory;
 import io.github.backstop.port.state.ServerInstance;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,9 +27,6 @@ record JournalSettings(boolean enabled, String dataSource, Path directory, boole
     static final List<String> NAMES =
             List.of("enabled", "dataSource", "directory", "retentionDays", "maxEntries", "serverName");
 
-    /** Without --rootdir, Payara Micro starts in a new temporary directory each time. */
-    private static final Pattern TEMPORARY = Pattern.compile("payaramicro-rt\\d+tmp");
-
     /** Throws IllegalArgumentException for an unknown property or an invalid value. */
     static JournalSettings of(Properties system) {
         for (String name : system.stringPropertyNames()) {
@@ -43,7 +40,7 @@ record JournalSettings(boolean enabled, String dataSource, Path directory, boole
         }
         Optional<Path> own = value(system, "directory").map(Path::of).or(() ->
                 first(system, "com.sun.aas.instanceRoot", "jboss.server.data.dir", "server.output.dir")
-                        .filter(root -> !TEMPORARY.matcher(root).find())
+                        .filter(root -> !PayaraDirectory.isTemporary(root))
                         .map(root -> Path.of(root, "backstop", "journal")));
         Path directory = own.orElseGet(() -> Path.of(system.getProperty("user.home"), ".backstop", "journal"));
         return new JournalSettings(Boolean.parseBoolean(enabled), value(system, "dataSource").orElse(""),
