@@ -15,7 +15,7 @@ class PackageDirectionsTest {
     @ArchTest
     static final ArchRule theDomainIsPlainJava = classes().should().onlyDependOnClassesThat()
             .resideInAnyPackage("io.github.backstop.port..", "java..", "javax.management..", "javax.naming",
-                    "javax.sql");
+                    "javax.security.auth", "javax.sql");
 
     @ArchTest
     static final ArchRule packagesDependOnEachOtherInOneDirection = slices()
