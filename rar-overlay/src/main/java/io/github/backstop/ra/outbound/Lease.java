@@ -59,6 +59,11 @@ final class Lease implements AutoCloseable {
         return valid && managed.isUsable();
     }
 
+    /** See {@link ManagedMqConnection#explain}. */
+    void explain(JMSException failure) {
+        managed.explain(failure);
+    }
+
     void add(AutoCloseable resource) {
         resources.add(resource);
     }

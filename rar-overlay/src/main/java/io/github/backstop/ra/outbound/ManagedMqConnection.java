@@ -38,6 +38,7 @@ final class ManagedMqConnection implements ManagedConnection {
     private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean broken = new AtomicBoolean();
     private volatile boolean reported;
+    private volatile JMSException lostBy; // null while it works
     private PrintWriter logWriter;
 
     ManagedMqConnection(BackstopManagedConnectionFactory factory, ConnectionSettings settings)
@@ -118,6 +119,7 @@ final class ManagedMqConnection implements ManagedConnection {
         if (physical == null) {
             return; // still being constructed: its first use will fail and come here again
         }
+        lostBy = cause;
         // marked first, so that a transaction that completes right now finds it in cleanup
         if (!broken.compareAndSet(false, true)) {
             return;
@@ -129,6 +131,19 @@ final class ManagedMqConnection implements ManagedConnection {
             reported = true;
             fire(ConnectionEvent.CONNECTION_ERROR_OCCURRED, null, cause);
             physical.closeWhenIdle();
+        }
+    }
+
+    /**
+     * Gives the loss of this connection to a call that has failed. If the client's own thread noticed it first, the
+     * call only finds its objects closed, which would look like the message's fault.
+     */
+    void explain(JMSException failure) {
+        JMSException cause = lostBy;
+        QuiesceNotice.note(cause);
+        if (cause != null && !cause.equals(failure) && failure.getLinkedException() == null
+                && failure.getCause() == null) {
+            failure.setLinkedException(cause);
         }
     }
 

@@ -90,6 +90,7 @@ final class SessionBinding {
             });
         } catch (JMSException e) {
             physical.client().failed(e);
+            lease.explain(e);
             throw e;
         }
     }

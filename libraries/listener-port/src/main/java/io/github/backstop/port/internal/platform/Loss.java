@@ -3,7 +3,7 @@ package io.github.backstop.port.internal.platform;
 
 /** What stops working when a private name has changed, and what to do meanwhile. */
 enum Loss {
-    DATABASE_WAIT("recovery after a crash does not wait for PostgreSQL, so start the database first"),
+    DATABASE_WAIT("recovery after a crash does not wait for PostgreSQL; start the database first"),
     RECOVERY_WAIT("recovery after a crash no longer waits for the queue manager, so a committed "
             + "transaction can be rolled back; start the queue manager before the server"),
     PAYARA_SERVICES("ports do not drain before a shutdown or an undeployment, and nothing warns if "
