@@ -34,7 +34,7 @@ interface MemberCall {
             if (connection != null) {
                 connection.close();
             }
-        } catch (JMSException e) {
+        } catch (JMSException | RuntimeException e) {
             AdapterMessage.RECOVERY_RESOURCE.debug(settings, MqFailure.of(e).text());
         }
     }
