@@ -10,6 +10,7 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -40,21 +41,24 @@ final class ClientQueues implements AutoCloseable {
 
     /** Puts the texts in this order and in one unit of work. */
     void send(String queue, List<String> texts) {
-        try (JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
+        try (Client client = new Client(factory.createContext(JMSContext.SESSION_TRANSACTED))) {
+            JMSContext context = client.context();
             texts.forEach(text -> context.createProducer().send(context.createQueue("queue:///" + queue), text));
             context.commit();
         }
     }
 
     void publish(String topic, String text) {
-        try (JMSContext context = factory.createContext()) {
+        try (Client client = new Client(factory.createContext())) {
+            JMSContext context = client.context();
             context.createProducer().send(context.createTopic("topic://" + topic), text);
         }
     }
 
     /** Takes the message away, as an operator would who has read it. */
     void take(String queue, String text) {
-        try (JMSContext context = factory.createContext()) {
+        try (Client client = new Client(factory.createContext())) {
+            JMSContext context = client.context();
             String id = browse(queue, message -> message.getBody(String.class).equals(text)
                     ? message.getJMSMessageID() : "").stream().filter(found -> !found.isEmpty()).findFirst()
                     .orElseThrow(() -> new NoSuchElementException(text + " on " + queue));
@@ -87,8 +91,8 @@ final class ClientQueues implements AutoCloseable {
     }
 
     private <T> List<T> browse(String queue, Fact<T> fact) {
-        try (JMSContext context = factory.createContext();
-                QueueBrowser browser = context.createBrowser(context.createQueue("queue:///" + queue))) {
+        try (Client client = new Client(factory.createContext()); QueueBrowser browser = client.context()
+                .createBrowser(client.context().createQueue("queue:///" + queue))) {
             List<T> facts = new ArrayList<>();
             for (Enumeration<?> all = browser.getEnumeration(); all.hasMoreElements();) {
                 facts.add(fact.of((Message) all.nextElement()));
@@ -96,6 +100,22 @@ final class ClientQueues implements AutoCloseable {
             return facts;
         } catch (JMSException unreadable) {
             throw new JMSRuntimeException(unreadable.getMessage(), unreadable.getErrorCode(), unreadable);
+        }
+    }
+
+    /** On rare occasions IBM's client 10.0.1.0 fails in its own bookkeeping as it disconnects, after all its work. */
+    private record Client(JMSContext context) implements AutoCloseable {
+        @Override
+        public void close() {
+            try {
+                context.close();
+            } catch (NullPointerException e) {
+                if (Arrays.stream(e.getStackTrace())
+                        .noneMatch(frame -> frame.getClassName().endsWith(".JmsConnectionKeepAliveThread"))) {
+                    throw e;
+                }
+                System.err.println("IBM's client failed to disconnect: " + e);
+            }
         }
     }
 
