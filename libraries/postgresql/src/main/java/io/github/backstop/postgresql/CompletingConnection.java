@@ -146,9 +146,12 @@ final class CompletingConnection extends PGXAConnection {
         try {
             prepared = super.recover(flags);
         } catch (XAException e) {
-            if (!isLost(e) || !gate.waits()) {
+            if (!isLost(e)) {
+                throw e;
+            }
+            if (!gate.waits()) {
                 // only this code makes a server scan again on a new connection
-                throw isLost(e) ? failure(e.getMessage(), e.getCause(), XAException.XAER_RMFAIL) : e;
+                throw failure(e.getMessage(), e.getCause(), XAException.XAER_RMFAIL);
             }
             prepared = gate.repeat(login, () -> recoverOnNewConnection(flags));
         }
