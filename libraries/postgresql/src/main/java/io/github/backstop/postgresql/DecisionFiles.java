@@ -5,9 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.backstop.port.internal.platform.PayaraDirectory;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +31,7 @@ import java.util.UUID;
  */
 record DecisionFiles(Path directory) {
     private static final String FORMAT = "1";
+    private static final int MAXIMUM_BYTES = 64 * 1024;
 
     /** The default is beside the adapter's decisions. */
     static DecisionFiles of(String stateDirectory, Properties system) {
@@ -103,9 +108,9 @@ record DecisionFiles(Path directory) {
     }
 
     private Optional<Decision> read(Path file) {
-        try (Reader text = Files.newBufferedReader(file)) {
+        try {
             Properties values = new Properties();
-            values.load(text);
+            values.load(new StringReader(text(file)));
             if (!FORMAT.equals(required(values, "format"))) {
                 throw new IOException("its format is not " + FORMAT);
             }
@@ -114,12 +119,40 @@ record DecisionFiles(Path directory) {
             if (!file.equals(file(branch, outcome))) {
                 throw new IOException("its name does not match its gid " + branch);
             }
-            return Optional.of(new Decision(branch, outcome, required(values, "database"), required(values, "user")));
+            if (outcome == Outcome.ROLLBACK && hasCommit(branch)) {
+                throw new IOException("its branch also has a saved commit, which stands; do not roll it back");
+            }
+            String database = required(values, "database");
+            if (!database.startsWith("jdbc:postgresql:")) {
+                throw new IOException("its database is not a PostgreSQL URL");
+            }
+            return Optional.of(new Decision(branch, outcome, database, required(values, "user")));
         } catch (NoSuchFileException finishedMeanwhile) {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             LogMessage.BAD_FILE.log(file, e);
             return Optional.empty();
+        }
+    }
+
+    private static String text(Path file) throws IOException {
+        // a pipe would hold every connection to the database
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+            throw new IOException("it is not a regular file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAXIMUM_BYTES + 1);
+            if (bytes.length > MAXIMUM_BYTES) {
+                throw new IOException("it is larger than " + MAXIMUM_BYTES / 1024 + " KiB");
+            }
+            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            // what is left of a name could be that of another user or database, which would not know the branch
+            if (!text.endsWith("\n")) {
+                throw new IOException("it is cut short: it does not end with a line feed");
+            }
+            return text.startsWith("\ufeff") ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw new IOException("it is not UTF-8 text", e);
         }
     }
 

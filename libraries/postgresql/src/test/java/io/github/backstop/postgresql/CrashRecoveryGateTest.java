@@ -11,33 +11,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.logging.Logger;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class CrashRecoveryGateTest {
+class CrashRecoveryGateTest extends DatabaseFixture {
     private static final String PAYARA = "com.sun.aas.instanceRoot";
-    private static final Logger LOG = Logger.getLogger("io.github.backstop.postgresql");
 
-    private static Database database;
-
-    private final List<String> logged = new CopyOnWriteArrayList<>();
-    private final BackstopXADataSource source = new BackstopXADataSource();
-    private Network network;
     private Path marker;
 
     private final class Recovery implements RecoveryResourceHandler, Callable<XAConnection> {
@@ -47,30 +36,16 @@ class CrashRecoveryGateTest {
         }
     }
 
-    @BeforeAll
-    static void createDatabase(@TempDir Path home) throws Exception {
-        database = new Database(home);
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        database.stop("immediate");
-    }
-
     @BeforeEach
     void startAfterACrashWithTheDatabaseDown(@TempDir Path server) throws Exception {
         marker = Files.createFile(Files.createDirectory(server.resolve("backstop")).resolve("QM1.active"));
         System.setProperty(PAYARA, server.toString());
-        network = new Network(database.port());
         network.set(Mode.REFUSING);
-        source.setUrl("jdbc:postgresql://127.0.0.1:" + network.port() + "/postgres?user=shop");
-        LOG.setFilter(line -> logged.add(line.getMessage()));
     }
 
     @AfterEach
-    void disconnect() throws Exception {
+    void leavePayara() {
         System.clearProperty(PAYARA);
-        network.close();
     }
 
     @Test
@@ -92,7 +67,7 @@ class CrashRecoveryGateTest {
     @Test
     void anAdministratorEndsTheWaitByDeletingTheMarker() throws Exception {
         Future<XAConnection> connection = untilItWaits(new Recovery());
-        assertThat(logged).anyMatch(line -> line.contains(marker.toString()));
+        assertThat(log.lines()).anyMatch(line -> line.contains(marker.toString()));
 
         Files.delete(marker);
 
@@ -109,15 +84,15 @@ class CrashRecoveryGateTest {
         Files.delete(marker);
         assertThatThrownBy(new Recovery()::call).as("after an orderly stop").isInstanceOf(SQLException.class);
 
-        assertThat(logged).noneMatch(line -> line.startsWith("BSTP2816W"));
+        assertThat(log.lines()).noneMatch(line -> line.startsWith("BSTP2816W"));
     }
 
     private <T> Future<T> untilItWaits(Callable<T> call) {
-        logged.clear();
+        log.lines().clear();
         FutureTask<T> task = new FutureTask<>(call);
         new Thread(task).start();
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> logged.stream().anyMatch(line -> line.startsWith("BSTP2816W")));
+                .until(() -> log.lines().stream().anyMatch(line -> line.startsWith("BSTP2816W")));
         return task;
     }
 }

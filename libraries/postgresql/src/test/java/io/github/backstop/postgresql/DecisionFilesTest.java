@@ -4,10 +4,14 @@ package io.github.backstop.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +28,9 @@ class DecisionFilesTest {
             """;
     private static final Decision DECISION = new Decision(new BranchId(4871251, "/+8=", "AQ=="), Outcome.COMMIT,
             "jdbc:postgresql://db.example:5432/shop", "müller");
+
+    @RegisterExtension
+    final LoggedLines log = new LoggedLines();
 
     @TempDir
     Path directory;
@@ -47,13 +54,64 @@ class DecisionFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"format=1, format=2", "user=, other=", "4871251, 4871252", "4871251_, ''", "/+8, ???", "ü, \\u00"})
-    void aDamagedFileIsKeptAndStillCountsAsACommit(String good, String bad) throws IOException {
+    @CsvSource({"format=1, format=2, format is not 1", "user=, other=, has no user", "4871251, 4871252, does not match",
+        "4871251_, '', invalid gid", "/+8, ???, base64", "ü, \\u00, Malformed", "=jdbc, =, not a PostgreSQL URL"})
+    void aDamagedFileIsKeptAndStillCountsAsACommit(String good, String bad, String cause) throws IOException {
         Files.writeString(directory.resolve(NAME), FORMAT_1.replace(good, bad));
+
+        assertDamaged(cause);
+    }
+
+    @Test
+    void aFileThatIsCutShortAtAnyByteIsDamaged() throws IOException {
+        byte[] whole = FORMAT_1.getBytes(StandardCharsets.UTF_8);
+        for (int length = 0; length < whole.length; length++) {
+            Files.write(directory.resolve(NAME), Arrays.copyOf(whole, length));
+            log.lines().clear();
+
+            assertDamaged(NAME);
+        }
+    }
+
+    @Test
+    void anOversizeFileIsNotReadWhole() throws IOException {
+        try (RandomAccessFile sparse = new RandomAccessFile(directory.resolve(NAME).toFile(), "rw")) {
+            sparse.setLength(3L << 30);
+        }
+
+        assertDamaged("larger than 64 KiB");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1", "UTF-16"})
+    void anotherEncodingIsNamed(String encoding) throws IOException {
+        Files.write(directory.resolve(NAME), FORMAT_1.getBytes(encoding));
+
+        assertDamaged("not UTF-8");
+    }
+
+    @Test
+    void onlyARegularFileIsOpened() throws IOException {
+        Files.createDirectory(directory.resolve(NAME));
+
+        assertDamaged("not a regular file");
+    }
+
+    @Test
+    void aSavedCommitOverrulesASavedRollback() throws IOException {
+        Files.writeString(directory.resolve(NAME), FORMAT_1);
+        Files.writeString(directory.resolve(NAME.replace(".commit", ".rollback")), FORMAT_1);
+
+        assertThat(new DecisionFiles(directory).load()).containsExactly(DECISION);
+        assertThat(log.lines()).singleElement().asString().contains("BSTP2814E", "do not roll it back");
+    }
+
+    private void assertDamaged(String cause) {
         DecisionFiles files = new DecisionFiles(directory);
 
         assertThat(files.load()).isEmpty();
         assertThat(files.hasCommit(DECISION.branch())).isTrue();
+        assertThat(log.lines()).singleElement().asString().contains("BSTP2814E", NAME, cause);
     }
 
     @ParameterizedTest

@@ -22,16 +22,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.logging.Logger;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,16 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test is the transaction manager, and the database is real. */
 @Tag("slow")
-class InterruptedTransactionTest {
-    private static final Logger LOG = Logger.getLogger("io.github.backstop.postgresql");
-
-    private static Database database;
-
+class InterruptedTransactionTest extends DatabaseFixture {
     @TempDir
     Path state;
-    private final List<String> logged = new CopyOnWriteArrayList<>();
-    private final BackstopXADataSource source = new BackstopXADataSource();
-    private Network network;
 
     private interface Call {
         void run() throws XAException;
@@ -78,29 +66,10 @@ class InterruptedTransactionTest {
 
     private record Interrupted(String statement, Hold hold, Future<Integer> code) { }
 
-    @BeforeAll
-    static void createDatabase(@TempDir Path home) throws Exception {
-        database = new Database(home);
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        database.stop("immediate");
-    }
-
     @BeforeEach
-    void connect() throws Exception {
-        database.start();
+    void startEmpty() throws Exception {
         database.sql("delete from booking");
-        network = new Network(database.port());
-        source.setUrl("jdbc:postgresql://127.0.0.1:" + network.port() + "/postgres?user=shop");
         source.setStateDirectory(state.toString());
-        LOG.setFilter(line -> logged.add(line.getMessage()));
-    }
-
-    @AfterEach
-    void disconnect() throws Exception {
-        network.close();
     }
 
     @ParameterizedTest
@@ -137,9 +106,9 @@ class InterruptedTransactionTest {
         assertThat(database.rows()).containsExactlyInAnyOrder("commit false", "commit true", "commit after the fault");
         assertThat(database.prepared()).containsExactly(undecided.id().toString());
         assertThat(state.resolve("postgresql")).isEmptyDirectory();
-        assertThat(logged).filteredOn(line -> line.startsWith("BSTP2810W")).hasSize(7);
-        assertThat(logged).filteredOn(line -> line.startsWith("BSTP2811I")).hasSize(7);
-        assertThat(logged).anyMatch(line -> line.startsWith("BSTP2812W")).noneMatch(line -> line.contains("\n"));
+        assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP2810W")).hasSize(7);
+        assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP2811I")).hasSize(7);
+        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2812W")).noneMatch(line -> line.contains("\n"));
         recovery().commit(undecided.id(), false);
         assertThat(database.rows()).contains("undecided");
     }
@@ -254,7 +223,7 @@ class InterruptedTransactionTest {
 
         assertThat(database.rows()).containsExactly("order");
         assertThat(directory).isEmptyDirectory();
-        assertThat(logged).anyMatch(line -> line.startsWith("BSTP2815I"));
+        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2815I"));
     }
 
     @Test
@@ -269,7 +238,7 @@ class InterruptedTransactionTest {
         awaitCompleter();
 
         assertThat(database.rows()).containsExactly("order");
-        assertThat(logged).anyMatch(line -> line.startsWith("BSTP2813E"));
+        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2813E"));
     }
 
     @ParameterizedTest
@@ -302,7 +271,7 @@ class InterruptedTransactionTest {
         assertThat(codeOf(() -> single.resource().rollback(newId()))).isEqualTo(XAER_NOTA);
         assertThat(database.rows()).containsExactlyInAnyOrder("order", "one phase");
         assertThat(state).isEmptyDirectory();
-        assertThat(logged).isEmpty();
+        assertThat(log.lines()).isEmpty();
     }
 
     @Test
@@ -313,7 +282,7 @@ class InterruptedTransactionTest {
         assertThat(codeOf(() -> branch.resource().start(branch.id(), XAResource.TMNOFLAGS))).isNotEqualTo(XA_OK);
         branch.rollback();
 
-        assertThat(logged).isEmpty();
+        assertThat(log.lines()).isEmpty();
     }
 
     @Test
