@@ -46,6 +46,18 @@ class PortApiTest {
     }
 
     @Test
+    void aTableKeepsTheEndOfAPortsReasonWhereItsCauseIs() throws Exception {
+        String text = "could not connect: " + "x".repeat(200);
+        new FakePort("orders", "RECOVERING").with("Reason", text + " MQRC_NOT_AUTHORIZED 2035").in(API.server);
+        FakePort.paused("paused").with("PauseCause", text + " refused").in(API.server);
+
+        Http http = API.send(Http.get("/api", "/ports").parameter("fields", "name,reason,pauseCause")
+                .header("Accept", "text/plain").as(Http.VIEWER));
+
+        assertThat(http.body.toString()).contains(text + " MQRC_NOT_AUTHORIZED 2035", text + " refused");
+    }
+
+    @Test
     void cutsLongTextsVisiblyAndNeverBetweenTheHalvesOfACharacter() throws Exception {
         String text = "x" + "\uD83D\uDCA3".repeat(600_000);
         new FakePort("orders", "STOPPED").with("StoppedBy", "POISON").with("LastFailure", text).in(API.server);
