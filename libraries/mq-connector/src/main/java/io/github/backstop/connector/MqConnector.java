@@ -91,16 +91,19 @@ public final class MqConnector {
      */
     public Set<String> alternativeQueueManagerIds() {
         Set<String> reached = new LinkedHashSet<>();
+        alternatives().stream().filter(status -> status.failure().isEmpty())
+                .forEach(status -> reached.add(status.queueManagerId()));
+        return reached;
+    }
+
+    /** As {@link #survey}, but empty if there is only one way to connect, which is then not tried, or none. */
+    public List<AddressStatus> alternatives() {
         try {
             Dialer<Connection, JMSException> dialer = JmsConnections.plain(config).dialer(logins.get());
-            if (dialer.hasAlternatives()) {
-                dialer.survey().stream().filter(status -> status.failure().isEmpty())
-                        .forEach(status -> reached.add(status.queueManagerId()));
-            }
+            return dialer.hasAlternatives() ? dialer.survey() : List.of();
         } catch (JMSException ignored) {
-            // nothing can be reached, and the next connection says why
+            return List.of(); // nothing can be reached, and the next connection says why
         }
-        return reached;
     }
 
     /**

@@ -3,9 +3,12 @@ package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.AddressStatus;
+import io.github.backstop.connector.internal.LinkedCauses;
 import io.github.backstop.dlq.Reasons;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Judges how the connection is secured, and explains why it failed. */
 final class ConnectionChecks {
@@ -27,6 +30,19 @@ final class ConnectionChecks {
         return properties.getOrDefault("sslPeerName", "").isBlank()
                 ? Finding.warning("TLS", cipher + ", but any trusted certificate is accepted; set sslPeerName")
                 : Finding.ok("TLS", cipher + ", and the certificate matches sslPeerName");
+    }
+
+    /** Only warnings, because another address works, and a standby instance refuses connections too. */
+    static List<Finding> addresses(List<AddressStatus> addresses) {
+        return addresses.stream().flatMap(status -> status.failure().stream().map(failure -> Finding.warning(
+                "address " + status.address(), mqFailure(failure).map(Reasons::explain).orElseGet(failure::toString)
+                        + "; unless it is a standby instance, repair or remove it"))).distinct().toList();
+    }
+
+    /** Returns the exception with the reason code, which a JMS exception links. */
+    static Optional<MQException> mqFailure(Exception failure) {
+        return LinkedCauses.chain(failure).stream().filter(MQException.class::isInstance).map(MQException.class::cast)
+                .findFirst();
     }
 
     static Finding failure(String address, MQException failure, Mqsc mqsc) {

@@ -4,6 +4,7 @@ package io.github.backstop.command.doctor;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import io.github.backstop.cli.ExitCode;
+import io.github.backstop.connector.AddressStatus;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.MqConnectionOptions;
 import io.github.backstop.port.text.SafeText;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.json.JSONObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,8 +73,11 @@ public final class DoctorCommand implements Callable<Integer> {
             MQQueueManager manager = connector.baseConnection();
             try {
                 report(Finding.ok("connection", connector.toString()));
+                List<AddressStatus> addresses = connector.alternatives();
+                ConnectionChecks.addresses(addresses).forEach(this::report);
+                support.describe(addresses);
                 report(ConnectionChecks.tls(properties, mqsc));
-                checkOtherMembers(connector, manager, mqsc);
+                checkOtherMembers(connector, addresses, manager, mqsc);
                 AuthorityChecks authorities = check(manager, mqsc);
                 if (scratch.isRequested()) {
                     support.describe(manager);
@@ -130,8 +135,10 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** Each member of a group has queues and authorities of its own. The findings of the first one follow. */
-    private void checkOtherMembers(MqConnector connector, MQQueueManager first, Mqsc mqsc) throws MQException {
-        Set<String> others = new TreeSet<>(connector.alternativeQueueManagerIds());
+    private void checkOtherMembers(MqConnector connector, List<AddressStatus> addresses, MQQueueManager first,
+            Mqsc mqsc) throws MQException {
+        Set<String> others = addresses.stream().filter(address -> address.failure().isEmpty())
+                .map(AddressStatus::queueManagerId).collect(Collectors.toCollection(TreeSet::new));
         if (others.size() < 2) {
             return;
         }

@@ -4,12 +4,15 @@ package io.github.backstop.command.doctor;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.AddressStatus;
 import io.github.backstop.connector.ConnectionProperties;
+import io.github.backstop.dlq.Reasons;
 import io.github.backstop.port.settings.PropertyDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,7 @@ final class SupportReport {
     private static final String HIDDEN = "***";
 
     private final Map<String, String> properties;
+    private final List<JSONObject> addresses = new ArrayList<>();
     private final JSONObject environment = new JSONObject().put("java", Runtime.version().toString())
             .put("backstop", Objects.requireNonNullElse(SupportReport.class.getPackage().getImplementationVersion(),
                     "development build"))
@@ -47,6 +51,14 @@ final class SupportReport {
         environment.put("platform", values[0]).put("commandLevel", values[1]).put("ccsid", values[2]);
     }
 
+    /** An address appears by the number of its entry, and a failure by its reason code, because texts name hosts. */
+    void describe(List<AddressStatus> tried) {
+        tried.forEach(address -> addresses.add(new JSONObject().put("entry", address.entry() + 1)
+                .put("status", (address.failure().isEmpty() ? Finding.Status.OK : Finding.Status.WARNING).name())
+                .put("reason", address.failure().flatMap(ConnectionChecks::mqFailure)
+                        .map(failure -> Reasons.describe(failure.getReason())).orElse(""))));
+    }
+
     void write(Path file, Map<Probe, Finding> results) throws IOException {
         JSONObject settings = new JSONObject();
         properties.forEach((name, value) -> settings.put(name, SHOWN.contains(name) ? value : HIDDEN));
@@ -54,7 +66,8 @@ final class SupportReport {
                 .put("probe", result.getKey().id()).put("status", result.getValue().status().name())
                 .put("text", hide(result.getValue().text()))).toList();
         Files.writeString(file, new JSONObject().put("environment", environment).put("properties", settings)
-                .put("probes", probes).put("verdicts", Verdict.of(results).stream().map(Verdict::toJson).toList())
+                .put("addresses", addresses).put("probes", probes)
+                .put("verdicts", Verdict.of(results).stream().map(Verdict::toJson).toList())
                 .toString(2) + "\n", StandardOpenOption.CREATE_NEW);
     }
 
