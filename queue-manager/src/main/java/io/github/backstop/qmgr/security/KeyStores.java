@@ -13,6 +13,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Key stores in PKCS #12, as Java and MQ read them. */
 public final class KeyStores {
+    private static final int LARGEST_MIB = 16;
 
     private KeyStores() {
     }
@@ -23,6 +24,9 @@ public final class KeyStores {
      * @throws IllegalArgumentException when it is no such file or the password is wrong
      */
     public static KeyStore read(Path path, String password) throws IOException {
+        if (Files.size(path) > LARGEST_MIB << 20) {
+            throw new IllegalArgumentException("key store " + path + " is larger than " + LARGEST_MIB + " MiB");
+        }
         try (InputStream in = Files.newInputStream(path)) {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(in, password.toCharArray());

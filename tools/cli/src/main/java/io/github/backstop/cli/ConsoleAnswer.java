@@ -13,9 +13,20 @@ import java.util.stream.Stream;
 
 /** An answer of the console. Its headers report progress, so the command can pass the body on without parsing it. */
 final class ConsoleAnswer {
+    /** Reading, decoding and printing each need a copy. */
+    private static final int LARGEST = (int) Math.min(Runtime.getRuntime().maxMemory() / 4, 1 << 30);
 
     private final HttpResponse<InputStream> response;
     private String text;
+
+    /** The answer does not fit this JVM. */
+    static final class TooLargeException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooLargeException(int limit) {
+            super("the answer is longer than " + limit + " bytes; check --url, ask for less, or raise -Xmx");
+        }
+    }
 
     ConsoleAnswer(HttpResponse<InputStream> response) {
         this.response = response;
@@ -33,10 +44,18 @@ final class ConsoleAnswer {
     String text() throws IOException {
         if (text == null) {
             try (InputStream body = body()) {
-                text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+                text = read(body, LARGEST);
             }
         }
         return text;
+    }
+
+    static String read(InputStream body, int limit) throws IOException {
+        byte[] bytes = body.readNBytes(limit + 1);
+        if (bytes.length > limit) {
+            throw new TooLargeException(limit);
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /** Returns the first group of the pattern's first match in the body. */

@@ -105,8 +105,8 @@ final class OperatorCommand implements Callable<Integer> {
                 conversation.reportNewFailures(answer);
             }
             return code == ExitCode.DONE && conversation.waits() && answer.isIncomplete() ? ExitCode.REFUSED : code;
-        } catch (UnknownGroupException unknown) {
-            err.println(unknown.getMessage());
+        } catch (UnknownGroupException | ConsoleAnswer.TooLargeException refused) {
+            err.println(refused.getMessage());
             return ExitCode.REFUSED;
         } catch (IOException unreachable) {
             err.println("no console answers at " + console.url() + ": " + unreachable);

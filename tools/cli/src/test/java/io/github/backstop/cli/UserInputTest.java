@@ -63,6 +63,15 @@ class UserInputTest {
     }
 
     @Test
+    void anAnswerIsReadOnlyUpToItsLimit() throws IOException {
+        InputStream longer = new ByteArrayInputStream(new byte[1000]);
+
+        assertThat(ConsoleAnswer.read(new ByteArrayInputStream(new byte[100]), 100)).hasSize(100);
+        assertThatThrownBy(() -> ConsoleAnswer.read(longer, 100)).hasMessageContaining("longer than 100 bytes");
+        assertThat(longer.available()).isEqualTo(899);
+    }
+
+    @Test
     void inputOfExactlyTheLimitIsSent() {
         assertThat(InputLimit.IMPORT.read(new ByteArrayInputStream(new byte[8_000_000])).orElseThrow())
                 .hasSize(8_000_000);

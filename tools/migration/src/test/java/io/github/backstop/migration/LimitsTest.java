@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,21 @@ class LimitsTest {
 
     private void ear(byte[] bytes) throws IOException {
         Files.write(cell.root.resolve("applications/claims.ear/claims.ear"), bytes);
+    }
+
+    @Test
+    void anOversizeSecretsFileOfAnEarlierRunIsRefused() throws Exception {
+        cell.factory("authDataAlias='mq'", "").migrate();
+        try (Stream<Path> written = Files.walk(cell.output)) {
+            Files.write(written.filter(file -> file.endsWith("secrets.env")).findFirst().orElseThrow(),
+                    new byte[2_000_000]);
+        }
+
+        Process process = startWithSmallHeap();
+
+        assertThat(process.inputReader().lines()).last().asString().startsWith("BSTP0524E")
+                .endsWith("secrets.env is larger than the limit of 1 MiB");
+        assertThat(process.waitFor()).isEqualTo(Main.NOT_WRITTEN);
     }
 
     @Test

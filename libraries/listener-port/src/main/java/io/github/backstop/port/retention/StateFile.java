@@ -25,6 +25,7 @@ import java.util.Properties;
  */
 public final class StateFile implements StateMemory {
     private static final String STARTED = "STARTED";
+    private static final int LARGEST_MIB = 4;
 
     private final PortLog log = new PortLog();
     private final String port;
@@ -68,6 +69,9 @@ public final class StateFile implements StateMemory {
             return Optional.empty();
         }
         try {
+            if (Files.size(file) > LARGEST_MIB << 20) {
+                throw new IOException("larger than " + LARGEST_MIB + " MiB");
+            }
             Properties kept = new Properties();
             kept.load(new StringReader(Files.readString(file)));
             String state = kept.getProperty("state", "");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.state.StoppedBy;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -60,6 +61,16 @@ class StateFileTest {
     void aFileThatCannotBeReadCountsAsNone(String content) throws IOException {
         Files.createDirectories(directory.resolve("made"));
         Files.writeString(directory.resolve("made").resolve("orders.properties"), content);
+
+        assertThat(file("orders").recall()).isEmpty();
+    }
+
+    @Test
+    void anOversizeFileIsNotRead() throws IOException {
+        Path made = Files.createDirectories(directory.resolve("made"));
+        try (RandomAccessFile sparse = new RandomAccessFile(made.resolve("orders.properties").toFile(), "rw")) {
+            sparse.setLength(3L << 30);
+        }
 
         assertThat(file("orders").recall()).isEmpty();
     }

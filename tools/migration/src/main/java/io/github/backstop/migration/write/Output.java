@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.migration.cell.Archive;
 import io.github.backstop.migration.internal.ArchiveContents;
 import io.github.backstop.migration.internal.Namespace;
@@ -123,6 +124,9 @@ public final class Output {
         }
         if (!Files.exists(file) && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        if (Files.exists(file) && Files.size(file) > TextFormat.MIB) {
+            throw new IOException(file + " is larger than the limit of 1 MiB");
         }
         String existing = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         Files.writeString(file, Report.missingSecrets(plan, existing), StandardOpenOption.CREATE,
