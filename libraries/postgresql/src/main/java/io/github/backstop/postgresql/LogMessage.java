@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.postgresql;
 
+import io.github.backstop.port.text.SafeText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -35,7 +36,7 @@ enum LogMessage {
     void log(Object... arguments) {
         Level level = id.endsWith("E") ? Level.ERROR : id.endsWith("W") ? Level.WARNING : Level.INFO;
         // the database's errors have several lines, and can quote data
-        LOG.log(level, id + " " + String.format(Locale.ROOT, format, arguments).replaceAll("[\\p{Cc}\\v]+", " "));
+        LOG.log(level, id + " " + SafeText.line(String.format(Locale.ROOT, format, arguments)));
     }
 
     static Throwable reason(Throwable failure) {
