@@ -69,7 +69,9 @@
                 <filter>
                   <artifact>io.github.backstop:backstop-listener-port</artifact>
                   <excludes>
-                    <exclude>META-INF/**</exclude>
+                    <!-- pom.properties stays, because the SBOM finds shaded parts by it -->
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>**/package-info.class</exclude>
                   </excludes>
                 </filter>

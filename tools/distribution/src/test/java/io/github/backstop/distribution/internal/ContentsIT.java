@@ -55,6 +55,8 @@ class ContentsIT {
         for (String shaded : List.of("netty-handler", "artemis-journal", "johnzon-core")) {
             assertThat(places(bom, shaded)).containsExactly("lib/backstop-queue-manager-" + Unpacked.VERSION + ".jar");
         }
+        assertThat(places(bom, "backstop-postgresql")).contains("deploy/backstop-postgresql.jar");
+        assertThat(places(bom, "backstop-listener-port")).contains("deploy/backstop-postgresql.jar");
         assertThat(places(bom, "h2")).contains("deploy/javax/backstop-javax.ear!/backstop-console.war"
                 + "!/WEB-INF/classes/io/github/backstop/console/journal/h2.bin");
         assertThat(places(bom, "com.ibm.mq.jakarta.client")).hasSize(3);
