@@ -78,6 +78,7 @@
     <bcel.version>6.14.0</bcel.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <json.version>20261213</json.version>
@@ -258,6 +259,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
