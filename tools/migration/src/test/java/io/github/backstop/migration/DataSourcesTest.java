@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DataSourcesTest {
@@ -51,6 +52,16 @@ class DataSourcesTest {
             assertThat(cell.written(file)).contains(DB2, "drivers/db2jcc4.jar", "databaseName", "MQ_DB_PASSWORD}", "25")
                     .doesNotContain("pdq");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"org.postgresql.xa.PGXADataSource, true", "org.postgresql.ds.PGConnectionPoolDataSource, false",
+        "io.github.backstop.postgresql.BackstopXADataSource, false"})
+    void advisesBackstopsDataSourceForPostgresWithXa(String className, boolean advised) throws Exception {
+        String report = cell(className, REFERENCE).migrate();
+
+        assertThat(report.lines().filter(line -> line.startsWith("BSTP2802W"))).hasSize(advised ? 1 : 0)
+                .allMatch(line -> line.contains("jdbc/Claims") && line.contains("BackstopXADataSource"));
     }
 
     @Test

@@ -83,6 +83,19 @@ class LibertyInputTest {
         assertThat(input.written("secrets.env")).contains("\nHOST=\n", "\nMQ_PORT=1415\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', '', true", "javax.sql.XADataSource, org.postgresql.xa.PGXADataSource, true",
+        "javax.sql.DataSource, '', false", "'', io.github.backstop.postgresql.BackstopXADataSource, false"})
+    void postgresWithXaGetsTheAdviceToUseBackstopsDataSource(String type, String className, boolean advised)
+            throws Exception {
+        String report = input.migrate(with("""
+                <jdbcDriver id='pg' javax.sql.XADataSource='%s'/>
+                <dataSource jndiName='jdbc/db' jdbcDriverRef='pg' type='%s'><properties.postgresql/></dataSource>
+                """.formatted(className, type)));
+
+        assertThat(report.contains("can lose a row")).as(report).isEqualTo(advised);
+    }
+
     @Test
     void theRestIsKeptOrReportedAndNoPasswordIsWritten() throws Exception {
         String report = input.migrate(with("""

@@ -10,6 +10,7 @@ import jakarta.ejb.MessageDriven;
 import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,20 @@ class WildFlyInputTest {
         assertThat(input.written("secrets.env")).contains("CHANNEL=APP\n");
         assertThat(input.converted("orders.jar", "META-INF/glassfish-ejb-jar.xml")).contains("<jndi-name>jms/cf<");
         assertThat(input.runsOn()).containsExactly("Payara", "WildFly", "Liberty");
+    }
+
+    @Test
+    void postgresWithXaGetsTheAdviceToUseBackstopsDataSource() throws Exception {
+        TestInput input = new TestInput(directory);
+        String driver = "org.postgresql.xa.PGXADataSource";
+        Path xml = input.write("standalone.xml", XML.replace("</profile>", "<subsystem><datasources><drivers><driver>"
+                + "<xa-datasource-class>" + driver + "</xa-datasource-class></driver></drivers></datasources>"
+                + "</subsystem></profile>"));
+        TestInput other = new TestInput(Files.createDirectory(directory.resolve("other")));
+        Path cli = other.write("mq.cli", CLI + "xa-data-source add --name=shop --xa-datasource-class=" + driver);
+
+        assertThat(input.migrate(xml)).contains("BackstopXADataSource");
+        assertThat(other.migrate(cli)).contains("BackstopXADataSource");
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.github.backstop.migration.cell;
 import io.github.backstop.formats.text.TextFileException;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
+import io.github.backstop.migration.internal.PostgresAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,6 +66,9 @@ final class CliScript {
             return;
         }
         Limits.checkCount(source.file(), ++commands, Limits.SCRIPT_COMMANDS, "commands");
+        if (text.contains(PostgresAdvice.DRIVER_CLASS)) {
+            model.problems.put(source, PostgresAdvice.TEXT);
+        }
         if (words[0].equals("if")) {
             if (!text.matches("if *\\( *outcome *[!=]= *\"?(success|failed)\"? *\\).*")) {
                 model.problems.put(source, "has a condition that only a server can decide, so all its branches are "

@@ -5,6 +5,7 @@ import io.github.backstop.migration.internal.EnvironmentVariable;
 import io.github.backstop.migration.internal.LibertyFeatures;
 import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.internal.PostgresAdvice;
 import io.github.backstop.migration.internal.Origin.ConfigElement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,6 +55,8 @@ final class LibertyRemainder {
             server.note(server.source, "also has " + names + ", which only liberty-server.xml keeps; copy the files "
                     + "that they name, server.env and bootstrap.properties to the new server");
         }
+        config.elements("dataSource").filter(this::usesPostgresXaClass)
+                .forEach(dataSource -> server.note(dataSource.source(), PostgresAdvice.TEXT));
         List<String> features = config.elements("featureManager").flatMap(manager -> manager.children.stream())
                 .filter(child -> child.name().equals("feature")).map(XmlElement::text).toList();
         List<XmlElement> platforms = config.elements("featureManager").flatMap(manager -> manager.children("platform"))
@@ -67,6 +70,18 @@ final class LibertyRemainder {
                         .toList()) == Namespace.JAKARTA;
         return new Origin(Origin.Type.LIBERTY, jakarta ? Namespace.JAKARTA : Namespace.JAVAX, server.notes,
                 server.keptNames, features, kept, secrets);
+    }
+
+    /** Liberty infers the class from the driver's properties, and may choose XA if no type is given. */
+    private boolean usesPostgresXaClass(XmlElement dataSource) {
+        String xa = "javax.sql.XADataSource";
+        String type = config.resolve(dataSource.get("type"));
+        String reference = dataSource.get("jdbcDriverRef");
+        String className = Stream.concat(dataSource.children("jdbcDriver"),
+                        config.elements("jdbcDriver").filter(driver -> driver.get("id").equals(reference)))
+                .map(driver -> config.resolve(driver.get(xa))).findFirst().orElse("");
+        return (type.isEmpty() || type.equals(xa)) && (className.equals(PostgresAdvice.DRIVER_CLASS)
+                || (className.isEmpty() && dataSource.children("properties.postgresql").findAny().isPresent()));
     }
 
     private static Stream<String> values(XmlElement element) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.PostgresAdvice;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +44,8 @@ final class WildFlyXml {
                 .ifPresent(first -> model.others.put("other subsystems", first.source()));
         Stream.of("datasource", "xa-datasource", "mail-session").flatMap(profile::descendants)
                 .forEach(resource -> model.otherJndiNames.add(resource.get("jndi-name")));
+        profile.descendants("xa-datasource-class").filter(type -> type.text().equals(PostgresAdvice.DRIVER_CLASS))
+                .forEach(type -> model.problems.put(type.source(), PostgresAdvice.TEXT));
     }
 
     private void adapter(XmlElement adapter) {

@@ -2,6 +2,7 @@
 package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.internal.PostgresAdvice;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +89,9 @@ final class DataSources {
         from.reportRemaining("set it on the new server's data source if you need it");
         from.report(Finding.Kind.DATA_SOURCE, "gets the new server's isolation level and connection validation; "
                 + "check them, because WebSphere chose both for each database");
+        if (className.equals(PostgresAdvice.DRIVER_CLASS)) {
+            from.report(Finding.Kind.POSTGRESQL, PostgresAdvice.TEXT);
+        }
         return new DataSourcePlan(jndiName, names.claim(PoolPlan.nameOf(jndiName)), className, xa, maximum, jars,
                 properties, secrets);
     }

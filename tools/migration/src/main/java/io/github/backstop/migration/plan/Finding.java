@@ -40,7 +40,8 @@ public record Finding(Kind kind, Source source, String text) {
         REPAIR("BSTP2402I"),
         INPUT("BSTP2403W"),
         STARTUP_RETRIES("BSTP2404I"),
-        NAME_TAKEN("BSTP2407W");
+        NAME_TAKEN("BSTP2407W"),
+        POSTGRESQL("BSTP2802W");
 
         private final String id;
 
