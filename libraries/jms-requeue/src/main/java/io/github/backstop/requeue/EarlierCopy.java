@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.requeue;
 
+import io.github.backstop.requeue.internal.Browsers;
 import jakarta.jms.Connection;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
@@ -49,7 +50,7 @@ record EarlierCopy(String queue, int reason) {
     private static Optional<EarlierCopy> browse(Connection connection, Session session, String queue, MoveId id)
             throws JMSException {
         connection.start();
-        try (QueueBrowser browser = session.createBrowser(session.createQueue(queue), id.selector())) {
+        try (QueueBrowser browser = Browsers.open(session, queue, id.selector())) {
             Enumeration<?> copies = browser.getEnumeration();
             return copies.hasMoreElements() && copies.nextElement() instanceof Message copy
                     ? Optional.of(new EarlierCopy(queue, copy.getIntProperty(Origin.REASON))) : Optional.empty();

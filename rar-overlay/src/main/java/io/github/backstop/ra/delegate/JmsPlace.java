@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
+import io.github.backstop.requeue.internal.Browsers;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
@@ -49,7 +50,7 @@ record JmsPlace(String queue, String all) {
     QueueDepth depth(MessagePlace kind, Session session, int most) throws JMSException {
         long depth = 0;
         long oldest = Long.MAX_VALUE;
-        try (QueueBrowser browser = session.createBrowser(session.createQueue(queue))) {
+        try (QueueBrowser browser = Browsers.open(session, queue, null)) {
             Enumeration<?> messages = browser.getEnumeration();
             while (depth < most && messages.hasMoreElements()) {
                 long put = ((Message) messages.nextElement()).getJMSTimestamp();
@@ -67,7 +68,7 @@ record JmsPlace(String queue, String all) {
      */
     List<Message> look(Session session, String selector, int most) throws JMSException {
         List<Message> found = new ArrayList<>();
-        try (QueueBrowser browser = session.createBrowser(session.createQueue(queue), selector)) {
+        try (QueueBrowser browser = Browsers.open(session, queue, selector)) {
             Enumeration<?> messages = browser.getEnumeration();
             while (found.size() < most && messages.hasMoreElements()) {
                 found.add((Message) messages.nextElement());

@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.connector.ResourceAdapterImpl;
 import com.ibm.mq.jakarta.connector.inbound.ActivationSpecImpl;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
@@ -115,8 +116,9 @@ class IbmAdapterTest {
     }
 
     @Test
-    void theDepthWatchDoesNotBrowseTheInputQueue() throws Exception {
-        queueManager.mqsc("DEFINE QLOCAL(BOQ)");
+    void theDepthWatchNeitherBrowsesTheInputQueueNorReadsAhead() throws Exception {
+        queueManager.mqsc("DEFINE QLOCAL(BOQ) DEFREADA(YES)");
+        queueManager.recorder().start();
         MQConnectionFactory factory = new MQConnectionFactory();
         factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
         factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
@@ -130,6 +132,9 @@ class IbmAdapterTest {
             port.refreshWatchedQueues(0, 0);
             await().atMost(Duration.ofSeconds(60)).until(() -> !port.getWatchedQueues().isEmpty());
             assertThat(port.getWatchedQueues()).extracting(OpenQueueSample::getQueue).containsExactly("BOQ");
+            assertThat(queueManager.recorder().calls(Verb.MQOPEN, "BOQ"))
+                    .filteredOn(open -> (open.options() & CMQC.MQOO_BROWSE) != 0).isNotEmpty()
+                    .allMatch(open -> (open.options() & CMQC.MQOO_NO_READ_AHEAD) != 0);
         }
     }
 
