@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.port.internal.login.LoginHistory;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
+import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;
 import java.util.stream.Stream;
@@ -18,8 +20,11 @@ public final class DelegateRecovery {
         try {
             ResourceAdapter adapter = adapters.get(source.settings().adapter());
             ActivationSpec spec = source.activationSpec(adapter, PortSettings.defaults());
-            XAResource[] resources = ContextLoader.callAs(adapter.getClass(),
+            LoginHistory.Call<XAResource[], ResourceException> get = () -> ContextLoader.callAs(adapter.getClass(),
                     () -> adapter.getXAResources(new ActivationSpec[] {spec}));
+            // IBM's adapter logs in here (APAR IV25039), and a server may ask for each port at every scan
+            XAResource[] resources = source.provider() == Provider.IBM
+                    ? adapters.loginOf(source.login(spec)).admit(WrappedAdapter.PATIENCE).send(get) : get.call();
             return resources == null ? Stream.empty() : Stream.of(resources);
         } catch (Exception e) {
             AdapterMessage.RECOVERY_RESOURCE.log(source.settings().adapter(), e);

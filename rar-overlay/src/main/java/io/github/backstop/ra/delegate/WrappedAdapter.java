@@ -31,8 +31,8 @@ import java.time.Duration;
  * {@link BrokerWatches}.
  */
 public final class WrappedAdapter implements Delegate {
-    /** How long an activation waits for those of other ports, which may yet be refused. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    /** How long a login waits for those of other ports, which may yet be refused. */
+    static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final String port;
     private final String beanName;

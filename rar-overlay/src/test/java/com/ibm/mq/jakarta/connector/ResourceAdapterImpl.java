@@ -48,8 +48,16 @@ public class ResourceAdapterImpl implements ResourceAdapter {
         ACTIVE.remove(spec).close();
     }
 
+    /** Logs in as IBM's adapter does, but offers nothing to recover. */
     @Override
-    public XAResource[] getXAResources(ActivationSpec[] specs) {
+    public XAResource[] getXAResources(ActivationSpec[] specs) throws ResourceException {
+        try {
+            for (ActivationSpec spec : specs) {
+                StandInConsumer.connect((ActivationSpecImpl) spec).close();
+            }
+        } catch (JMSException e) {
+            throw new ResourceException(e);
+        }
         return new XAResource[0];
     }
 }

@@ -42,6 +42,15 @@ final class StandInConsumer {
         this.endpoints = endpoints;
         this.work = work;
         depth = spec.getMaxPoolDepth();
+        connection = connect(spec);
+        for (int i = 0; i < depth; i++) {
+            idle.add(new PooledSession(endpoints.isDeliveryTransacted(onMessage)));
+        }
+        consumer = connection.createConnectionConsumer(new MQQueue(spec.getDestination()), null, this::take, 1);
+        connection.start();
+    }
+
+    static XAConnection connect(ActivationSpecImpl spec) throws JMSException {
         MQXAConnectionFactory factory = new MQXAConnectionFactory();
         factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
         factory.setConnectionNameList(spec.getHostName() + "(" + spec.getPort() + ")");
@@ -49,12 +58,7 @@ final class StandInConsumer {
         factory.setQueueManager(spec.getQueueManager());
         factory.setSSLCipherSuite(spec.getSslCipherSuite());
         factory.setMsgBatchSize(1);
-        connection = factory.createXAConnection();
-        for (int i = 0; i < depth; i++) {
-            idle.add(new PooledSession(endpoints.isDeliveryTransacted(onMessage)));
-        }
-        consumer = connection.createConnectionConsumer(new MQQueue(spec.getDestination()), null, this::take, 1);
-        connection.start();
+        return factory.createXAConnection();
     }
 
     private ServerSession take() throws JMSException {

@@ -13,6 +13,7 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
 import jakarta.resource.ResourceException;
+import jakarta.resource.spi.ActivationSpec;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +28,18 @@ class WrappedLoginTest extends RefusingSite {
         return site.activate(name, TestBean.transacted(name, (message, transaction) -> {
             throw new IllegalStateException("no such customer");
         }), spec -> {
-            spec.setDelegateClass(ResourceAdapterImpl.class.getName());
-            spec.setHostName("127.0.0.1");
-            spec.setPort(String.valueOf(site.queueManager().port()));
-            spec.setChannel(channel);
+            wrap(spec);
             spec.setMaximumRetries("5");
             spec.setRecoveryRetries("1000");
             more.accept(spec);
         });
+    }
+
+    private void wrap(BackstopActivationSpec spec) {
+        spec.setDelegateClass(ResourceAdapterImpl.class.getName());
+        spec.setHostName("127.0.0.1");
+        spec.setPort(String.valueOf(site.queueManager().port()));
+        spec.setChannel(channel);
     }
 
     private void awaitPause(List<ListenerPortMXBean> ports) {
@@ -60,6 +65,20 @@ class WrappedLoginTest extends RefusingSite {
         restart(ports.get(0));
 
         soon().until(() -> ports.stream().allMatch(port -> port.getState().equals("STARTED")));
+    }
+
+    @Test
+    void theServersRecoveryScansShareTwoLogins() throws Exception {
+        alterRules("CHCKCLNT(REQUIRED)");
+        for (int port = 0; port < TOO_MANY; port++) {
+            BackstopActivationSpec spec = new BackstopActivationSpec();
+            spec.setResourceAdapter(site.adapter());
+            spec.setQueueName("IN" + port);
+            wrap(spec);
+            site.adapter().getXAResources(new ActivationSpec[] {spec});
+        }
+
+        assertRefused(2, 2);
     }
 
     @Test
