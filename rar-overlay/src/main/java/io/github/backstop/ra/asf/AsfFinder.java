@@ -7,6 +7,7 @@ import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.InboundMessage;
 import io.github.backstop.ra.inbound.PooledSession;
+import io.github.backstop.ra.inbound.PortDestination;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.JMSException;
 import jakarta.jms.ServerSession;
@@ -18,7 +19,7 @@ final class AsfFinder implements Finder, ServerSessionPool {
 
     private final DeliveryLoop loop;
     private final DispatchThread thread;
-    private ConnectionConsumer consumer;
+    private volatile ConnectionConsumer consumer; // written under this; null while there is none
 
     AsfFinder(DeliveryLoop loop) {
         this.loop = loop;
@@ -27,8 +28,22 @@ final class AsfFinder implements Finder, ServerSessionPool {
 
     @Override
     public void start() throws JMSException {
-        consumer = loop.source().connectionConsumer(loop.connection(), this);
-        new ConsumerWatch(loop, thread::hasEnded, "IBM's connection consumer ended without reporting an error").start();
+        open(loop.source().destination(), loop.source().selector());
+        new ConsumerWatch(loop, () -> consumer != null && thread.hasEnded(),
+                "IBM's connection consumer ended without reporting an error").start();
+        loop.consumerLogin().guard(this::reopen);
+    }
+
+    private synchronized void open(PortDestination from, String selector) throws JMSException {
+        consumer = from.connectionConsumer(loop.connection(), selector, this);
+    }
+
+    private synchronized void reopen(PortDestination from, String selector) throws JMSException {
+        if (loop.isOpen()) {
+            close();
+            thread.forget();
+            open(from, selector);
+        }
     }
 
     @Override
@@ -54,7 +69,11 @@ final class AsfFinder implements Finder, ServerSessionPool {
     }
 
     @Override
-    public void close() throws JMSException {
-        consumer.close();
+    public synchronized void close() throws JMSException {
+        ConnectionConsumer old = consumer;
+        consumer = null;
+        if (old != null) {
+            old.close();
+        }
     }
 }

@@ -1,51 +1,89 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import com.ibm.mq.MQException;
 import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 
 /**
  * IBM's connection consumer logs in for the first message that it moves, twice if it is refused, and outside the limit
  * on refused logins. So before it can see a message that has reached BOTHRESH, the port sends that login itself. After
  * a refusal the port closes the consumer and recovers, as the failed move would have made it do. Thread safe.
+ *
+ * <p>{@link PoisonFilter} covers the messages that fail elsewhere.
  */
-final class ConsumerLogin {
+public final class ConsumerLogin {
     private record Refusal(Thread delivery, JMSException cause) { }
 
     private final DeliveryLoop loop;
+    private volatile PortQueue queue; // null unless IBM's consumer is open and its queue is known
     private volatile boolean accepted; // the consumer keeps the session of its first move
+    private volatile boolean filtered;
     private volatile Refusal refusal;
 
     ConsumerLogin(DeliveryLoop loop) {
         this.loop = loop;
     }
 
+    /** Call it once the consumer is open. A subscription's queue is asked now, while the login is accepted. */
+    public void guard(PoisonFilter.Target consumer) {
+        PortDestination destination = loop.source().destination();
+        try {
+            queue = destination instanceof PortQueue own ? own : ManagedQueue.inquired(loop);
+        } catch (JMSException | MQException e) { // doctor prints the grant
+            AdapterMessage.INQUIRY_FAILED.debug(loop.source().port(), destination, MqFailure.of(e).text());
+            return;
+        }
+        if (!(destination instanceof PortTopic topic) || topic.subscription().shared()) {
+            new PoisonFilter(loop, queue, consumer).watch();
+        }
+    }
+
+    /** A filtered consumer sees no poison. Either way it is a new one, which has no session yet. */
+    void setFiltered(boolean value) {
+        filtered = value;
+        accepted = false;
+    }
+
     /** Returns whether a rollback of this message would make the consumer log in. Never asks the queue manager. */
     boolean isNeededFor(MessageReference message) {
-        return !accepted && loop.type.loadsSessions() && loop.source().destination() instanceof PortQueue queue
-                && queue.origin().isKnownAsPoison(message.deliveryCount());
+        int threshold = queue == null ? 0 : queue.origin().knownThreshold();
+        return !accepted && !filtered && threshold > 0 && message.deliveryCount() >= threshold;
     }
 
     /** Call it while the consumer cannot see the message: it is locked, or the consumer waits for a session. */
-    void send() {
-        if (refusal == null && !loop.isOpen()) {
+    void send(Thread delivery) {
+        if (refusal == null && (!loop.isOpen() || loop.reports.isLost())) {
             return;
         }
         try {
-            ContextLoader.callAsAdapter(() -> {
-                MqConnections.session(loop.connection(), loop.connection()::createSession).close();
-                return null;
-            });
+            logIn();
             accepted = true;
-        } catch (JMSException e) {
-            if (RefusedLogins.isRefusal(e)) { // the consumer reports anything else when it meets it
-                refusal = new Refusal(Thread.currentThread(), e);
-                loop.stopDelivering();
-                loop.closeFinders();
+        } catch (JMSException | RuntimeException e) { // the rollback must follow
+            if (e instanceof JMSException refused && RefusedLogins.isRefusal(e)) { // the consumer reports anything else
+                closeConsumer(new Refusal(delivery, refused));
             }
+        }
+    }
+
+    void logIn() throws JMSException {
+        ContextLoader.callAsAdapter(() -> {
+            MqConnections.session(loop.connection(), loop.connection()::createSession).close();
+            return null;
+        });
+    }
+
+    private void closeConsumer(Refusal refused) {
+        refusal = refused;
+        loop.stopDelivering();
+        loop.closeFinders();
+        if (!refused.delivery().equals(Thread.currentThread())) { // at a timeout, the delivery may be over already
+            loop.reports.connectionLost(refused.cause());
         }
     }
 

@@ -201,13 +201,14 @@ final class DeliveryAttempt {
             refused = true;
             return false;
         }
+        itsGuard.callingBean(loop, session);
         try {
             target.onMessage(message);
         } catch (RuntimeException | Error e) {
             // The endpoint has seen it. In a global transaction the server decides by the exception's class.
             refused = true;
+            itsGuard.beanThrew(loop, session);
         }
-        itsGuard.beanReturned(loop, refused);
         ClientLog.listen(loop);
         session.lastDeliverySucceeded = !refused;
         return !refused;

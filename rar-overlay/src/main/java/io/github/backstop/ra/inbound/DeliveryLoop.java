@@ -156,6 +156,10 @@ public final class DeliveryLoop {
         return source.lives().heap;
     }
 
+    public ConsumerLogin consumerLogin() {
+        return consumerLogin;
+    }
+
     public DirectReceiver direct() {
         return direct;
     }

@@ -19,6 +19,9 @@ public enum InboundMessage {
     MOVES_REPEATED("BSTP1920W", "cannot get from the subscription's managed queue: %s; IBM's client moves a poison "
             + "publication in the next delivery's transaction, and again if that fails; grant the port's user GET, "
             + "BROWSE and INQ on SYSTEM.MANAGED.**"),
+    POISON_WAITS("BSTP2020W", "the port's login was refused, and IBM's client needs it to move a message; messages at "
+            + "BOTHRESH(%s) stay on the queue until the login is accepted, and all others are delivered; correct the "
+            + "password, then restart the port"),
     UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
             + "causes on this port were: %s; inspect the messages, and fix the sender"),
     HEAP_SHORTAGE("BSTP1910W", "the server's heap had no room for a message of up to %s bytes; the message stays on "

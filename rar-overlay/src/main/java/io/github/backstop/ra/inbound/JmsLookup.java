@@ -19,6 +19,14 @@ public record JmsLookup(Session session, Queue queue) {
         return both("JMSMessageID = '" + messageId + "'", condition);
     }
 
+    /**
+     * Returns a selector for the messages below BOTHRESH that meet the condition, which may be null. A queue manager
+     * that takes the field for an unknown property selects every message, not none.
+     */
+    public static String below(int threshold, String condition) {
+        return both("(%1$s IS NULL OR %1$s < ".formatted(BACKOUT_COUNT) + threshold + ")", condition);
+    }
+
     /** Joins a comparison and a condition, which may be null. */
     public static String both(String comparison, String condition) {
         return condition == null ? comparison : comparison + " AND (" + condition + ")";

@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.msg.client.jakarta.jms.JmsPropertyContext;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.requeue.SourceQueue;
 import jakarta.jms.JMSException;
@@ -39,14 +40,23 @@ public final class ManagedQueue implements AutoCloseable {
 
     /** Returns the queue behind the session's subscription, without opening it. */
     public static PortQueue of(DeliveryLoop loop, PooledSession session) throws JMSException {
-        MessageSource source = loop.source();
-        String name = name(loop, session);
+        return behind(loop.source(), loop.type.loadsSessions() ? loop.connection() : session.consumerIfOpen());
+    }
+
+    /** Returns the queue behind the connection consumer's subscription, after asking for its BOTHRESH. */
+    static PortQueue inquired(DeliveryLoop loop) throws JMSException, MQException {
+        PortQueue queue = behind(loop.source(), loop.connection());
+        queue.origin().rule(loop.source().connections().member(MqConnections.queueManagerId(loop.connection())));
+        return queue;
+    }
+
+    private static PortQueue behind(MessageSource source, Object subscriber) throws JMSException {
+        String name = name(subscriber);
         return PortQueue.named(name, new SourceQueue(source.port(), source.connections().queueManager(), name));
     }
 
     /** The client records the name on a consumer, and for a connection consumer on its connection. */
-    private static String name(DeliveryLoop loop, PooledSession session) throws JMSException {
-        Object subscriber = loop.type.loadsSessions() ? loop.connection() : session.consumerIfOpen();
+    private static String name(Object subscriber) throws JMSException {
         String name = subscriber instanceof JmsPropertyContext properties
                 ? properties.getStringProperty(WMQConstants.XMSC_SUBSCRIBER_Q_NAME) : null;
         if (name == null || name.isBlank()) {

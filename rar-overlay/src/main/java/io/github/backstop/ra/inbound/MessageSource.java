@@ -10,10 +10,8 @@ import io.github.backstop.ra.requeue.PlacesCheck;
 import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.requeue.SourceQueue;
 import jakarta.jms.Connection;
-import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
-import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
@@ -110,11 +108,6 @@ public record MessageSource(String port, String bean, MqConnections connections,
     /** Before there is a consumer of the connection: see {@link PortQueue#probe}. */
     QueueAccess probe(Connection connection) throws JMSException {
         return destination.probe(connection);
-    }
-
-    /** Finds messages, and loads the pool's sessions with them, one each. */
-    public ConnectionConsumer connectionConsumer(Connection connection, ServerSessionPool pool) throws JMSException {
-        return destination.connectionConsumer(connection, selector, pool);
     }
 
     /**

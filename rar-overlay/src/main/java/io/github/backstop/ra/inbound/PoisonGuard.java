@@ -31,12 +31,23 @@ final class PoisonGuard {
         return heldBack;
     }
 
-    /** With several sessions, IBM's connection consumer sees a message as soon as its transaction has rolled back. */
-    void beanReturned(DeliveryLoop loop, boolean threw) {
-        if (current != null && loop.settings().maximumSessions() > 1 && loop.consumerLogin.isNeededFor(current)
-                && (threw || loop.factory.isRollingBack())) {
-            loop.consumerLogin.send();
+    /** A failed commit and a timeout roll back too, so only the resource knows of every rollback. */
+    void callingBean(DeliveryLoop loop, PooledSession session) {
+        if (session.isXa() && logsInBeforeRollback(loop)) {
+            Thread delivery = Thread.currentThread();
+            session.lender().beforeRollback(() -> loop.consumerLogin.send(delivery));
         }
+    }
+
+    void beanThrew(DeliveryLoop loop, PooledSession session) {
+        if (!session.isXa() && logsInBeforeRollback(loop)) {
+            loop.consumerLogin.send(Thread.currentThread());
+        }
+    }
+
+    /** With several sessions, IBM's connection consumer sees a message as soon as it has been rolled back. */
+    private boolean logsInBeforeRollback(DeliveryLoop loop) {
+        return current != null && loop.settings().maximumSessions() > 1 && loop.consumerLogin.isNeededFor(current);
     }
 
     /** The delivery is over. */
@@ -57,7 +68,7 @@ final class PoisonGuard {
                 && requeue.afterFailure(current, failure.get()) == MoveOutcome.NOT_DUE && precedesClient(loop)) {
             requeue.moveBeforeClient(current, failure.get());
             if (loop.consumerLogin.isNeededFor(current) && !requeue.hasJustMoved(current.messageId())) {
-                loop.consumerLogin.send();
+                loop.consumerLogin.send(Thread.currentThread());
             }
         }
     }

@@ -45,6 +45,11 @@ public final class ProviderReports implements ExceptionListener {
         return closing.get();
     }
 
+    /** Returns whether a new connection would log in with another secret. */
+    boolean hasSecretChanged() {
+        return secret.hasChanged();
+    }
+
     /** Returns whether this life's connection has been reported as lost. */
     boolean isLost() {
         return lost.get();

@@ -17,8 +17,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import jakarta.jms.XAConnection;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -123,6 +125,11 @@ public final class MqConnections {
     /** Opens a session of a connection that may be older than the password. IBM's client logs each session in. */
     public static <S> S session(Connection connection, LoginHistory.Call<S, JMSException> open) throws JMSException {
         return MqConnector.session(LOGINS, connection, open);
+    }
+
+    /** Returns how long ago the connection's login was refused, unless it has been accepted since. */
+    public static Optional<Duration> sinceRefusal(Connection connection) {
+        return LOGINS.originOf(connection).flatMap(origin -> LOGINS.of(origin.login()).sinceRefusal(origin.address()));
     }
 
     /** Returns whether a connection failed during the pause after a refused login, without being tried. */

@@ -80,7 +80,7 @@ final class PoisonSweep {
         int threshold = queue.origin().rule(loop.source().connections()).threshold();
         return new Target(queue, selector, threshold, threshold > 0
                 && (selector == null || !INDEXED.matcher(selector).matches())
-                && accepts(queue, below(threshold, selector)));
+                && accepts(queue, JmsLookup.below(threshold, selector)));
     }
 
     private boolean accepts(PortQueue queue, String selector) {
@@ -97,12 +97,6 @@ final class PoisonSweep {
         try (Session session = loop.connection().createSession()) {
             queue.consumer(session, selector).close();
         }
-    }
-
-    /** A queue manager that takes the field for an unknown property selects every message, not none. */
-    private static String below(int threshold, String selector) {
-        return JmsLookup.both("(%1$s IS NULL OR %1$s < ".formatted(JmsLookup.BACKOUT_COUNT) + threshold + ")",
-                selector);
     }
 
     /** Call it after a failure. A subscriber may lack the authority, so ports that never fail do not ask. */
@@ -128,7 +122,7 @@ final class PoisonSweep {
 
     /** Returns the selector of the usual receives; null for every message. */
     String usualSelector() {
-        return selects ? below(target.threshold(), target.selector()) : loop.source().selector();
+        return selects ? JmsLookup.below(target.threshold(), target.selector()) : loop.source().selector();
     }
 
     /** Returns the message's id if a failure would take it to the threshold. Pass that to {@link #delivered}. */

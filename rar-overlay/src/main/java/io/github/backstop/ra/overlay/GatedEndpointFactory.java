@@ -9,7 +9,6 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
-import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Method;
 import java.util.Objects;
@@ -114,11 +113,6 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     /** Whether endpoints can see the state of their transaction. */
     public boolean hasRegistry() {
         return registry != null;
-    }
-
-    /** Whether this thread's transaction is known to end in a rollback. */
-    public boolean isRollingBack() {
-        return registry != null && registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK;
     }
 
     TransactionSynchronizationRegistry registry() {

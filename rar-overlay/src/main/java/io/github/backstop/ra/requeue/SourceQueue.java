@@ -100,10 +100,10 @@ public final class SourceQueue {
         return known;
     }
 
-    /** Returns whether this backout count has reached BOTHRESH; false while the queue has not been asked. */
-    public boolean isKnownAsPoison(int backoutCount) {
+    /** Returns BOTHRESH, or 0 while the queue has not been asked. */
+    public int knownThreshold() {
         RequeueRule known = rule;
-        return known != null && known.isPoison(backoutCount);
+        return known == null ? 0 : known.threshold();
     }
 
     /** The port's consumer has found that other handles may get from the queue beside it. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.record.RecordedCall;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
@@ -81,7 +83,8 @@ class ChangedPasswordTest {
         }
         site.send("bad", "good");
         if (fileLagsBehind) {
-            soon().until(() -> port.getState().equals("RECOVERING"));
+            soon().until(() -> site.queueManager().recorder().calls(Verb.MQCONN).stream()
+                    .anyMatch(RecordedCall::failed));
             Files.writeString(secret, "the new one\n");
         }
 

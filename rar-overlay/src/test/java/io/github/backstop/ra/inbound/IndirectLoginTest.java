@@ -2,12 +2,13 @@
 package io.github.backstop.ra.inbound;
 
 import static io.github.backstop.ra.inbound.Consumers.soon;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestRegistry;
 import jakarta.jms.Connection;
@@ -16,6 +17,7 @@ import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,11 +30,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("client")
 @Tag("slow")
 class IndirectLoginTest extends RefusingSite {
-    private static final List<String> QUEUES = IntStream.range(0, 4).mapToObj(i -> "IN" + i).toList();
+    private static final List<String> NAMES = IntStream.range(0, 4).mapToObj(i -> "IN" + i).toList();
 
     private final CompletableFuture<Void> changed = new CompletableFuture<>();
 
-    enum Failure { EXCEPTION, ROLLBACK_ONLY, NO_TRANSACTION }
+    enum Failure { EXCEPTION, ROLLBACK_ONLY, AT_COMMIT, TIMEOUT, NO_TRANSACTION }
 
     @BeforeEach
     void logIn() {
@@ -47,55 +49,67 @@ class IndirectLoginTest extends RefusingSite {
     private TestBean failing(String name, Failure failure) {
         TestBean.Handler handler = (message, transaction) -> {
             changed.join();
-            if (failure != Failure.ROLLBACK_ONLY) {
-                throw new IllegalStateException("no such customer");
+            switch (failure) {
+                case EXCEPTION, NO_TRANSACTION -> throw new IllegalStateException("no such customer");
+                case ROLLBACK_ONLY -> transaction.setRollbackOnly();
+                case AT_COMMIT -> transaction.beforeCompletion(transaction::setRollbackOnly);
+                case TIMEOUT -> transaction.timeOut();
             }
-            transaction.setRollbackOnly();
         };
         return failure == Failure.NO_TRANSACTION ? TestBean.withoutTransaction(name, handler)
                 : TestBean.transacted(name, handler);
     }
 
-    private void sendToEachQueue() throws JMSException {
+    private void sendToEach(boolean topic) throws JMSException {
         try (Connection connection = connections().connection()) {
             Session session = connection.createSession();
-            for (String queue : QUEUES) {
-                session.createProducer(session.createQueue(queue)).send(session.createTextMessage("bad"));
+            for (String name : NAMES) {
+                session.createProducer(topic ? session.createTopic(name) : session.createQueue(name))
+                        .send(session.createTextMessage("bad"));
             }
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"1, EXCEPTION", "3, EXCEPTION", "3, ROLLBACK_ONLY", "3, NO_TRANSACTION"})
-    void poisonAfterAPasswordChangeCostsAllPortsTwoLogins(String sessions, Failure failure) throws Exception {
+    @CsvSource({"1, EXCEPTION, false", "3, EXCEPTION, false", "3, ROLLBACK_ONLY, false", "3, NO_TRANSACTION, false",
+        "3, AT_COMMIT, false", "3, TIMEOUT, false", "1, EXCEPTION, true", "3, AT_COMMIT, true"})
+    void poisonAfterAPasswordChangeCostsAllPortsTwoLogins(String sessions, Failure failure, boolean topic)
+            throws Exception {
         site.adapter().setQueueWatchInterval("0"); // a login that is accepted late would let all others go
         site.server().offer(TestRegistry.CLOSED);
+        site.queueManager().mqsc("ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(1) BOQNAME(BOQ)");
         List<ListenerPortMXBean> ports = new ArrayList<>();
-        try {
-            for (String queue : QUEUES) {
-                site.queueManager().mqsc("DEFINE QLOCAL(" + queue + ") BOTHRESH(1) BOQNAME(BOQ)");
-                ports.add(site.start(queue, failing(queue, failure), spec -> {
-                    spec.setQueueName(queue);
+        try (AdapterLog log = new AdapterLog()) {
+            for (String name : NAMES) {
+                site.queueManager().mqsc("DEFINE QLOCAL(" + name + ") BOTHRESH(1) BOQNAME(BOQ)");
+                Consumer<BackstopActivationSpec> values = spec -> {
                     spec.setMaximumSessions(sessions);
                     spec.setMaximumRetries("5");
                     spec.setRecoveryRetries("1000");
-                }));
+                };
+                ports.add(site.start(name, failing(name, failure), topic
+                        ? Site.subscription(name, Site.durable(channel + name, name, values))
+                        : values.andThen(spec -> spec.setQueueName(name))));
             }
-            sendToEachQueue();
+            sendToEach(topic);
             changePassword("the new one");
+            changed.complete(null);
+
+            // a slow port may learn of the refusal first, and then only leaves its poison alone
+            soon().until(() -> ports.stream().allMatch(port -> port.getState().equals("RECOVERING")
+                    || log.lines().stream().anyMatch(line -> line.startsWith("BSTP2020W port " + port.getName()))));
         } finally {
             changed.complete(null);
         }
-
-        soon().until(() -> ports.stream().allMatch(port -> port.getState().equals("RECOVERING")));
+        soon().until(() -> refused() >= 2
+                && ports.stream().noneMatch(port -> port.getLastFailedMessageId().isEmpty()));
         assertRefused(2, 2);
-        assertThat(ports).allMatch(port -> !port.getLastFailedMessageId().isEmpty());
 
         changePassword("secret");
         ports.get(0).stop();
         soon().until(() -> ports.get(0).getState().equals("STOPPED"));
         ports.get(0).start();
-        soon().until(() -> site.depth("BOQ") == QUEUES.size());
+        soon().until(() -> site.depth("BOQ") == NAMES.size());
     }
 
     @Test

@@ -34,6 +34,7 @@ public final class Lender implements XAResource {
 
     private volatile boolean expired;
     private volatile boolean askedToPrepare;
+    private volatile Runnable beforeRollback; // null unless the present delivery has one
 
     public Lender(XAResource resource, Session session, LendingConnection connection) {
         this.resource = resource;
@@ -71,6 +72,7 @@ public final class Lender implements XAResource {
 
     void returned() {
         loan = null;
+        beforeRollback = null;
         if (expired) {
             closeQueues();
         } else if (!keeps && !producers.isEmpty()) {
@@ -111,6 +113,11 @@ public final class Lender implements XAResource {
     /** Whether any transaction of this session has had a second resource. */
     public boolean wasAskedToPrepare() {
         return askedToPrepare;
+    }
+
+    /** Runs the action if the present delivery is rolled back, while its message is still locked. */
+    public void beforeRollback(Runnable action) {
+        beforeRollback = action;
     }
 
     @Override
@@ -166,8 +173,12 @@ public final class Lender implements XAResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
+        Runnable first = beforeRollback;
         Loan ending = deactivate(xid);
         try {
+            if (ending != null && first != null) {
+                first.run();
+            }
             resource.rollback(xid);
         } finally {
             completed(ending);

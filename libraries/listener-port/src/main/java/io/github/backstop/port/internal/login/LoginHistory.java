@@ -47,6 +47,7 @@ public final class LoginHistory {
         int refusals;
         /** The number of its last refusal among those of all addresses; 0 once it accepts. */
         long lastRefusal;
+        long refusedAt;
         long pausedUntil;
         /** How many logins have ended without a refusal. */
         long otherEnds;
@@ -159,6 +160,13 @@ public final class LoginHistory {
         return refusals(address(name)) > 0;
     }
 
+    /** Returns the age of the latest refusal that counts against this address, if there is one. */
+    public synchronized Optional<Duration> sinceRefusal(String name) {
+        long now = nanoTime.getAsLong();
+        return countedWith(address(name)).stream().filter(peer -> peer.refusals > 0)
+                .map(peer -> Duration.ofNanos(now - peer.refusedAt)).min(Duration::compareTo);
+    }
+
     private Collection<Address> countedWith(Address address) {
         return addresses.values().stream().anyMatch(any -> any.accepts) ? List.of(address) : addresses.values();
     }
@@ -241,7 +249,8 @@ public final class LoginHistory {
         address.accepts = false;
         address.refusals = Math.min(address.refusals + 1, REFUSALS_BEFORE_PAUSE);
         address.lastRefusal = ++allRefusals;
-        address.pausedUntil = nanoTime.getAsLong() + PAUSE.toNanos();
+        address.refusedAt = nanoTime.getAsLong();
+        address.pausedUntil = address.refusedAt + PAUSE.toNanos();
         notifyAll();
     }
 

@@ -36,6 +36,11 @@ public final class DispatchThread {
         }
     }
 
+    /** Call it after closing the consumer, whose thread then ends on purpose. */
+    public void forget() {
+        last = null;
+    }
+
     public boolean hasEnded() {
         Seen seen = last;
         return seen != null && !(seen.thread().isAlive() && seen.thread().getName().equals(seen.name()));

@@ -55,6 +55,19 @@ class LoginHistoryTest {
     }
 
     @Test
+    void aRefusalAgesUntilTheLoginIsAccepted() {
+        assertThat(history.sinceRefusal("a")).isEmpty();
+        refuse("b", 1);
+        now.addAndGet(Duration.ofMinutes(20).toNanos());
+        assertThat(history.sinceRefusal("a")).contains(Duration.ofMinutes(20));
+        refuse("a", 1);
+        assertThat(history.sinceRefusal("a")).contains(Duration.ZERO);
+        now.addAndGet(LoginHistory.PAUSE.toNanos());
+        assertThat(connects("a")).isTrue();
+        assertThat(history.sinceRefusal("a")).isEmpty();
+    }
+
+    @Test
     void aMemberThatAcceptsNeitherEndsNorSharesThePauseOfAnother() {
         for (int port = 0; port < 10; port++) {
             history.allowNext("port " + port);

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import io.github.backstop.connector.internal.RefusedLogins;
+import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
+import jakarta.jms.JMSException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Hides messages at BOTHRESH from IBM's connection consumer while the port's login is being refused. Any server can
+ * take a message there, and each port's consumer would then send the refused login. A new consumer on the open
+ * connection needs no login, so the port goes on with one that has a narrower selector. A subscription's selector is
+ * fixed, so that consumer reads the managed queue.
+ */
+public final class PoisonFilter {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    /** Only poison waits, so the port adds far fewer logins than one that is recovering. */
+    private static final Duration RETRY = Duration.ofMinutes(15);
+
+    /** The port's connection consumer. */
+    public interface Target {
+        /** Replaces the consumer. A null selector takes every message. */
+        void reopen(PortDestination from, String selector) throws JMSException;
+    }
+
+    private final DeliveryLoop loop;
+    private final MessageSource source;
+    private final PortQueue queue;
+    private final Target consumer;
+
+    /** @param queue the port's own, or that of its shared subscription */
+    PoisonFilter(DeliveryLoop loop, PortQueue queue, Target consumer) {
+        this.loop = loop;
+        source = loop.source();
+        this.queue = queue;
+        this.consumer = consumer;
+    }
+
+    /** Watches until the loop closes. */
+    void watch() {
+        if (queue.origin().knownThreshold() > 0 && sinceRefusal().isPresent() && loop.isOpen()) {
+            OwnThreads.start("login", source.port(), this::filter);
+        } else if (loop.isOpen()) {
+            OwnThreads.TIMER.schedule(INTERVAL, this::watch);
+        }
+    }
+
+    private Optional<Duration> sinceRefusal() {
+        return MqConnections.sinceRefusal(loop.connection());
+    }
+
+    private void filter() {
+        int threshold = queue.origin().knownThreshold();
+        boolean subscribes = source.destination() instanceof PortTopic;
+        String selector = JmsLookup.below(threshold, subscribes ? null : source.selector());
+        try {
+            requireCurrentSecret();
+            if (subscribes && !holdSubscription(selector)) {
+                return;
+            }
+            consumer.reopen(queue, selector);
+            loop.consumerLogin.setFiltered(true);
+            if (loop.isOpen()) {
+                InboundMessage.POISON_WAITS.log(source.port(), threshold);
+            }
+            awaitAcceptedLogin();
+            loop.consumerLogin.setFiltered(false);
+            consumer.reopen(source.destination(), source.selector());
+            watch();
+        } catch (JMSException | RuntimeException | Error e) {
+            if (loop.isOpen()) {
+                loop.reports.connectionLost(e);
+            }
+        }
+    }
+
+    /** A subscriber that never receives keeps it alive. Returns false if its queue cannot be read by name. */
+    private boolean holdSubscription(String selector) throws JMSException {
+        PooledSession session = loop.takeSession();
+        try {
+            queue.consumer(session.jms(), selector).close();
+            session.keptConsumer(source.selector());
+            return true;
+        } catch (JMSException e) { // the port still delivers, and doctor prints the grant
+            AdapterMessage.PROVIDER_ERROR.debug(source.port(), MqFailure.of(e).text());
+            return false;
+        } finally {
+            loop.giveBack(session);
+        }
+    }
+
+    private void awaitAcceptedLogin() throws JMSException {
+        for (Optional<Duration> age = sinceRefusal(); age.isPresent() && loop.isOpen(); age = sinceRefusal()) {
+            requireCurrentSecret();
+            if (age.get().compareTo(RETRY) >= 0) {
+                retry();
+            }
+            loop.pause(INTERVAL);
+        }
+    }
+
+    /** Only a new connection has the new secret. It would cost a non-durable subscription its publications. */
+    private void requireCurrentSecret() throws JMSException {
+        boolean nonDurable = source.destination() instanceof PortTopic topic && !topic.subscription().durable();
+        if (!nonDurable && loop.reports.hasSecretChanged()) {
+            throw new JMSException("its password or token was refused, and the file has a new one");
+        }
+    }
+
+    private void retry() throws JMSException {
+        try {
+            loop.consumerLogin.logIn();
+        } catch (JMSException e) {
+            if (!RefusedLogins.isRefusal(e)) {
+                throw e;
+            }
+        }
+    }
+}
