@@ -23,6 +23,8 @@ final class CompletingConnection extends PGXAConnection {
 
     /** The branch that runs in this connection's session, until it is prepared or ended. */
     private volatile BranchId running;
+    /** The branch that this connection prepared last. No earlier run can have saved a commit for it. */
+    private volatile BranchId lastPrepared;
     /** The branch that could not start, as on each dead connection of a pool. It has nothing to roll back. */
     private volatile BranchId notStarted;
     /** The rollback that began when the running branch lost its connection. */
@@ -56,6 +58,7 @@ final class CompletingConnection extends PGXAConnection {
     @Override
     public int prepare(Xid xid) throws XAException {
         try {
+            lastPrepared = running;
             int vote = super.prepare(xid);
             running = null;
             return vote;
@@ -115,7 +118,16 @@ final class CompletingConnection extends PGXAConnection {
             await(completer.takeOver(branch, Outcome.COMMIT, login, Backend.NONE), null);
             completer.acknowledge(branch);
         } else if (!branch.equals(notStarted)) {
+            requireKnownOutcome(branch);
             rollBackPrepared(xid, branch);
+        }
+    }
+
+    private void requireKnownOutcome(BranchId branch) throws XAException {
+        if (!branch.equals(lastPrepared) && !completer.holds(branch, Outcome.ROLLBACK)
+                && login.files().mayHideCommit(branch)) {
+            LogMessage.OUTCOME_UNKNOWN.log(login.database(), branch, login.files().directory());
+            throw failure("the outcome of transaction branch " + branch + " is unknown", null, XAException.XAER_RMFAIL);
         }
     }
 

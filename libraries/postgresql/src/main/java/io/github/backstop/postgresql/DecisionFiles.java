@@ -83,6 +83,11 @@ record DecisionFiles(Path directory) {
         return Files.exists(file(branch, Outcome.COMMIT));
     }
 
+    /** Returns whether the directory cannot be searched, so that a saved commit would go unseen. */
+    boolean mayHideCommit(BranchId branch) {
+        return !hasCommit(branch) && !Files.notExists(file(branch, Outcome.COMMIT));
+    }
+
     void delete(Decision decision) {
         Path file = file(decision.branch(), decision.outcome());
         try {
@@ -97,7 +102,7 @@ record DecisionFiles(Path directory) {
     /** Reports and keeps the files that it cannot read. */
     List<Decision> load() {
         List<Decision> decisions = new ArrayList<>();
-        if (Files.exists(directory)) {
+        if (!Files.notExists(directory)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{commit,rollback}")) {
                 files.forEach(file -> read(file).ifPresent(decisions::add));
             } catch (IOException | DirectoryIteratorException e) {

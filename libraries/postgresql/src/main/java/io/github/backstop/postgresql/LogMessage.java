@@ -21,7 +21,9 @@ enum LogMessage {
     COMMIT_STANDS("BSTP2815I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "
             + "decided to commit; the commit stands"),
     RECOVERY_WAITS("BSTP2816W", "%s: recovery after a crash is waiting for the database: %s; to go on without it, "
-            + "delete %s, and finish the branches in pg_prepared_xacts by hand before the next restart");
+            + "delete %s, and finish the branches in pg_prepared_xacts by hand before the next restart"),
+    OUTCOME_UNKNOWN("BSTP2817E", "%s: transaction branch %s is not rolled back, because %s cannot be read and may "
+            + "hold its commit; its rows stay locked; repair that directory or set stateDirectory, and run recovery");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.postgresql");
 

@@ -227,6 +227,23 @@ class InterruptedTransactionTest extends DatabaseFixture {
     }
 
     @Test
+    void whileTheDirectoryCannotBeReadOnlyRecoveryMayNotRollBack() throws Exception {
+        Path notADirectory = Files.createFile(state.resolve("postgresql"));
+        insert("own").prepared().rollback();
+        Branch forgotten = insert("order").prepared();
+        XAResource recovery = recovery();
+
+        assertThat(codeOf(() -> recovery.rollback(forgotten.id()))).isEqualTo(XAER_RMFAIL);
+        assertThat(database.prepared()).hasSize(1);
+        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2817E"));
+
+        Files.delete(notADirectory);
+        recovery.rollback(forgotten.id());
+
+        assertThat(database.prepared()).isEmpty();
+    }
+
+    @Test
     void neitherASilentDatabaseNorAnUnwritableDirectoryHoldsTheCallerOrLosesTheCommit() throws Exception {
         Files.createFile(state.resolve("postgresql"));
         Branch branch = insert("order").prepared();
