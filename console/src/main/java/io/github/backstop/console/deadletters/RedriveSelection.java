@@ -7,15 +7,23 @@ import javax.management.openmbean.CompositeData;
 /**
  * The dead letters that a redrive is to take.
  *
- * @param seen     messages that were looked at to find them
- * @param queues   of each, from its header; empty if that names none
- * @param managers of each queue; may be empty
+ * @param seen      messages that were looked at to find them
+ * @param queues    of each, from its header; empty if that names none
+ * @param managers  of each queue; may be empty
+ * @param positions for each, how many messages are ahead of it; empty if the adapter is too old to report it
  */
-public record RedriveSelection(String queue, int seen, List<String> names, List<String> queues, List<String> managers) {
+public record RedriveSelection(String queue, int seen, List<String> names, List<String> queues, List<String> managers,
+        List<Integer> positions) {
 
     static RedriveSelection of(CompositeData data) {
         return new RedriveSelection((String) data.get("queue"), (Integer) data.get("seen"),
                 List.of((String[]) data.get("names")), List.of((String[]) data.get("destinations")),
-                List.of((String[]) data.get("managers")));
+                List.of((String[]) data.get("managers")),
+                data.containsKey("positions") ? List.of((Integer[]) data.get("positions")) : List.of());
+    }
+
+    /** Returns how many messages the port's own redrive has looked at when this many of the letters are handled. */
+    public int seenAfter(int handled) {
+        return handled < positions.size() ? positions.get(handled) : seen;
     }
 }

@@ -28,7 +28,8 @@ record Migrations(List<String> versions) {
     private static final List<Column> LATER_COLUMNS = List.of(
             new Column("backstop_server", "public_key", "varchar not null default ''"),
             new Column("backstop_job", "seen", "integer not null default 0"),
-            new Column("backstop_job", "last_refusal", "varchar not null default ''"));
+            new Column("backstop_job", "last_refusal", "varchar not null default ''"),
+            new Column("backstop_job_item", "seen", "integer not null default 0"));
 
     private record Column(String table, String name, String type) {
         /** Looks first, because PostgreSQL locks the table against all servers even for "if not exists". */

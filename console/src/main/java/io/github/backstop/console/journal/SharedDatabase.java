@@ -61,6 +61,11 @@ public final class SharedDatabase {
         });
     }
 
+    /** Makes the rest of the caller's transaction exclusive in the same way. */
+    public void lock(Connection connection) throws SQLException {
+        database.lock(connection);
+    }
+
     /** Adds to the audit within the caller's transaction. Call {@link #log} after the commit. */
     public void audit(Connection connection, List<OperatorAction> actions) throws SQLException {
         write(connection, JournalMessage.AUDIT, actions);

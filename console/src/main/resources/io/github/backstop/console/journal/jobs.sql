@@ -52,6 +52,7 @@ create table if not exists backstop_job_item (
     target      varchar not null,
     refusal     varchar not null,
     outcome     varchar not null default '',
+    seen        integer not null default 0,
     primary key (job, item)
 );
 

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.console.api.model.OpenRecords;
+import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.jmx.PortCall;
@@ -18,6 +20,7 @@ import io.github.backstop.formats.MessageDescriptor;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.qmgr.queue.LocalQueue;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import javax.management.JMX;
@@ -70,8 +73,37 @@ class RedriveAsReleasedTest extends Incident {
         eventually().untilAsserted(() -> assertThat(lines).contains(
                 "BSTP0620I port LP.ORDERS: " + OPERATOR.name() + " sends dead letters of queue DLQ back (all)",
                 "BSTP0623I port LP.ORDERS: " + OPERATOR.name() + " has cancelled the sending back of dead letters",
-                "BSTP0621I port LP.ORDERS: dead letters of queue DLQ: 1 of 3 messages were sent back; it was "
+                "BSTP0621I port LP.ORDERS: dead letters of queue DLQ: 1 of 1 messages were sent back; it was "
                         + "cancelled, the others are where they were"));
+    }
+
+    /** The queue holds three others, a match, two others, two matches and another. */
+    @ParameterizedTest
+    @CsvSource({"0, 0.001, CANCELLED, 6, 1", "2, 0, DONE, 7, 2", "0, 0, DONE, 9, 3"})
+    void aJobCountsOnlyWhatItHasReachedAsThePortDoes(int most, double perSecond, String end, int seen, int matched)
+            throws Exception {
+        RedriveWish wish = new RedriveWish("REASON(2085)", "", most, perSecond, false);
+        List<Runnable> starts = List.of(() -> letters.redrive(PORT, wish, "script"),
+                () -> redrives.start(PORT, wish, OPERATOR));
+        for (int run = 0; run < starts.size(); run++) {
+            queueManager.mqsc("CLEAR QLOCAL(DLQ)");
+            sender.put("DLQ", 9, i -> Sender.dead(Set.of(3, 6, 7).contains(i) ? 2085 : 2053, "OTHER", "", i,
+                    Sender.text("letter")));
+
+            starts.get(run).run();
+            if (end.equals("CANCELLED")) {
+                eventually().untilAsserted(() -> assertCounts("RUNNING", seen, matched));
+                mxBean.cancelRedrive("script");
+            }
+
+            awaitEnds(run + 1);
+            assertCounts(end, seen, matched);
+        }
+    }
+
+    private void assertCounts(String state, int seen, int matched) {
+        assertThat(OpenRecords.read(RedriveStatus.class, letters.progress(PORT)))
+                .isEqualTo(new RedriveStatus("", matched, matched, 0, seen, state));
     }
 
     @Test

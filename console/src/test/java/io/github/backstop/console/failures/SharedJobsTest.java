@@ -10,20 +10,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.console.fleet.TestServer;
 import io.github.backstop.console.journal.HistoryQuery;
 import io.github.backstop.console.journal.JournalEntry;
+import io.github.backstop.console.journal.Sql;
+import io.github.backstop.port.internal.redrive.RedriveJobsMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import javax.management.JMX;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two consoles on one PostgreSQL database and one queue manager. */
 class SharedJobsTest extends FleetIncident {
@@ -194,6 +202,66 @@ class SharedJobsTest extends FleetIncident {
         assertThat(end(jobs.resume(jobs.list().get(0).id(), OPERATOR)).state()).isEqualTo(JobState.DONE);
         assertThat(bodies("OTHER")).containsExactly("first", "second");
         assertThat(redrive().lastRefusal()).as("after the resume").endsWith("the message names no queue");
+    }
+
+    /** Both servers find the port free, and then meet at the database's lock. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void ofTwoRedrivesThatStartOrResumeInTheSameInstantOneRuns(boolean resume) throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("DLQ", 5, i -> Sender.dead(2053, "OTHER", "", 0, Sender.text("order " + i)));
+        RedriveWish slowly = new RedriveWish("", "", 0, 0.001, false);
+        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly).orElseThrow();
+        String earlier = end(jobs.cancel(jobs.redrive("LP.ORDERS", letters, slowly, OPERATOR).id(), OPERATOR)).id();
+        eventually().until(() -> redrive().state().equals("CANCELLED"));
+        CompletableFuture<Void> locked = new CompletableFuture<>();
+        inBackground(() -> journal.database().exclusively(connection -> {
+            locked.complete(null);
+            return thawed.join();
+        }));
+        locked.join();
+
+        CompletableFuture<JobStatus> onTwo = inBackground(() -> resume ? second.jobs().resume(earlier, OPERATOR)
+                : second.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR));
+        CompletableFuture<JobStatus> onOne = inBackground(() -> jobs.redrive("LP.ORDERS", letters, slowly, OPERATOR));
+        eventually().until(() -> journal.database().transaction(connection ->
+                Sql.query(connection, "select 1 from pg_locks where not granted", row -> true)).size() >= 2);
+        thawed.complete(null);
+
+        eventually().until(() -> onOne.isDone() && onTwo.isDone());
+        assertThat(List.of(onOne, onTwo)).filteredOn(CompletableFuture::isCompletedExceptionally).singleElement()
+                .satisfies(loser -> assertThatThrownBy(loser::join).hasMessageContaining("a redrive is under way"));
+        assertThat(jobs.list()).filteredOn(job -> job.state() == JobState.RUNNING).hasSize(1);
+    }
+
+    @Test
+    void aFrozenServersRedriveDoesNotGoOnBesideALaterOne() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("DLQ", 5, i -> Sender.dead(2053, "OTHER", "", 0, Sender.text("order " + i)));
+        RedriveWish slowly = new RedriveWish("", "", 0, 0.001, false);
+        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly).orElseThrow();
+        POSTGRES.cut("one", true); // or it would take the job over
+        freezeAfter = 1;
+        String frozen = second.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR).id();
+        eventually().until(() -> !two.fleet.view().problem().isEmpty() && transfers.get() == 1);
+        POSTGRES.sql("update backstop_job set renewed_at = renewed_at - interval '1 hour'");
+
+        try (TestServer three = server("three", MBEANS)) {
+            three.failures.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR);
+            POSTGRES.cut("two", false);
+            thawed.complete(null);
+
+            eventually().until(() -> MBEANS.queryNames(new ObjectName(RedriveJobsMXBean.NAME + '*'), null).stream()
+                    .filter(name -> JMX.newMXBeanProxy(MBEANS, name, RedriveJobsMXBean.class).runsHere("LP.ORDERS"))
+                    .count() == 1);
+            assertThat(three.failures.jobs().status(frozen).state()).isEqualTo(JobState.INTERRUPTED);
+        } finally {
+            POSTGRES.cut("one", false);
+        }
+    }
+
+    private static <T> CompletableFuture<T> inBackground(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, task -> new Thread(task).start());
     }
 
     private RedriveStatus redrive() {

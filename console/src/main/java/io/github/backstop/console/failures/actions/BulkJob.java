@@ -116,7 +116,7 @@ final class BulkJob implements Runnable {
             save(List.of());
             if (job.action() == JobRequest.Action.REDRIVE) {
                 patiently(() -> log.items(0, 1))
-                        .forEach(first -> RedriveReport.logEnd(first.actor(), first.source(), job.total(), saved));
+                        .forEach(first -> RedriveReport.logEnd(first.actor(), first.source(), saved));
             }
             if (state == JobState.DONE || state == JobState.STOPPED) {
                 followToTheEnd();

@@ -25,7 +25,7 @@ import java.util.UUID;
  * @param total  includes requested messages that were on no queue
  * @param ports  where its messages failed
  * @param actors the ports that a server needs to run it
- * @param seen   the messages that were looked at to select those of a redrive
+ * @param seen   the messages that a redrive had looked at when it was made or read from the database
  */
 record JobDefinition(String id, JobRequest.Action action, boolean dryRun, String operator, double perSecond,
         Duration keep, int total, Map<String, Integer> targets, List<String> ports, List<String> actors,

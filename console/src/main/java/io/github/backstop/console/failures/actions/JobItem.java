@@ -16,16 +16,17 @@ import io.github.backstop.console.journal.MessageKey;
  * @param source  the actor's name for the queue
  * @param target  for a delete, the trash queue or empty
  * @param refusal why it must stay; usually empty
+ * @param seen    for a redrive, the messages that it has looked at once this one is handled
  */
 record JobItem(int number, String name, String messageId, String fingerprint, String port, String actor,
-        String queueKey, String queue, String source, String target, String refusal) {
+        String queueKey, String queue, String source, String target, String refusal, int seen) {
 
     /** What became of an item. The last two follow DONE in a resend. */
     enum Outcome { DONE, GONE, REFUSED, PROCESSED, FAILED_AGAIN }
 
     /** Stands for a message that left the index between the selection and the making of its item. */
     static JobItem missing(int number) {
-        return new JobItem(number, "", "", "", "", "", "", "", "", "", "");
+        return new JobItem(number, "", "", "", "", "", "", "", "", "", "", 0);
     }
 
     static JobItem ofLetter(int number, String port, RedriveSelection letters) {
@@ -39,7 +40,8 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
             refusal = "queue " + queue + ": an MQ name cannot contain '@'";
         }
         return new JobItem(number, name, name.split("-", 2)[0], "", port, port, "", letters.queue(), letters.queue(),
-                refusal.isEmpty() ? queue + (manager.isEmpty() ? "" : '@' + manager) : "", refusal);
+                refusal.isEmpty() ? queue + (manager.isEmpty() ? "" : '@' + manager) : "", refusal,
+                letters.seenAfter(number + 1));
     }
 
     boolean isMissing() {

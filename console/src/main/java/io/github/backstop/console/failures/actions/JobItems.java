@@ -19,11 +19,11 @@ final class JobItems {
     static void insert(Connection connection, String job, List<JobItem> items) throws SQLException {
         for (int from = 0; from < items.size(); from += ROWS_PER_BATCH) {
             Sql.batch(connection, "insert into backstop_job_item (job, item, name, message_id, fingerprint, port, "
-                    + "actor, queue_key, queue, source, target, refusal) values (" + Sql.placeholders(12) + ")",
+                    + "actor, queue_key, queue, source, target, refusal, seen) values (" + Sql.placeholders(13) + ")",
                     items.subList(from, Math.min(from + ROWS_PER_BATCH, items.size())).stream()
                             .map(item -> new Object[] {job, item.number(), item.name(), item.messageId(),
                                 item.fingerprint(), item.port(), item.actor(), item.queueKey(), item.queue(),
-                                item.source(), item.target(), item.refusal()}).toList());
+                                item.source(), item.target(), item.refusal(), item.seen()}).toList());
         }
     }
 
@@ -52,6 +52,7 @@ final class JobItems {
     private static JobItem read(ResultSet row) throws SQLException {
         return new JobItem(row.getInt("item"), row.getString("name"), row.getString("message_id"),
                 row.getString("fingerprint"), row.getString("port"), row.getString("actor"), row.getString("queue_key"),
-                row.getString("queue"), row.getString("source"), row.getString("target"), row.getString("refusal"));
+                row.getString("queue"), row.getString("source"), row.getString("target"), row.getString("refusal"),
+                row.getInt("seen"));
     }
 }

@@ -77,7 +77,7 @@ final class JobKeeper implements AutoCloseable {
             // A job that was interrupted before this server started may be days old, so an operator decides.
             boolean witnessed = !job.renewed().equals(inherited.get(job.id()));
             if (job.expired() && (witnessed || job.cancelled()) && local.find(job.id()).isEmpty() && canRun(job)) {
-                stored.takeOver(job.id()).ifPresent(claim -> local.continueWith(claim,
+                stored.takeOver(job.definition()).ifPresent(claim -> local.continueWith(claim,
                         "server " + database.serverName() + " took over the job from " + job.server()));
             }
         }

@@ -11,12 +11,14 @@ import java.util.Optional;
  * @param lastRefusal    where and why; unlike the note, it outlasts a resume
  * @param next           the first item without an outcome
  * @param announcedUntil the items from {@code next} up to this one are in the audit, and may have been touched
+ * @param seen           the messages that a redrive has looked at, whether they match or not
  */
 record JobPosition(JobState state, int done, int gone, int refused, int processed, int failedAgain, String note,
-        String lastRefusal, Optional<Instant> ended, Optional<Instant> keptUntil, int next, int announcedUntil) {
+        String lastRefusal, Optional<Instant> ended, Optional<Instant> keptUntil, int next, int announcedUntil,
+        int seen) {
 
-    static JobPosition start(int missing) {
+    static JobPosition start(int missing, int seen) {
         return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, "", "", Optional.empty(), Optional.empty(),
-                0, 0);
+                0, 0, seen);
     }
 }

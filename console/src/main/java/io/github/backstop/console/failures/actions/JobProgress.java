@@ -28,6 +28,7 @@ final class JobProgress {
     private int processed;
     private int failedAgain;
     private int next;
+    private int seen;
     /** The items from {@code next} up to this one may have been touched already. */
     private int doubtUntil;
     private long revision;
@@ -46,6 +47,7 @@ final class JobProgress {
         failedAgain = from.failedAgain();
         lastRefusal = from.lastRefusal();
         next = from.next();
+        seen = from.seen();
         doubtUntil = job.dryRun() ? 0 : from.announcedUntil();
     }
 
@@ -96,6 +98,7 @@ final class JobProgress {
     private void finish(JobItem item, JobItem.Outcome outcome) {
         outcomes.put(item.number(), outcome);
         next = item.number() + 1;
+        seen = Math.max(seen, item.seen()); // the items of an earlier console have no count
     }
 
     void processed(JobItem item) {
@@ -148,7 +151,7 @@ final class JobProgress {
         boolean keeps = !job.keep().isZero() && announcedUntil > 0;
         Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, processed,
                 failedAgain, (note + ' ' + refusal).strip(), lastRefusal, ended,
-                keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil),
+                keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil, seen),
                 Map.copyOf(outcomes), actions(audit), actions(announced));
         outcomes.clear();
         audit.clear();

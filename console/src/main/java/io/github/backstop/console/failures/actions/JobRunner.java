@@ -63,7 +63,7 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         this.journal = journal;
         JobContext context = new JobContext(indexer, ports, journal);
         stored = new StoredJobs(journal.database());
-        local = new LocalJobs(context, stored, threads);
+        local = new LocalJobs(context, threads);
         trash = new Trash(ports, journal.database());
         redrives = new RedriveJobs(this, stored, local, ports.server());
         keeper = new JobKeeper(context, stored, local, trash, timers);
@@ -132,16 +132,16 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         List<JobItem> items = items(request, selected, kept.map(Trash.Settings::queue).orElse(""));
         JobDefinition job = JobDefinition.of(request, requester.name(),
                 kept.map(Trash.Settings::keep).orElse(Duration.ZERO), plan.count(), items, indexer.now());
-        return start(job, items);
+        return local.start(job, items, store(job, items));
     }
 
-    private JobStatus start(JobDefinition job, List<JobItem> items) {
+    private JobLog store(JobDefinition job, List<JobItem> items) {
         // Without its record, nothing could restore a delete's messages or take them off the trash queue.
         if (!job.keep().isZero() || stored.isAvailable()) {
-            return local.start(job, items);
+            return stored.create(job, items);
         }
         JobMessage.NOT_STORED.log(job.id());
-        return local.start(job, items, new MemoryJobLog(journal, items));
+        return new MemoryJobLog(journal, items);
     }
 
     /** Returns a view of the index, because the items of a large job would not fit in memory. */
@@ -168,13 +168,15 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         List<JobItem> items = IntStream.range(0, letters.names().size())
                 .mapToObj(number -> JobItem.ofLetter(number, port, letters)).toList();
         return redrives.alone(port, () -> {
+            JobDefinition job = JobDefinition.ofRedrive(port, letters.seenAfter(0), wish.perSecond(), requester.name(),
+                    items, indexer.now());
+            JobLog log = store(job, items);
             RedriveMessage.BEGINS.log(port, requester.name(), letters.queue(),
                     wish.filter().isEmpty() ? "all" : wish.filter());
             if (items.isEmpty()) { // a job knows its queue only from its messages
-                RedriveReport.logEnd(port, letters.queue(), 0, JobPosition.start(0));
+                RedriveReport.logEnd(port, letters.queue(), JobPosition.start(0, 0));
             }
-            return start(JobDefinition.ofRedrive(port, letters.seen(), wish.perSecond(), requester.name(), items,
-                    indexer.now()), items);
+            return local.start(job, items, log);
         });
     }
 
@@ -234,10 +236,11 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         }
         StoredJobs.Job job = find(jobId);
         requireAbleToRun(job);
-        Supplier<JobStatus> resume = () -> local.continueWith(stored.resume(jobId, requester.name()).orElseThrow(
-                () -> new PortRefusedException("Job " + jobId + " has just been resumed.")), "resumed the job");
-        return job.definition().action() == JobRequest.Action.REDRIVE
-                ? redrives.alone(job.definition().actors().get(0), resume) : resume.get();
+        boolean redrive = job.definition().action() == JobRequest.Action.REDRIVE;
+        String overtaken = redrive ? RedriveMessage.UNDER_WAY : "Job " + jobId + " has just been resumed.";
+        Supplier<JobStatus> resume = () -> local.continueWith(stored.resume(job.definition(), requester.name())
+                .orElseThrow(() -> new PortRefusedException(overtaken)), "resumed the job");
+        return redrive ? redrives.alone(job.definition().actors().get(0), resume) : resume.get();
     }
 
     private void requireAbleToRun(StoredJobs.Job job) {
@@ -265,8 +268,8 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         if (items.isEmpty()) {
             throw new PortRefusedException("No message of job " + jobId + " is on the trash queue.");
         }
-        JobStatus restore = local.start(
-                JobDefinition.ofAll(JobRequest.Action.MOVE, requester.name(), items, indexer.now()), items);
+        JobDefinition job = JobDefinition.ofAll(JobRequest.Action.MOVE, requester.name(), items, indexer.now());
+        JobStatus restore = local.start(job, items, stored.create(job, items));
         journal.audit(new OperatorAction(requester.name(), "", jobId, "undid the delete with job " + restore.id(),
                 List.of()));
         return restore;

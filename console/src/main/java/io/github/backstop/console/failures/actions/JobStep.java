@@ -66,6 +66,6 @@ record JobStep(JobRequest request, FailedMessage message, FailureQueue queue, St
         }
         return new JobItem(number, message.id(), message.messageId(), fingerprint, message.port(), actor.port(),
                 queue.key(), queue.name(), queue.nameFor(actor), trash.isEmpty() || queue.isWrapped() ? target : trash,
-                refusal().orElse(""));
+                refusal().orElse(""), 0);
     }
 }

@@ -16,14 +16,12 @@ final class LocalJobs {
     private static final int MAX_RUNNING = 4;
 
     private final JobContext context;
-    private final StoredJobs stored;
     private final Executor threads;
     private final Map<String, BulkJob> jobs = new LinkedHashMap<>();
     private boolean closed;
 
-    LocalJobs(JobContext context, StoredJobs stored, Executor threads) {
+    LocalJobs(JobContext context, Executor threads) {
         this.context = context;
-        this.stored = stored;
         this.threads = threads;
     }
 
@@ -43,14 +41,8 @@ final class LocalJobs {
         return job.actors().stream().filter(port -> !deployed.contains(port)).toList();
     }
 
-    /** Stores the job and starts it. */
-    JobStatus start(JobDefinition job, List<JobItem> items) {
-        return start(job, items, context.journal().database()
-                .<JobLog>durably(connection -> stored.create(connection, job, items)));
-    }
-
     JobStatus start(JobDefinition job, List<JobItem> items, JobLog log) {
-        return run(new BulkJob(job, JobPosition.start(job.total() - items.size()), job.operator(),
+        return run(new BulkJob(job, JobPosition.start(job.total() - items.size(), job.seen()), job.operator(),
                 "started a " + job.name() + " of " + job.total() + " messages", log, context));
     }
 

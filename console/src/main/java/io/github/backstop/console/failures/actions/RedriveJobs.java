@@ -67,11 +67,12 @@ final class RedriveJobs implements RedriveJobsMXBean, AutoCloseable {
         }
     }
 
+    /** As in the port's own redrive, a message counts as matched only once its turn has come. */
     @Override
     public Progress last(String port) {
         return find(port).map(last -> new Progress(
                 (last.at().state() == JobState.INTERRUPTED ? JobState.FAILED : last.at().state()).name(),
-                last.job().seen(), last.job().total(), last.at().done(), last.at().refused(), last.at().lastRefusal(),
+                last.at().seen(), last.at().next(), last.at().done(), last.at().refused(), last.at().lastRefusal(),
                 last.job().started().toEpochMilli())).orElse(null);
     }
 

@@ -43,8 +43,8 @@ final class RedriveReport {
         unreported.clear();
     }
 
-    static void logEnd(String port, String queue, int total, JobPosition end) {
-        String result = RedriveMessage.sentBack(end.done(), total)
+    static void logEnd(String port, String queue, JobPosition end) {
+        String result = RedriveMessage.sentBack(end.done(), end.next())
                 + RedriveMessage.rest(end.refused(), end.lastRefusal(), end.state() == JobState.CANCELLED);
         if (end.state() == JobState.FAILED) {
             RedriveMessage.FAILED.log(port, queue, end.note(), result);

@@ -62,10 +62,11 @@ final class StoredJobLog implements JobLog {
         JobPosition at = checkpoint.position();
         Sql.update(connection, "update backstop_job set state = ?, done = ?, gone = ?, refused = ?, processed = ?, "
                 + "failed_again = ?, note = ?, ended_at = ?, kept_until = ?, next_item = ?, announced_until = ?, "
-                + "last_refusal = ?, audit_mark = ?, revision = ?, renewed_at = current_timestamp where id = ?",
+                + "last_refusal = ?, seen = ?, audit_mark = ?, revision = ?, renewed_at = current_timestamp "
+                + "where id = ?",
                 at.state().name(), at.done(), at.gone(), at.refused(), at.processed(), at.failedAgain(), at.note(),
                 at.ended().orElse(null), at.keptUntil().orElse(null), at.next(), at.announcedUntil(),
-                at.lastRefusal(), mark, checkpoint.revision(), job);
+                at.lastRefusal(), at.seen(), mark, checkpoint.revision(), job);
     }
 
     /** Keeps the lease, and returns whether the run is to go on. */

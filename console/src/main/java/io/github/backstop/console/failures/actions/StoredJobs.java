@@ -4,9 +4,11 @@ package io.github.backstop.console.failures.actions;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.SharedDatabase;
 import io.github.backstop.console.journal.Sql;
+import io.github.backstop.port.internal.redrive.RedriveMessage;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -62,9 +64,17 @@ final class StoredJobs {
         }
     }
 
+    /** Throws for a redrive if another one of its port is running. */
+    StoredJobLog create(JobDefinition job, List<JobItem> items) {
+        return database.durably(connection -> create(connection, job, items));
+    }
+
     StoredJobLog create(Connection connection, JobDefinition job, List<JobItem> items) throws SQLException {
         String owner = UUID.randomUUID().toString();
         JobItems.insert(connection, job.id(), items);
+        if (!isOnlyRedrive(connection, job)) { // after the items, so that the lock is held briefly
+            throw new PortRefusedException(RedriveMessage.UNDER_WAY);
+        }
         Sql.update(connection, "insert into backstop_job (id, action, dry_run, operator_name, acting_operator, "
                 + "per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, server, seen) "
                 + "values (" + Sql.placeholders(16) + ")", job.id(), job.action().name(), job.dryRun(), job.operator(),
@@ -73,6 +83,21 @@ final class StoredJobs {
                 join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName(),
                 job.seen());
         return new StoredJobLog(database, job.id(), owner);
+    }
+
+    /** The answer holds until the transaction ends, because other servers wait here. True for any other action. */
+    private boolean isOnlyRedrive(Connection connection, JobDefinition job) throws SQLException {
+        if (job.action() != JobRequest.Action.REDRIVE) {
+            return true;
+        }
+        database.lock(connection);
+        String others = " where action = 'REDRIVE' and state = 'RUNNING' and actors = ? and id <> ? and renewed_at ";
+        String port = join(job.actors().stream());
+        // A server that was only frozen must not go on beside this job when it wakes.
+        Sql.update(connection, "update backstop_job set owner = ''" + others + "<= " + Sql.ago(ABANDONED), port,
+                job.id());
+        return Sql.query(connection, "select 1 from backstop_job" + others + "> " + Sql.ago(ABANDONED), row -> true,
+                port, job.id()).isEmpty();
     }
 
     Optional<Job> find(String id) {
@@ -109,25 +134,28 @@ final class StoredJobs {
     }
 
     /** Returns empty if the lease is valid, as it is when another server was faster. */
-    Optional<Claim> takeOver(String id) {
-        return claim(id, "", EXPIRED);
+    Optional<Claim> takeOver(JobDefinition job) {
+        return claim(job, "", EXPIRED);
     }
 
     /** Returns empty if the job runs or is done. */
-    Optional<Claim> resume(String id, String operator) {
-        return claim(id, "state = 'RUNNING', ended_at = null, cancelled = false, acting_operator = ?, ",
+    Optional<Claim> resume(JobDefinition job, String operator) {
+        return claim(job, "state = 'RUNNING', ended_at = null, cancelled = false, acting_operator = ?, ",
                 "(state not in ('RUNNING', 'DONE') or " + EXPIRED + ")", operator);
     }
 
-    /** Forgets the audit mark, so that what the last run announced stays in the audit. */
-    private Optional<Claim> claim(String id, String changes, String condition, String... values) {
+    /**
+     * Forgets the audit mark, so that what the last run announced stays in the audit. Returns empty for a redrive while
+     * another one of its port is running.
+     */
+    private Optional<Claim> claim(JobDefinition job, String changes, String condition, String... values) {
         String owner = UUID.randomUUID().toString();
-        return database.durably(connection -> Sql.update(connection, "update backstop_job set " + changes
-                + "owner = ?, server = ?, renewed_at = current_timestamp, revision = 0, audit_mark = null, note = '' "
-                + "where id = ? and " + condition,
-                Stream.concat(Stream.of(values), Stream.of(owner, database.serverName(), id)).toArray()) == 0
-                ? Optional.<Job>empty() : find(connection, id))
-                .map(job -> new Claim(job, new StoredJobLog(database, id, owner)));
+        String update = "update backstop_job set " + changes + "owner = ?, server = ?, renewed_at = current_timestamp, "
+                + "revision = 0, audit_mark = null, note = '' where id = ? and " + condition;
+        Object[] all = Stream.concat(Stream.of(values), Stream.of(owner, database.serverName(), job.id())).toArray();
+        return database.durably(connection -> isOnlyRedrive(connection, job) && Sql.update(connection, update, all) > 0
+                ? find(connection, job.id()) : Optional.<Job>empty())
+                .map(claimed -> new Claim(claimed, new StoredJobLog(database, job.id(), owner)));
     }
 
     /** Ends a job that nobody runs, or else asks its server to. */
@@ -173,7 +201,7 @@ final class StoredJobs {
                 row.getInt("done"), row.getInt("gone"), row.getInt("refused"), row.getInt("processed"),
                 row.getInt("failed_again"), row.getString("note"), row.getString("last_refusal"),
                 Sql.instant(row, "ended_at"), Sql.instant(row, "kept_until"), row.getInt("next_item"),
-                row.getInt("announced_until"));
+                row.getInt("announced_until"), row.getInt("seen"));
         return new Job(definition, position, row.getString("acting_operator"), row.getString("server"),
                 Sql.instant(row, "renewed_at").orElseThrow(), expired, row.getBoolean("cancelled"));
     }

@@ -87,7 +87,7 @@ final class Trash {
                         .ofNullable(wanted.get(new MessageKey(message.messageId(), message.fingerprint())))
                         .map(Deque::poll).ifPresent(item -> found.add(new JobItem(found.size(), message.name(),
                                 item.messageId(), item.fingerprint(), item.port(), item.actor(),
-                                FailureQueue.key(trash, route.member()), trash, trash, target.apply(item), ""))));
+                                FailureQueue.key(trash, route.member()), trash, trash, target.apply(item), "", 0))));
             }
         }
         return found;

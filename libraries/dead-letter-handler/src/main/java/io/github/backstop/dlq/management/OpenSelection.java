@@ -18,14 +18,20 @@ import java.util.List;
  * @param names        each names exactly one message
  * @param destinations the queue of each; empty if its header names none
  * @param managers     the queue manager of that queue
+ * @param positions    for each, how many messages are ahead of it
  */
 public record OpenSelection(String queue, int seen, List<String> names, List<String> destinations,
-        List<String> managers) {
+        List<String> managers, List<Integer> positions) {
+
+    public OpenSelection(String queue, int seen, List<String> names, List<String> destinations, List<String> managers) {
+        this(queue, seen, names, destinations, managers, List.of());
+    }
 
     static OpenSelection read(MQQueueManager manager, String queue, RedriveOrder order) throws MQException {
         List<String> names = new ArrayList<>();
         List<String> destinations = new ArrayList<>();
         List<String> managers = new ArrayList<>();
+        List<Integer> positions = new ArrayList<>();
         int seen = 0;
         try (DeadLetterQueue letters = DeadLetterQueue.browse(manager, queue)) {
             for (int there = letters.depth(); seen < there && names.size() < order.most(); seen++) {
@@ -36,9 +42,10 @@ public record OpenSelection(String queue, int seen, List<String> names, List<Str
                     names.add(letters.currentName().toString());
                     destinations.add(Action.REDRIVE.queueFor(letter.facts()));
                     managers.add(Action.REDRIVE.managerFor(letter.facts()));
+                    positions.add(seen);
                 }
             }
         }
-        return new OpenSelection(queue, seen, names, destinations, managers);
+        return new OpenSelection(queue, seen, names, destinations, managers, positions);
     }
 }
