@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.console.pages.PagePortFilters;
+import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
@@ -12,6 +13,7 @@ import io.github.backstop.console.testing.Http;
 import io.github.backstop.qmgr.record.Verb;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A user who operates LP.ORDERS and LP.REFUNDS, views LP.STOCK, and has no role on LP.RETURNS. */
@@ -111,6 +113,26 @@ class PagePortRolesTest extends Incident {
         assertThat(jobs.plan(resend, paula).candidates()).isEmpty();
         assertThatThrownBy(() -> jobs.start(resend, paula)).hasMessageContaining("not known")
                 .hasMessageNotContaining("RETURNS");
+    }
+
+    @Test
+    @Tag("slow")
+    void aMessagesPageLeavesOutItsAttemptsOnOtherPorts() throws Exception {
+        startedPort("RETURNS", 5);
+        startedPort("ORDERS", 5);
+        failure = body -> new IllegalStateException("first on the other port");
+        sender.put("RETURNS", Sender.text("wanders"));
+        awaitDepth("SHARED", 1);
+        failure = body -> new IllegalStateException("then on her own");
+        run(request(JobRequest.Action.MOVE, ids(list(MessageQuery.ALL)), "ORDERS"));
+        awaitDepth("BOQ", 1);
+        MessagePages pages = new MessagePages(contents, jobs, journal);
+
+        eventually().ignoreExceptions().untilAsserted(() -> {
+            String id = list(MessageQuery.ALL).get(0).id();
+            assertThat(pages.html(id, Http.OPERATOR)).contains("first on the other port", "then on her own");
+            assertThat(pages.html(id, PAULA)).contains("then on her own").doesNotContain("first on the other port");
+        });
     }
 
     private String idOf(String port) {

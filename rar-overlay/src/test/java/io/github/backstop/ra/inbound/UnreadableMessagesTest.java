@@ -6,10 +6,13 @@ import static io.github.backstop.ra.inbound.Consumers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -20,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -81,6 +85,27 @@ class UnreadableMessagesTest {
         Map.of(1, "NumberFormatException", 2, "4711", 3, "", 4, "NoSuchElementException", 5, "JMSCMQ1047")
                 .forEach((number, cause) -> assertThat(log.lines())
                         .anyMatch(line -> line.contains("ID:" + id(number)) && line.contains(cause), "id " + number));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ASF, 1", "NON_ASF, 2"})
+    @Tag("slow")
+    void causesAreMaskedInTheLogWhoeverMovesTheMessage(Consumers consumer, int threshold, @TempDir Path directory)
+            throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(" + threshold + ")");
+        put(site, numbered(1, Original.jms(273, "<Exp>4111 1111 1111 1111</Exp>")),
+                numbered(2, UNKNOWN_CCSID));
+        System.setProperty(Privacy.PROPERTY, Files.writeString(directory.resolve("privacy"),
+                "mask card-numbers\nmask pattern ccsid:4711").toString());
+        try {
+            awaitEmptyQueue(site.start("port", bean(true), consumer.with(spec -> { })));
+
+            soon().untilAsserted(() -> assertThat(log.lines()).anyMatch(line -> line.contains("input string: \"****"))
+                    .anyMatch(line -> line.startsWith("BSTP0371W") && line.contains("character set '****")));
+            assertThat(log.lines()).noneMatch(line -> line.contains("4111 1111") || line.contains("ccsid:4711"));
+        } finally {
+            System.clearProperty(Privacy.PROPERTY);
+        }
     }
 
     @ParameterizedTest

@@ -13,6 +13,8 @@ import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.security.PortRoles;
 import io.github.backstop.console.testing.Http;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -31,6 +33,7 @@ class JobsServletTest {
     private static final String REFRESHES = "data-part=\"job?id=j1\"";
 
     private final List<MessageQuery> queries = new ArrayList<>();
+    private Caller caller = Http.OPERATOR;
 
     @Test
     void aResendLinksToTheMessagesThatFailedSinceItStarted() throws IOException {
@@ -38,6 +41,20 @@ class JobsServletTest {
                 .contains("9 messages failed", "messages?from=2020-01-02T03%3A04%3A05.678Z");
         assertThat(queries).singleElement().extracting(MessageQuery::from)
                 .isEqualTo(Optional.of(Instant.parse("2020-01-02T03:04:05.678Z")));
+    }
+
+    @Test
+    void aUserOfSomePortsIsToldOnlyOfTheNewFailuresOfTheJobsPort() throws IOException {
+        caller = new Caller("paula", new PortRoles(List.of(), List.of("LP.A", "LP.B")));
+
+        assertThat(page(resendOf("LP.A"), 9)).contains("9 messages failed", "messages?port=LP.A");
+        assertThat(page(resendOf("LP.A", "LP.B"), 9)).doesNotContain("new-failures");
+        assertThat(queries).extracting(MessageQuery::port).containsExactly("LP.A");
+    }
+
+    private static JobStatus resendOf(String... ports) {
+        return new JobStatus("j1", RESEND, false, "paula", JobState.DONE, 9, 9, 0, 0, Map.of(), "", STARTED,
+                Optional.of(STARTED), 9, 0, 0, "one", List.of(ports), false, Optional.empty());
     }
 
     @Test
@@ -87,7 +104,7 @@ class JobsServletTest {
             return new MessagePage(List.of(), failed, 0, "", "", Optional.empty(),
                     new Freshness(job.ended(), false, List.of()));
         });
-        Http http = Http.get("/job", null).parameter("id", "j1").as(Http.OPERATOR);
+        Http http = Http.get("/job", null).parameter("id", "j1").as(caller);
         servlet.doGet(http.request(), http.response());
         return http.body.toString();
     }

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.failure;
+
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.MessageContents;
+import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.testing.Http;
+import java.io.IOException;
+
+/** Does the container's injection. */
+public record MessagePages(MessageContents contents, BulkJobs jobs, Journal journal) {
+
+    public String html(String id, Caller caller) throws IOException {
+        MessageServlet servlet = new MessageServlet();
+        servlet.contents = contents;
+        servlet.jobs = jobs;
+        servlet.journal = journal;
+        Http http = Http.get("/message", null).parameter("id", id).as(caller);
+        servlet.doGet(http.request(), http.response());
+        return http.body.toString();
+    }
+}
