@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A region is an element that the server renders at the URL in its data-part. #live is polled. #list costs a request
-// to the queue manager, so it is loaded only with the page and after a change. A region's URL never changes: another
-// view is another page.
+// to the queue manager, so it is loaded only with the page, after a change, and while the queues are still being read.
+// A region's URL never changes: another view is another page.
 
 import { morph } from "./morph.js";
 import { clock, localizeTimes } from "./times.js";
@@ -12,6 +12,7 @@ const POLL_TIMEOUT_MS = 15000;
 const latestRequest = new Map();
 let lastAnswer = new Date();
 let timer = 0;
+let listTimer = 0;
 
 async function load(region, timeout) {
   latestRequest.get(region.id)?.abort();
@@ -52,8 +53,14 @@ function show(region, answer, status) {
 export async function loadList() {
   const list = document.querySelector("#list[data-part]");
   if (!list) return;
+  const { part } = list.dataset;
+  clearTimeout(listTimer);
   try {
     await load(list);
+    if (list.querySelector("[data-key=indexing]")) {
+      list.dataset.part = part; // a list of failed messages comes without it
+      listTimer = setTimeout(loadList, POLL_MS);
+    }
   } catch (failure) {
     const problem = Object.assign(document.createElement("p"), { className: "problem" });
     problem.textContent = `The messages could not be loaded (${failure.message}). Reload the page to try again.`;
