@@ -1,5 +1,4 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.console.failures.FailureGroup
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
@@ -46,10 +45,9 @@
         </summary>
         @template.port.remedy(visit, row)
       </details>
-    @elseif(row.cause().isPresent())
-      !{FailureGroup group = row.cause().get();}
-      <span class="clip"><a href="${failures.href()}"><bdi>${Format.unqualified(group.cause().title())}</bdi></a>
-        <span class="quiet">${Format.number(group.count())} of ${Format.number(row.failed())}</span></span>
+    @elseif(!row.queues().cause().isEmpty())
+      <span class="clip"><a href="${failures.href()}"><bdi>${Format.unqualified(row.queues().cause())}</bdi></a>
+        <span class="quiet">${Format.number(row.queues().causeCount())} of ${Format.number(row.failed())}</span></span>
     @endif
   </td>
   @if(visit.operator())

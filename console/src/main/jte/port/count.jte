@@ -1,11 +1,12 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
-@import io.github.backstop.console.pages.port.MessageCount
+@import io.github.backstop.console.ports.MessageCount
 @param MessageCount count
 @param Link link
 @param String style = "toned bad"
 @if(count.value() > 0)
-  <a class="${style}" href="${link.href()}">${count.text()}</a>
+  <a class="${style}" href="${link.href()}">${Format.number(count.value())}${count.atLeast() ? "+" : ""}</a>
 @elseif(count.value() == 0)
   <span class="quiet">0</span>
 @else

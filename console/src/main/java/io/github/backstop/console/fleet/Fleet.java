@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.MBeanServer;
@@ -60,6 +62,22 @@ public final class Fleet implements AutoCloseable {
     /** Returns the ports of the other servers that answer. */
     public List<String> portsElsewhere() {
         return view(List.of()).ports().stream().map(FleetPort::name).toList();
+    }
+
+    /** Returns what the servers that have these ports say about their queues. A port without an answer is missing. */
+    public Map<String, QueueReport> queuesElsewhere(Set<String> names) {
+        Map<String, QueueReport> reports = new TreeMap<>();
+        member.filter(self -> !names.isEmpty()).ifPresent(self -> reports.putAll(self.queues().of(names, () -> {
+            self.sync();
+            return self.problem().isEmpty();
+        })));
+        reports.keySet().retainAll(names);
+        return reports;
+    }
+
+    /** Sets how this server answers {@link #queuesElsewhere}. The reader may wait for a queue manager. */
+    public void reportQueuesWith(Function<Set<String>, Map<String, QueueReport>> reader) {
+        member.ifPresent(self -> self.queues().answerWith(reader));
     }
 
     /** Returns whether other servers can be known at all. */

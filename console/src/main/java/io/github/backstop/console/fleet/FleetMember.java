@@ -50,6 +50,7 @@ final class FleetMember implements AutoCloseable {
     private final Envelopes envelopes = new Envelopes();
     private final CommandRunner commands;
     private final CallRunner calls;
+    private final QueueExchange queues;
     private final Thread thread = daemon(this::run);
     private volatile Map<String, FleetStop> stops = Map.of();
     private volatile Optional<Others> others = Optional.empty();
@@ -70,6 +71,11 @@ final class FleetMember implements AutoCloseable {
         this.jmx = jmx;
         commands = new CommandRunner(ports, threads, wakeUp::release);
         calls = new CallRunner(id, database, jmx, envelopes, threads);
+        queues = new QueueExchange(database, threads);
+    }
+
+    QueueExchange queues() {
+        return queues;
     }
 
     Envelopes envelopes() {
@@ -147,6 +153,7 @@ final class FleetMember implements AutoCloseable {
                 others = Optional.of(database.transaction(connection -> new Others(FleetRows.servers(connection),
                         FleetRows.ofOthers(connection, id), stops, System.nanoTime())));
             }
+            queues.pass(others.map(Others::ports).orElse(List.of()));
             if (!joined) {
                 FleetMessage.JOINED.log(database.serverName());
             }

@@ -11,6 +11,8 @@ final class FleetMessage {
             "console: this server reports to the others as %s");
     static final LogMessage NOT_REGISTERED = LogMessage.ofConsole("BSTP2612W",
             "console: ports cannot ask for fleet-wide stops before they start: %s");
+    static final LogMessage QUEUES_NOT_REPORTED = LogMessage.ofConsole("BSTP2615W",
+            "console: this server cannot tell the others about the queues of its ports: %s");
 
     private FleetMessage() {
     }

@@ -42,7 +42,11 @@ public final class PortStory {
 
     /** Lower is more urgent. */
     public static int urgency(PortView port) {
-        return switch (look(port)) {
+        return urgencyOf(look(port));
+    }
+
+    public static int urgencyOf(String look) {
+        return switch (look) {
             case "stopped" -> 0;
             case "changing" -> 1;
             case "idle" -> 2;

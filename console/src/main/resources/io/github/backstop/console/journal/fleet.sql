@@ -32,6 +32,25 @@ create table if not exists backstop_port (
     primary key (server, port)
 );
 
+-- The queues of a port that a server lacks. It names the server that is to read them. A count of -1 is unknown.
+create table if not exists backstop_port_queues (
+    port              varchar primary key,
+    server            varchar not null,
+    asked_at          timestamp with time zone not null default current_timestamp,
+    read_at           timestamp with time zone,
+    waiting           bigint not null default -1,
+    waiting_capped    boolean not null default false,
+    backed_out        bigint not null default -1,
+    backed_out_capped boolean not null default false,
+    dead_lettered     bigint not null default -1,
+    oldest            timestamp with time zone,
+    cause             varchar not null default '',
+    cause_count       bigint not null default 0,
+    -- the totals of its backout and dead-letter queues, and the port's own part of them
+    queues            varchar not null default '',
+    own               varchar not null default ''
+);
+
 -- The latest command for each port of each server. Its result is null until the server has carried it out.
 create table if not exists backstop_command (
     server        varchar not null,

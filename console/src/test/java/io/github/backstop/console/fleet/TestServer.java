@@ -14,9 +14,11 @@ import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Templates;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.pages.port.Overview;
 import io.github.backstop.console.pages.port.PortRows;
 import io.github.backstop.console.ports.PortActivity;
 import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.JerseyApi;
@@ -45,6 +47,7 @@ public final class TestServer implements AutoCloseable {
                 Instant::now);
         Ports ports = new Ports(mbeans);
         rows = new PortRows(ports, new PortActivity(ports), failures.messages(), fleet);
+        fleet.reportQueuesWith(rows::queueReports);
         api = new JerseyApi(new AbstractBinder() {
             @Override
             protected void configure() {
@@ -81,7 +84,11 @@ public final class TestServer implements AutoCloseable {
         return http.status + " " + http.body;
     }
 
-    String overview() throws IOException {
+    public Overview overview(Caller caller) {
+        return rows.overview(new Visit(Link.to("./"), caller, new Requester("alice", true), ""), journal.status());
+    }
+
+    public String overview() throws IOException {
         return html(new View("overview/page", rows.overview(visit(Link.to("./")), journal.status())));
     }
 

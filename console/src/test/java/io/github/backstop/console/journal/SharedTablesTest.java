@@ -54,7 +54,8 @@ class SharedTablesTest {
             alter table backstop_server drop column public_key;
             alter table backstop_job drop column seen;
             alter table backstop_job drop column last_refusal;
-            drop table backstop_call, backstop_search_match, backstop_search;
+            alter table backstop_job_item drop column seen;
+            drop table backstop_call, backstop_search_match, backstop_search, backstop_port_queues;
             """;
 
     private final MBeanServer jmx = MBeanServerFactory.newMBeanServer();

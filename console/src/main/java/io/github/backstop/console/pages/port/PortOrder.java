@@ -36,7 +36,7 @@ public record PortOrder(String column, boolean reversed) {
             case "oldest" -> Comparator.comparing(row -> row.oldest().orElse(Instant.MAX));
             default -> Comparator.comparing((PortRow row) -> !row.isDown()).thenComparing(row -> !row.needsAttention())
                     .thenComparing(largestFirst(PortOrder::affected))
-                    .thenComparingInt(row -> PortStory.urgency(row.port()));
+                    .thenComparingInt(row -> PortStory.urgencyOf(row.tone()));
         };
         return (reversed ? order.reversed() : order).thenComparing(PortRow::name);
     }

@@ -1,39 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.port;
 
-import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureOverview;
 import io.github.backstop.console.fleet.FleetPort;
 import io.github.backstop.console.fleet.PortCondition;
 import io.github.backstop.console.pages.html.Format;
+import io.github.backstop.console.ports.MessageCount;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.PortStory;
 import io.github.backstop.console.ports.PortView;
-import io.github.backstop.console.ports.QueueSignal;
+import io.github.backstop.console.ports.QueueFigures;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A port with its queues and its recent activity.
  *
- * @param counts  its own failed messages, also on shared queues; empty until the queues have been read
- * @param cause   the largest group of those
  * @param handled what an operator has done with the message that stopped the port; empty if nothing
  * @param fleet   the port on all servers
  * @param source  of the signals
  */
-public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> counts, Optional<FailureGroup> cause,
-        ActivityChart chart, String handled, FleetPort fleet, Source source) {
+public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart chart, String handled, FleetPort fleet,
+        Source source) {
 
     /** Without a source, the signals hold little more than the port's name. */
     public enum Source { THIS_SERVER, OTHER_SERVER, NONE }
 
-    static PortRow elsewhere(FleetPort port, Optional<FailureOverview.PortCounts> counts) {
-        return new PortRow(PortSignals.named(port.name(), port.application(), port.destination()), counts,
-                Optional.empty(), ActivityChart.of(List.of()), "", port, Source.NONE);
+    static PortRow elsewhere(FleetPort port, Optional<QueueFigures> reported,
+            Optional<FailureOverview.PortCounts> counts) {
+        PortSignals named = PortSignals.named(port.name(), port.application(), port.destination());
+        return new PortRow(named, reported.orElseGet(() -> QueueCounting.figures(named, counts)),
+                ActivityChart.of(List.of()), "", port, Source.NONE);
     }
 
     public PortView port() {
@@ -45,21 +43,15 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
     }
 
     public MessageCount waiting() {
-        return MessageCount.of(signals.input());
+        return queues.waiting();
     }
 
     public MessageCount backedOut() {
-        return ownCounts().map(own -> MessageCount.of(own.backedOut() + own.unattributed()))
-                .orElseGet(() -> MessageCount.of(signals.backout()));
+        return queues.backedOut();
     }
 
     public MessageCount deadLettered() {
-        return ownCounts().map(own -> MessageCount.of(own.deadLettered())).orElse(MessageCount.UNKNOWN);
-    }
-
-    /** The counts cover one queue manager, so they would understate a group's. */
-    private Optional<FailureOverview.PortCounts> ownCounts() {
-        return counts.filter(own -> signals.members().size() < 2);
+        return queues.deadLettered();
     }
 
     public long failed() {
@@ -68,10 +60,7 @@ public record PortRow(PortSignals signals, Optional<FailureOverview.PortCounts> 
 
     /** Returns the time of the oldest waiting or failed message. */
     public Optional<Instant> oldest() {
-        Optional<Instant> failed = ownCounts().map(FailureOverview.PortCounts::oldest)
-                .orElseGet(() -> signals.backout().map(QueueSignal::oldest));
-        return Stream.concat(failed.stream(), signals.input().map(QueueSignal::oldest).stream())
-                .min(Comparator.naturalOrder());
+        return queues.oldest();
     }
 
     public String state() {

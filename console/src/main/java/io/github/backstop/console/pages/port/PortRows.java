@@ -6,6 +6,7 @@ import io.github.backstop.console.failures.FailureOverview;
 import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.fleet.FleetPort;
 import io.github.backstop.console.fleet.FleetView;
+import io.github.backstop.console.fleet.QueueReport;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.JournalStatus;
 import io.github.backstop.console.pages.html.Visit;
@@ -14,6 +15,7 @@ import io.github.backstop.console.ports.PortActivity;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.PortView;
 import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.ports.QueueFigures;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
 import jakarta.enterprise.context.Dependent;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Joins what the ports of all servers, the queue polls and the index of failed messages know. */
@@ -52,10 +55,22 @@ public class PortRows {
         FleetView all = fleet.view(own.values().stream().map(PortSignals::view).toList());
         Caller caller = visit.caller();
         boolean seesAll = caller.sees(PortRoles.ALL);
-        return new Overview(visit, all.ports().stream().filter(port -> caller.sees(port.name()))
-                .map(port -> row(port, own, failures)).sorted(order.comparator()).toList(), order,
-                seesAll ? failures : failures.only(caller::sees, messages.warnings(caller::sees)), journal,
+        List<FleetPort> shown = all.ports().stream().filter(port -> caller.sees(port.name())).toList();
+        Map<String, QueueReport> reports = fleet.queuesElsewhere(shown.stream().map(FleetPort::name)
+                .filter(name -> !own.containsKey(name)).collect(Collectors.toSet()));
+        FailureOverview totals = seesAll ? QueueCounting.withQueues(failures, reports)
+                : QueueCounting.withOwnMessages(failures.only(caller::sees, messages.warnings(caller::sees)), reports);
+        return new Overview(visit, shown.stream().map(port -> row(port, own, reports, failures))
+                .sorted(order.comparator()).toList(), order, totals, journal,
                 seesAll ? ports.transactions() : new PendingTransactions(List.of(), 0), Servers.of(all));
+    }
+
+    /** Returns what this server's rows would say about the queues of these ports. */
+    public Map<String, QueueReport> queueReports(Set<String> names) {
+        FailureOverview failures = messages.overview();
+        return ownPorts().entrySet().stream().filter(port -> names.contains(port.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey,
+                        port -> QueueCounting.report(port.getKey(), figures(port.getValue(), failures), failures)));
     }
 
     public PortPage page(Visit visit) {
@@ -65,7 +80,8 @@ public class PortRows {
         FleetPort port = all.ports().stream().filter(one -> one.name().equals(name)).findFirst()
                 .orElseThrow(() -> new NoSuchElementException(name));
         Servers servers = Servers.of(all);
-        PortRow row = own.containsKey(name) ? row(port, own, messages.overview()) : relayed(port, messages.overview());
+        PortRow row = own.containsKey(name) ? row(port, own, Map.of(), messages.overview())
+                : relayed(port, messages.overview());
         return PortPage.of(visit, row, ports, servers, servers.areSeveral() ? fleet.servers(name) : List.of());
     }
 
@@ -76,7 +92,7 @@ public class PortRows {
             return detailed(port, ports.withQueues(port.name()), ActivityChart.of(List.of()), failures,
                     PortRow.Source.OTHER_SERVER);
         } catch (PortRefusedException | NoSuchElementException silent) {
-            return row(port, Map.of(), failures);
+            return row(port, Map.of(), Map.of(), failures);
         }
     }
 
@@ -85,27 +101,42 @@ public class PortRows {
                 .collect(Collectors.toMap(port -> port.view().name(), port -> port, (first, second) -> first));
     }
 
-    private PortRow row(FleetPort everywhere, Map<String, PortSignals> own, FailureOverview failures) {
-        PortSignals port = own.get(everywhere.name());
-        return port == null ? PortRow.elsewhere(everywhere, counts(everywhere, failures))
-                : detailed(everywhere, port, ActivityChart.of(activity.of(port.view())), failures,
-                        PortRow.Source.THIS_SERVER);
+    private PortRow row(FleetPort everywhere, Map<String, PortSignals> own, Map<String, QueueReport> reports,
+            FailureOverview failures) {
+        String name = everywhere.name();
+        PortSignals port = own.get(name);
+        if (port == null) {
+            return PortRow.elsewhere(everywhere, Optional.ofNullable(reports.get(name)).map(QueueReport::figures),
+                    counts(name, failures));
+        }
+        return detailed(everywhere, port, ActivityChart.of(activity.of(port.view())), failures,
+                PortRow.Source.THIS_SERVER);
     }
 
-    private static Optional<FailureOverview.PortCounts> counts(FleetPort port, FailureOverview failures) {
-        return Optional.ofNullable(failures.ports().get(port.name()));
+    private static Optional<FailureOverview.PortCounts> counts(String port, FailureOverview failures) {
+        return Optional.ofNullable(failures.ports().get(port));
     }
 
     private PortRow detailed(FleetPort everywhere, PortSignals port, ActivityChart chart, FailureOverview failures,
             PortRow.Source source) {
-        Optional<FailureOverview.PortCounts> counts = counts(everywhere, failures);
-        PortView view = port.view();
+        QueueFigures figures = figures(port, failures);
         try {
-            return new PortRow(port, counts, counts.flatMap(FailureOverview.PortCounts::oldest)
-                    .flatMap(any -> messages.groups(view.name()).groups().stream().findFirst()), chart, handled(view),
-                    everywhere, source);
+            return new PortRow(port, figures, chart, handled(port.view()), everywhere, source);
         } catch (NoSuchElementException undeployed) {
-            return new PortRow(port, counts, Optional.empty(), chart, "", everywhere, source);
+            return new PortRow(port, figures, chart, "", everywhere, source);
+        }
+    }
+
+    private QueueFigures figures(PortSignals port, FailureOverview failures) {
+        String name = port.view().name();
+        Optional<FailureOverview.PortCounts> counts = counts(name, failures);
+        QueueFigures figures = QueueCounting.figures(port, counts);
+        try {
+            return counts.flatMap(FailureOverview.PortCounts::oldest)
+                    .flatMap(any -> messages.groups(name).groups().stream().findFirst())
+                    .map(largest -> figures.withCause(largest.cause().title(), largest.count())).orElse(figures);
+        } catch (NoSuchElementException undeployed) {
+            return figures;
         }
     }
 

@@ -73,9 +73,10 @@ class OverviewTest {
 
     private PortRow row(String name, String stoppedBy, int waiting, int backedOut) throws Exception {
         new FakePort(name, stoppedBy.isEmpty() ? "STARTED" : "STOPPED").with("StoppedBy", stoppedBy).in(server);
-        return new PortRow(new PortSignals(ports.view(name), Map.of(), Map.of(), null,
-                List.of(queue("INPUT", waiting), queue("BACKOUT", backedOut))), Optional.empty(), Optional.empty(),
-                ActivityChart.of(List.of()), "", FleetPort.alone(ports.view(name)), PortRow.Source.THIS_SERVER);
+        PortSignals port = new PortSignals(ports.view(name), Map.of(), Map.of(), null,
+                List.of(queue("INPUT", waiting), queue("BACKOUT", backedOut)));
+        return new PortRow(port, QueueCounting.figures(port, Optional.empty()), ActivityChart.of(List.of()), "",
+                FleetPort.alone(port.view()), PortRow.Source.THIS_SERVER);
     }
 
     private static QueueSignal queue(String place, int depth) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.pages.port;
+package io.github.backstop.console.ports;
 
-import io.github.backstop.console.pages.html.Format;
-import io.github.backstop.console.ports.QueueSignal;
 import java.util.Optional;
 
 /**
@@ -13,17 +11,13 @@ import java.util.Optional;
  */
 public record MessageCount(long value, boolean atLeast) {
 
-    static final MessageCount UNKNOWN = of(-1);
+    public static final MessageCount UNKNOWN = of(-1);
 
-    static MessageCount of(long value) {
+    public static MessageCount of(long value) {
         return new MessageCount(value, false);
     }
 
-    static MessageCount of(Optional<QueueSignal> queue) {
+    public static MessageCount of(Optional<QueueSignal> queue) {
         return queue.map(known -> new MessageCount(known.depth(), known.capped())).orElse(UNKNOWN);
-    }
-
-    public String text() {
-        return Format.number(value) + (atLeast ? "+" : "");
     }
 }
