@@ -37,6 +37,8 @@ public final class Activation {
     final AtomicReference<String> brokerProblem = new AtomicReference<>();
     /** Which members of a group are not read; empty if all are. */
     volatile String memberProblem = "";
+    /** Why poison stays on the queue; empty if it is moved as usual. */
+    volatile String poisonProblem = "";
 
     Activation(ListenerPort port, PortSettings settings, boolean recovery, boolean trial) {
         this.port = port;
@@ -44,7 +46,7 @@ public final class Activation {
         this.recovery = recovery;
         this.trial = trial;
         whole = this;
-        lost = cause -> port.connectionLost(this, cause);
+        lost = cause -> port.connectionLost(this, cause, false);
         unavailableBeans = new ConcurrentHashMap<>();
     }
 
@@ -76,6 +78,11 @@ public final class Activation {
     /** Shows in the port's problem which members are not read; empty if all are. The port is not stalled by that. */
     public void membersUnavailable(String problem) {
         whole.memberProblem = problem;
+    }
+
+    /** Shows in the port's problem why poison is not moved; empty if it is. The port is not stalled by that. */
+    public void poisonWaits(String problem) {
+        whole.poisonProblem = problem;
     }
 
     /** Returns true if the port is paused by an outage, and this life is one attempt to end it. */
@@ -184,6 +191,15 @@ public final class Activation {
     /** The connection broke: the port recovers. Repeated reports count once. */
     public void connectionLost(Throwable cause) {
         lost.accept(cause);
+    }
+
+    /** As {@link #connectionLost}, for a cause that is mended already: the port does not wait to reconnect. */
+    public void connectionOutdated(Throwable cause) {
+        if (whole == this) {
+            port.connectionLost(this, cause, true);
+        } else {
+            connectionLost(cause);
+        }
     }
 
     /** The server had no thread for a message, which stays on the queue: a failure in a row, and no more (B24). */

@@ -393,8 +393,9 @@ final class Consumer {
 
     // ---- recovery
 
-    void connectionLost(Activation activation, Throwable cause) {
-        ifCurrent(activation, () -> recover("connection lost: " + explain(cause)));
+    void connectionLost(Activation activation, Throwable cause, boolean retryAtOnce) {
+        ifCurrent(activation, () -> recover("connection lost: " + explain(cause),
+                retryAtOnce ? Duration.ZERO : guarded.settings().recoveryInterval()));
     }
 
     void died(Activation activation, StoppedBy by, String reason) {
@@ -405,6 +406,10 @@ final class Consumer {
     }
 
     private void recover(String reason) {
+        recover(reason, guarded.settings().recoveryInterval());
+    }
+
+    private void recover(String reason, Duration wait) {
         if (outages.isPaused()) {
             outages.notConnected(reason);
             return;
@@ -416,8 +421,7 @@ final class Consumer {
             return;
         }
         PortState.Recovering waiting = new PortState.Recovering(guarded.now(), attempt, reason);
-        closeUntilRetry(waiting, guarded.settings().recoveryInterval(),
-                () -> guarded.transition(waiting, Optional.empty()));
+        closeUntilRetry(waiting, wait, () -> guarded.transition(waiting, Optional.empty()));
     }
 
     /** Closes the consumer for the next attempt in an outage. */

@@ -356,11 +356,11 @@ public final class ListenerPort implements AutoCloseable {
 
     /** The present connection broke: the port recovers (C19). Prefer {@link Activation#connectionLost}. */
     public void connectionLost(Throwable cause) {
-        connectionLost(guarded.read(consumer::current), cause);
+        connectionLost(guarded.read(consumer::current), cause, false);
     }
 
-    void connectionLost(Activation activation, Throwable cause) {
-        consumer.connectionLost(activation, cause);
+    void connectionLost(Activation activation, Throwable cause, boolean retryAtOnce) {
+        consumer.connectionLost(activation, cause, retryAtOnce);
     }
 
     /** The present consumer accepts no message any more (B18). Prefer {@link Activation#noPlaceForMessage}. */

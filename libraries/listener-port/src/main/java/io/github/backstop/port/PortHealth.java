@@ -106,7 +106,7 @@ public final class PortHealth {
     private List<String> obstacles() {
         Activation current = consumer.current();
         return current == null ? List.of() : Stream.of(Stream.ofNullable(current.brokerProblem.get()),
-                current.unavailableBeans.values().stream(), Stream.of(current.memberProblem))
+                current.unavailableBeans.values().stream(), Stream.of(current.memberProblem, current.poisonProblem))
                 .flatMap(problems -> problems).filter(problem -> !problem.isEmpty()).toList();
     }
 

@@ -2,27 +2,29 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
+import java.util.concurrent.TimeUnit;
 
 /**
- * IBM's connection consumer logs in for the first message that it moves, twice if it is refused, and outside the limit
+ * IBM's connection consumer logs in to move a message, twice if it is refused, and outside the limit
  * on refused logins. So before it can see a message that has reached BOTHRESH, the port sends that login itself. After
  * a refusal the port closes the consumer and recovers, as the failed move would have made it do. Thread safe.
  *
  * <p>{@link PoisonFilter} covers the messages that fail elsewhere.
  */
 public final class ConsumerLogin {
+    /** A run of poison costs one such login in this time. */
+    private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private record Refusal(Thread delivery, JMSException cause) { }
 
     private final DeliveryLoop loop;
     private volatile PortQueue queue; // null unless IBM's consumer is open and its queue is known
-    private volatile boolean accepted; // the consumer keeps the session of its first move
+    private volatile long trustedUntil = System.nanoTime();
     private volatile boolean filtered;
     private volatile Refusal refusal;
 
@@ -39,43 +41,34 @@ public final class ConsumerLogin {
             AdapterMessage.INQUIRY_FAILED.debug(loop.source().port(), destination, MqFailure.of(e).text());
             return;
         }
-        if (!(destination instanceof PortTopic topic) || topic.subscription().shared()) {
+        if (!(destination instanceof PortTopic topic) || topic.subscription().shared()
+                || topic.subscription().durable()) {
             new PoisonFilter(loop, queue, consumer).watch();
         }
     }
 
-    /** A filtered consumer sees no poison. Either way it is a new one, which has no session yet. */
+    /** A filtered consumer sees no poison. */
     void setFiltered(boolean value) {
         filtered = value;
-        accepted = false;
     }
 
     /** Returns whether a rollback of this message would make the consumer log in. Never asks the queue manager. */
     boolean isNeededFor(MessageReference message) {
         int threshold = queue == null ? 0 : queue.origin().knownThreshold();
-        return !accepted && !filtered && threshold > 0 && message.deliveryCount() >= threshold;
+        return !filtered && threshold > 0 && message.deliveryCount() >= threshold;
     }
 
     /** Call it while the consumer cannot see the message: it is locked, or the consumer waits for a session. */
     void send(Thread delivery) {
-        if (refusal == null && (!loop.isOpen() || loop.reports.isLost())) {
+        if (refusal == null && (!loop.isOpen() || loop.reports.isLost() || wasJustAccepted())) {
             return;
         }
-        try {
-            logIn();
-            accepted = true;
-        } catch (JMSException | RuntimeException e) { // the rollback must follow
-            if (e instanceof JMSException refused && RefusedLogins.isRefusal(e)) { // the consumer reports anything else
-                closeConsumer(new Refusal(delivery, refused));
-            }
-        }
+        MqConnections.tryLogin(loop.connection()).ifPresentOrElse(cause -> closeConsumer(new Refusal(delivery, cause)),
+                () -> trustedUntil = System.nanoTime() + TRUSTED_NANOS);
     }
 
-    void logIn() throws JMSException {
-        ContextLoader.callAsAdapter(() -> {
-            MqConnections.session(loop.connection(), loop.connection()::createSession).close();
-            return null;
-        });
+    private boolean wasJustAccepted() {
+        return System.nanoTime() - trustedUntil < 0 && MqConnections.sinceRefusal(loop.connection()).isEmpty();
     }
 
     private void closeConsumer(Refusal refused) {

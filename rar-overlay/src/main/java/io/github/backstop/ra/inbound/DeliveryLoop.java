@@ -8,6 +8,7 @@ import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.Connection;
@@ -72,7 +73,7 @@ public final class DeliveryLoop {
         direct = new DirectReceiver(this, connection);
         backlog = new Backlog(this, connection);
         units = new UnitsOfWork(this, localTransaction);
-        idle = new IdleSessions(this, pool, this::replace);
+        idle = new IdleSessions(this, pool, this::renew);
     }
 
     /** {@link #close} must follow, even if this throws. */
@@ -301,9 +302,19 @@ public final class DeliveryLoop {
 
     public void giveBack(PooledSession session) {
         if (idle.isExpired(session)) {
+            renew(session);
+        } else {
+            closeIf(pool.giveBack(session));
+        }
+    }
+
+    /** An idle session still works after a password change, unlike its replacement. */
+    private void renew(PooledSession session) {
+        if (MqConnections.tryLogin(connection()).isEmpty()) {
             replace(session);
         } else {
             closeIf(pool.giveBack(session));
+            reports.reconnectForNewSecret();
         }
     }
 

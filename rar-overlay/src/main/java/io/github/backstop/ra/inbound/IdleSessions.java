@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.mq.MqConnections;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -54,7 +55,7 @@ final class IdleSessions {
     boolean isExpired(PooledSession session) {
         Duration timeout = loop.source().poolTimeout();
         return !timeout.isZero() && session.hasBuffersUnusedFor(timeout) && loop.isAdmitting()
-                && !holdsTheQueue(session);
+                && !holdsTheQueue(session) && MqConnections.sinceRefusal(loop.connection()).isEmpty();
     }
 
     /** Closing its consumer would end a non-durable subscription, or give an exclusive queue to another server. */

@@ -5,7 +5,7 @@ import io.github.backstop.port.text.SafeText;
 import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.util.Locale;
 
-/** The warnings of the delivery loop. The ids are stable. */
+/** The log lines of the delivery loop. The ids are stable. */
 public enum InboundMessage {
 
     CLOSE_TIMED_OUT("BSTP0370W", "the connection did not close within %s s (drainTimeout); it delivers nothing more "
@@ -21,7 +21,8 @@ public enum InboundMessage {
             + "BROWSE and INQ on SYSTEM.MANAGED.**"),
     POISON_WAITS("BSTP2020W", "the port's login was refused, and IBM's client needs it to move a message; messages at "
             + "BOTHRESH(%s) stay on the queue until the login is accepted, and all others are delivered; correct the "
-            + "password, then restart the port"),
+            + "password"),
+    POISON_MOVES("BSTP2021I", "the port's login is accepted, and messages at BOTHRESH are moved again"),
     UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
             + "causes on this port were: %s; inspect the messages, and fix the sender"),
     HEAP_SHORTAGE("BSTP1910W", "the server's heap had no room for a message of up to %s bytes; the message stays on "
@@ -48,7 +49,8 @@ public enum InboundMessage {
 
     /** A cause may quote a damaged message, which must not write log lines of its own. */
     public void log(String port, Object... facts) {
-        RepeatedWarnings.SHARED.log(LOG, System.Logger.Level.WARNING, id + " port " + SafeText.line(port) + ": "
+        System.Logger.Level level = id.endsWith("I") ? System.Logger.Level.INFO : System.Logger.Level.WARNING;
+        RepeatedWarnings.SHARED.log(LOG, level, id + " port " + SafeText.line(port) + ": "
                 + SafeText.line(String.format(Locale.ROOT, pattern, facts)));
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
@@ -32,7 +31,7 @@ public final class PoisonFilter {
     private final PortQueue queue;
     private final Target consumer;
 
-    /** @param queue the port's own, or that of its shared subscription */
+    /** @param queue the port's own, or that of its durable or shared subscription */
     PoisonFilter(DeliveryLoop loop, PortQueue queue, Target consumer) {
         this.loop = loop;
         source = loop.source();
@@ -58,19 +57,17 @@ public final class PoisonFilter {
         boolean subscribes = source.destination() instanceof PortTopic;
         String selector = JmsLookup.below(threshold, subscribes ? null : source.selector());
         try {
-            requireCurrentSecret();
-            if (subscribes && !holdSubscription(selector)) {
+            if (loop.reports.reconnectForNewSecret() || (subscribes && !holdSubscription(selector))) {
                 return;
             }
             consumer.reopen(queue, selector);
             loop.consumerLogin.setFiltered(true);
-            if (loop.isOpen()) {
-                InboundMessage.POISON_WAITS.log(source.port(), threshold);
+            if (awaitAcceptedLogin(threshold)) {
+                loop.consumerLogin.setFiltered(false);
+                consumer.reopen(source.destination(), source.selector());
+                InboundMessage.POISON_MOVES.log(source.port());
+                watch();
             }
-            awaitAcceptedLogin();
-            loop.consumerLogin.setFiltered(false);
-            consumer.reopen(source.destination(), source.selector());
-            watch();
         } catch (JMSException | RuntimeException | Error e) {
             if (loop.isOpen()) {
                 loop.reports.connectionLost(e);
@@ -78,12 +75,14 @@ public final class PoisonFilter {
         }
     }
 
-    /** A subscriber that never receives keeps it alive. Returns false if its queue cannot be read by name. */
+    /** Returns false if the subscription's queue cannot be read by name. */
     private boolean holdSubscription(String selector) throws JMSException {
         PooledSession session = loop.takeSession();
         try {
             queue.consumer(session.jms(), selector).close();
-            session.keptConsumer(source.selector());
+            if (source.destination() instanceof PortTopic topic && !topic.subscription().durable()) {
+                session.keptConsumer(source.selector()); // it never receives, but the subscription needs a subscriber
+            }
             return true;
         } catch (JMSException e) { // the port still delivers, and doctor prints the grant
             AdapterMessage.PROVIDER_ERROR.debug(source.port(), MqFailure.of(e).text());
@@ -93,31 +92,26 @@ public final class PoisonFilter {
         }
     }
 
-    private void awaitAcceptedLogin() throws JMSException {
-        for (Optional<Duration> age = sinceRefusal(); age.isPresent() && loop.isOpen(); age = sinceRefusal()) {
-            requireCurrentSecret();
-            if (age.get().compareTo(RETRY) >= 0) {
-                retry();
-            }
-            loop.pause(INTERVAL);
+    /** Returns false if the loop closes first. */
+    private boolean awaitAcceptedLogin(int threshold) {
+        if (!loop.isOpen()) {
+            return false;
         }
-    }
-
-    /** Only a new connection has the new secret. It would cost a non-durable subscription its publications. */
-    private void requireCurrentSecret() throws JMSException {
-        boolean nonDurable = source.destination() instanceof PortTopic topic && !topic.subscription().durable();
-        if (!nonDurable && loop.reports.hasSecretChanged()) {
-            throw new JMSException("its password or token was refused, and the file has a new one");
-        }
-    }
-
-    private void retry() throws JMSException {
+        loop.activation.poisonWaits("its login was refused, so messages at BOTHRESH stay on the queue");
+        InboundMessage.POISON_WAITS.log(source.port(), threshold);
         try {
-            loop.consumerLogin.logIn();
-        } catch (JMSException e) {
-            if (!RefusedLogins.isRefusal(e)) {
-                throw e;
+            for (Optional<Duration> age = sinceRefusal(); age.isPresent(); age = sinceRefusal()) {
+                if (!loop.isOpen() || loop.reports.reconnectForNewSecret()) {
+                    return false;
+                }
+                if (age.get().compareTo(RETRY) >= 0) {
+                    MqConnections.tryLogin(loop.connection());
+                }
+                loop.pause(INTERVAL);
             }
+            return loop.isOpen();
+        } finally {
+            loop.activation.poisonWaits("");
         }
     }
 }

@@ -41,7 +41,10 @@ final class PortConnection {
 
     void open(boolean xa) throws JMSException {
         connection = source.connect(xa, reports);
-        connection.setExceptionListener(reports);
+        connection.setExceptionListener(reported -> {
+            MqConnections.noteRefusal(connection, reported);
+            reports.onException(reported);
+        });
         if (xa) {
             branches = new BranchGuard(source.connections().settings(), (XAConnection) connection,
                     "port " + source.port());

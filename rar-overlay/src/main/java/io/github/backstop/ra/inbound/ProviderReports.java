@@ -2,6 +2,7 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.port.Activation;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -45,9 +46,17 @@ public final class ProviderReports implements ExceptionListener {
         return closing.get();
     }
 
-    /** Returns whether a new connection would log in with another secret. */
-    boolean hasSecretChanged() {
-        return secret.hasChanged();
+    /**
+     * Call it after a refused login. Only a new connection has a changed secret, but it would cost a non-durable
+     * subscription its publications. Returns whether the port reconnects.
+     */
+    boolean reconnectForNewSecret() {
+        if ((source.destination() instanceof PortTopic topic && !topic.subscription().durable())
+                || !secret.hasChanged()) {
+            return false;
+        }
+        reconnect(new JMSException("its password or token was refused, and the file has a new one"), true);
+        return true;
     }
 
     /** Returns whether this life's connection has been reported as lost. */
@@ -124,9 +133,18 @@ public final class ProviderReports implements ExceptionListener {
 
     /** The port recovers with a new connection. */
     public void connectionLost(Throwable thrown) {
+        reconnect(thrown, RefusedLogins.isRefusal(thrown) && secret.hasChanged());
+    }
+
+    private void reconnect(Throwable thrown, boolean atOnce) {
         lost.set(true);
         source.lives().heap.connectionBroke();
-        activation.connectionLost(new ProviderException(source.connections().toString(), thrown));
+        ProviderException cause = new ProviderException(source.connections().toString(), thrown);
+        if (atOnce) {
+            activation.connectionOutdated(cause);
+        } else {
+            activation.connectionLost(cause);
+        }
     }
 
     /**

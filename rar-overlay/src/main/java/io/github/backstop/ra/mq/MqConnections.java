@@ -32,6 +32,7 @@ import java.util.Set;
 public final class MqConnections {
     /** Ports, pools, recovery and the console together must not lock the account. */
     private static final RefusedLogins LOGINS = new RefusedLogins();
+    private static final String NOT_CONNECTED = "JMSWMQ0018";
 
     private final ConnectionSettings settings;
     private final String member;
@@ -127,9 +128,31 @@ public final class MqConnections {
         return MqConnector.session(LOGINS, connection, open);
     }
 
+    /** Sends the connection's login, and returns the refusal. Other failures are left to whoever needs a session. */
+    public static Optional<JMSException> tryLogin(Connection connection) {
+        try {
+            ContextLoader.callAsAdapter(() -> {
+                session(connection, connection::createSession).close();
+                return null;
+            });
+        } catch (JMSException e) {
+            return Optional.of(e).filter(RefusedLogins::isRefusal);
+        } catch (RuntimeException closedMeanwhile) {
+            // the next call on the connection reports it
+        }
+        return Optional.empty();
+    }
+
     /** Returns how long ago the connection's login was refused, unless it has been accepted since. */
     public static Optional<Duration> sinceRefusal(Connection connection) {
         return LOGINS.originOf(connection).flatMap(origin -> LOGINS.of(origin.login()).sinceRefusal(origin.address()));
+    }
+
+    /** Begins the pause if this is how IBM's consumer reports that its own login was refused. */
+    public static void noteRefusal(Connection connection, JMSException reported) {
+        if (NOT_CONNECTED.equals(reported.getErrorCode()) && RefusedLogins.isRefusal(reported)) {
+            LOGINS.originOf(connection).ifPresent(origin -> LOGINS.of(origin.login()).refusedUnasked(origin.address()));
+        }
     }
 
     /** Returns whether a connection failed during the pause after a refused login, without being tried. */

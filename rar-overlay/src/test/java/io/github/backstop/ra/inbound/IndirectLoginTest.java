@@ -14,6 +14,7 @@ import io.github.backstop.ra.server.TestRegistry;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,9 @@ class IndirectLoginTest extends RefusingSite {
 
     private TestBean failing(String name, Failure failure) {
         TestBean.Handler handler = (message, transaction) -> {
-            changed.join();
+            if (message.getBody(String.class).equals("bad")) {
+                changed.join();
+            }
             switch (failure) {
                 case EXCEPTION, NO_TRANSACTION -> throw new IllegalStateException("no such customer");
                 case ROLLBACK_ONLY -> transaction.setRollbackOnly();
@@ -60,12 +63,12 @@ class IndirectLoginTest extends RefusingSite {
                 : TestBean.transacted(name, handler);
     }
 
-    private void sendToEach(boolean topic) throws JMSException {
+    private void sendToEach(boolean topic, String body) throws JMSException {
         try (Connection connection = connections().connection()) {
             Session session = connection.createSession();
             for (String name : NAMES) {
                 session.createProducer(topic ? session.createTopic(name) : session.createQueue(name))
-                        .send(session.createTextMessage("bad"));
+                        .send(session.createTextMessage(body));
             }
         }
     }
@@ -91,25 +94,34 @@ class IndirectLoginTest extends RefusingSite {
                         ? Site.subscription(name, Site.durable(channel + name, name, values))
                         : values.andThen(spec -> spec.setQueueName(name))));
             }
-            sendToEach(topic);
+            // IBM's consumer logs in again for a later move, but the mover of a port with one session does not
+            if (!sessions.equals("1")) {
+                sendToEach(topic, "an earlier one");
+                soon().until(() -> site.depth("BOQ") == NAMES.size());
+            }
+            List<String> earlier = ports.stream().map(ListenerPortMXBean::getLastFailedMessageId).toList();
+            sendToEach(topic, "bad");
+            // a login that was accepted within the last second is not tried again
+            soon().pollDelay(Duration.ofMillis(1100)).until(() -> true);
             changePassword("the new one");
             changed.complete(null);
 
             // a slow port may learn of the refusal first, and then only leaves its poison alone
             soon().until(() -> ports.stream().allMatch(port -> port.getState().equals("RECOVERING")
                     || log.lines().stream().anyMatch(line -> line.startsWith("BSTP2020W port " + port.getName()))));
+            soon().until(() -> refused() >= 2 && ports.stream().map(ListenerPortMXBean::getLastFailedMessageId)
+                    .noneMatch(earlier::contains));
         } finally {
             changed.complete(null);
         }
-        soon().until(() -> refused() >= 2
-                && ports.stream().noneMatch(port -> port.getLastFailedMessageId().isEmpty()));
         assertRefused(2, 2);
 
+        int moved = site.depth("BOQ");
         changePassword("secret");
         ports.get(0).stop();
         soon().until(() -> ports.get(0).getState().equals("STOPPED"));
         ports.get(0).start();
-        soon().until(() -> site.depth("BOQ") == NAMES.size());
+        soon().until(() -> site.depth("BOQ") == moved + NAMES.size());
     }
 
     @Test

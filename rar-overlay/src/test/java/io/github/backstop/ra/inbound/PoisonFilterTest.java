@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Another server takes a message to BOTHRESH while the ports' login is being refused. */
+/** Running ports whose login is being refused, while another server takes a message to BOTHRESH. */
 @Tag("client")
 @Tag("slow")
 class PoisonFilterTest extends RefusingSite {
@@ -67,7 +68,16 @@ class PoisonFilterTest extends RefusingSite {
         return site.start(name, bean, spec -> {
             spec.setMaximumSessions(sessions);
             spec.setMaximumRetries("5");
+            spec.setRecoveryInterval("3600"); // a new secret must not wait for it
             spec.setDirectReceive("false"); // so that IBM's consumer finds every message
+        });
+    }
+
+    private static TestBean failingAt(String body) {
+        return TestBean.transacted("a", (message, transaction) -> {
+            if (message.getBody(String.class).equals(body)) {
+                throw new IllegalStateException("no such customer");
+            }
         });
     }
 
@@ -101,12 +111,15 @@ class PoisonFilterTest extends RefusingSite {
                 .containsExactlyInAnyOrder("g1", "g2", "g3"));
         assertThat(refused()).isEqualTo(1);
         assertThat(site.depth("BOQ")).isZero();
+        assertThat(ports).allMatch(port -> port.getProblem().contains("login was refused") && !port.isStalled());
 
         changePassword("secret");
         connections().connection().close();
 
         soon().until(() -> site.depth("BOQ") == 1 && site.depth("Q1") == 0);
         assertThat(ports).allMatch(port -> port.getState().equals("STARTED"));
+        soon().until(() -> ports.stream().allMatch(port -> port.getProblem().isEmpty())
+                && log.lines().stream().filter(line -> line.startsWith("BSTP2021I")).count() == ports.size());
         assertThat(log.lines()).noneMatch(line -> line.contains("without reporting"));
     }
 
@@ -175,11 +188,7 @@ class PoisonFilterTest extends RefusingSite {
     @CsvSource({"1", "3"})
     void aPortsOwnPoisonWaitsToo(String sessions) throws Exception {
         site.adapter().setPassword("secret");
-        TestBean bean = TestBean.transacted("a", (message, transaction) -> {
-            if (message.getBody(String.class).equals("worse")) {
-                throw new IllegalStateException("no such customer");
-            }
-        });
+        TestBean bean = failingAt("worse");
         ListenerPortMXBean port = start("a", bean, sessions);
         refuseOneLogin();
         awaitFilters(1);
@@ -195,6 +204,61 @@ class PoisonFilterTest extends RefusingSite {
         List<String> more = IntStream.range(0, 20).mapToObj(i -> "g" + (sent.size() + i)).toList();
         site.send(more.toArray(String[]::new));
         sent.addAll(more);
+    }
+
+    @Test
+    void theConsumersOwnRefusalsBeginThePause() throws Exception {
+        site.adapter().setPassword("secret");
+        ListenerPortMXBean port = start("a", TestBean.transacted("a", (message, transaction) -> { }), "1");
+        changePassword("the new one");
+
+        otherSession.rollback();
+
+        soon().until(() -> port.getState().equals("RECOVERING"));
+        assertRefused(2, 2);
+    }
+
+    @Test
+    void aDurableSubscriptionGoesOnPastItsOwnPoison() throws Exception {
+        site.queueManager().mqsc("ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(1) BOQNAME(BOQ)");
+        site.adapter().setPassword("secret");
+        ListenerPortMXBean port = site.subscribe("a", failingAt("worse"), "prices",
+                Site.durable(channel, "mine", spec -> spec.setMaximumRetries("5")));
+        refuseOneLogin();
+        awaitFilters(1);
+
+        site.publish("prices", "worse", "good");
+
+        soon().until(() -> port.getCommitted() == 1);
+        assertThat(refused()).isEqualTo(1);
+
+        changePassword("secret");
+        connections().connection().close();
+        site.publish("prices", "good");
+
+        soon().until(() -> site.depth("BOQ") == 1 && port.getCommitted() == 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "NON_ASF"})
+    void anIdleSessionIsKeptIfItsReplacementWouldBeRefused(Consumers consumer) throws Exception {
+        site.adapter().setPassword("secret");
+        CompletableFuture<Void> changed = new CompletableFuture<>();
+        ListenerPortMXBean port = site.start("a", TestBean.transacted("a", (message, transaction) -> changed.join()),
+                consumer.with(spec -> spec.setPoolTimeout("100")));
+        try {
+            site.send("first");
+            changePassword("the new one");
+        } finally {
+            changed.complete(null);
+        }
+        soon().until(() -> refused() > 0);
+
+        site.send("second");
+
+        soon().until(() -> port.getCommitted() == 2);
+        assertThat(port.getState()).isEqualTo("STARTED");
+        assertThat(log.lines()).noneMatch(line -> line.startsWith("BSTP0111W"));
     }
 
     @Test

@@ -240,14 +240,22 @@ public final class LoginHistory {
         notifyAll();
     }
 
+    /** Begins the pause, because a client has sent the login by itself and was refused twice. */
+    public synchronized void refusedUnasked(String name) {
+        refused(address(name), REFUSALS_BEFORE_PAUSE);
+    }
+
     private synchronized void refused(Turn turn) {
-        Address address = turn.address;
-        address.underWay.remove(turn);
+        turn.address.underWay.remove(turn);
+        refused(turn.address, 1);
+    }
+
+    private void refused(Address address, int times) {
         if (address.accepts) { // the next start belongs to none of those before
             startedUntil = nanoTime.getAsLong();
         }
         address.accepts = false;
-        address.refusals = Math.min(address.refusals + 1, REFUSALS_BEFORE_PAUSE);
+        address.refusals = Math.min(address.refusals + times, REFUSALS_BEFORE_PAUSE);
         address.lastRefusal = ++allRefusals;
         address.refusedAt = nanoTime.getAsLong();
         address.pausedUntil = address.refusedAt + PAUSE.toNanos();
