@@ -10,9 +10,9 @@ import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * IBM's connection consumer logs in to move a message, twice if it is refused, and outside the limit
- * on refused logins. So before it can see a message that has reached BOTHRESH, the port sends that login itself. After
- * a refusal the port closes the consumer and recovers, as the failed move would have made it do. Thread safe.
+ * IBM's connection consumer logs in to move a message, twice if it is refused, and outside the limit on refused
+ * logins. So before it can see a message that has reached BOTHRESH, the port sends that login itself. After a refusal
+ * the port closes the consumer and recovers, as the failed move would have made it do. Thread safe.
  *
  * <p>{@link PoisonFilter} covers the messages that fail elsewhere.
  */
@@ -41,8 +41,7 @@ public final class ConsumerLogin {
             AdapterMessage.INQUIRY_FAILED.debug(loop.source().port(), destination, MqFailure.of(e).text());
             return;
         }
-        if (!(destination instanceof PortTopic topic) || topic.subscription().shared()
-                || topic.subscription().durable()) {
+        if (!destination.isNonDurable() || (destination instanceof PortTopic topic && topic.subscription().shared())) {
             new PoisonFilter(loop, queue, consumer).watch();
         }
     }
@@ -54,8 +53,7 @@ public final class ConsumerLogin {
 
     /** Returns whether a rollback of this message would make the consumer log in. Never asks the queue manager. */
     boolean isNeededFor(MessageReference message) {
-        int threshold = queue == null ? 0 : queue.origin().knownThreshold();
-        return !filtered && threshold > 0 && message.deliveryCount() >= threshold;
+        return !filtered && queue != null && queue.origin().isKnownAsPoison(message.deliveryCount());
     }
 
     /** Call it while the consumer cannot see the message: it is locked, or the consumer waits for a session. */

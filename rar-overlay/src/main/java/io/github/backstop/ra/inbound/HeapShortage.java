@@ -157,7 +157,7 @@ public final class HeapShortage {
 
     /** A non-durable subscription would lose its publications. */
     private static boolean mayReconnect(DeliveryLoop loop) {
-        return !(loop.source().destination() instanceof PortTopic topic) || topic.subscription().durable();
+        return !loop.source().destination().isNonDurable();
     }
 
     /** Returns false if this thread's session must end its wait for a message. */

@@ -60,7 +60,7 @@ final class IdleSessions {
 
     /** Closing its consumer would end a non-durable subscription, or give an exclusive queue to another server. */
     private boolean holdsTheQueue(PooledSession session) {
-        return session.consumerIfOpen() != null && (loop.access().exclusive()
-                || (loop.source().destination() instanceof PortTopic topic && !topic.subscription().durable()));
+        return session.consumerIfOpen() != null
+                && (loop.access().exclusive() || loop.source().destination().isNonDurable());
     }
 }

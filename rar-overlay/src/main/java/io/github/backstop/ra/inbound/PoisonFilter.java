@@ -80,7 +80,7 @@ public final class PoisonFilter {
         PooledSession session = loop.takeSession();
         try {
             queue.consumer(session.jms(), selector).close();
-            if (source.destination() instanceof PortTopic topic && !topic.subscription().durable()) {
+            if (source.destination().isNonDurable()) {
                 session.keptConsumer(source.selector()); // it never receives, but the subscription needs a subscriber
             }
             return true;

@@ -18,6 +18,11 @@ public sealed interface PortDestination permits PortQueue, PortTopic {
     /** As {@link #connectionConsumer}, for a session that gets its messages itself. */
     MessageConsumer consumer(Session session, String selector) throws JMSException;
 
+    /** Returns whether this is a subscription that ends, and loses its messages, when its last consumer closes. */
+    default boolean isNonDurable() {
+        return false;
+    }
+
     /** Finds out what a consumer that opens would not tell. @throws JMSException if nothing could be got */
     QueueAccess probe(Connection connection) throws JMSException;
 }

@@ -44,6 +44,11 @@ public record PortTopic(Topic topic, SubscriptionSettings subscription) implemen
                 : session.createConsumer(topic, selector);
     }
 
+    @Override
+    public boolean isNonDurable() {
+        return !subscription.durable();
+    }
+
     /** A subscription of its own would say nothing of the port's. */
     @Override
     public QueueAccess probe(Connection connection) {

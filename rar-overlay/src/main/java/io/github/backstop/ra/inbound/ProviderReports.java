@@ -51,8 +51,7 @@ public final class ProviderReports implements ExceptionListener {
      * subscription its publications. Returns whether the port reconnects.
      */
     boolean reconnectForNewSecret() {
-        if ((source.destination() instanceof PortTopic topic && !topic.subscription().durable())
-                || !secret.hasChanged()) {
+        if (source.destination().isNonDurable() || !secret.hasChanged()) {
             return false;
         }
         reconnect(new JMSException("its password or token was refused, and the file has a new one"), true);

@@ -100,6 +100,12 @@ public final class SourceQueue {
         return known;
     }
 
+    /** Returns whether this backout count has reached BOTHRESH; false while the queue has not been asked. */
+    public boolean isKnownAsPoison(int backoutCount) {
+        RequeueRule known = rule;
+        return known != null && known.isPoison(backoutCount);
+    }
+
     /** Returns BOTHRESH, or 0 while the queue has not been asked. */
     public int knownThreshold() {
         RequeueRule known = rule;
