@@ -3,9 +3,11 @@ package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.internal.authority.Grantee;
 import io.github.backstop.ra.requeue.QueueInquiry;
 import jakarta.jms.JMSException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -18,13 +20,15 @@ import java.util.logging.Logger;
 /** Runs the probes on the scratch queues, each on empty queues, and collects their results. */
 final class Acceptance {
     private final ScratchOptions options;
+    private final Grantee grantee;
     private final Consumer<Finding> report;
     private final Map<Probe, Finding> results = new EnumMap<>(Probe.class);
     private final Consumer<String> operator;
     private Optional<Scratch> checked = Optional.empty();
 
-    Acceptance(ScratchOptions options, Consumer<Finding> report, Consumer<String> operator) {
+    Acceptance(ScratchOptions options, Grantee grantee, Consumer<Finding> report, Consumer<String> operator) {
         this.options = options;
+        this.grantee = grantee;
         this.report = report;
         this.operator = operator;
     }
@@ -38,7 +42,11 @@ final class Acceptance {
             scratch.messages().remove(scratch.input());
             report.accept(Finding.ok(ScratchQueues.SUBJECT, "rolled back the branch of an interrupted run"));
         }
-        List<Finding> problems = new ScratchQueues(manager, authorities).problems(options.input(), options.backout());
+        List<Finding> problems = new ArrayList<>(
+                new ScratchQueues(manager, authorities).problems(options.input(), options.backout()));
+        if (options.topic().isPresent()) {
+            new ScratchTopic(scratch, grantee).problem().ifPresent(problems::add);
+        }
         problems.forEach(report);
         checked = problems.isEmpty() ? Optional.of(scratch) : Optional.empty();
     }
@@ -61,9 +69,12 @@ final class Acceptance {
     private void run(Probe probe, Scratch queues) throws MQException, IOException, InterruptedException {
         Finding finding;
         try (Scratch scratch = queues.reconnect()) {
-            finding = probe.run(scratch);
+            finding = probe.run(scratch, grantee);
         }
-        results.put(probe, finding);
+        // a probe that only asks for grants has learnt nothing about the queue manager
+        if (finding.mqsc().isEmpty()) {
+            results.put(probe, finding);
+        }
         report.accept(finding);
         try (Scratch scratch = queues.reconnect()) {
             if (finding.status() != Finding.Status.OK) {

@@ -24,7 +24,7 @@ final class AuthorityChecks {
             A record for one name replaces a generic profile, so each grant repeats what the user can already open.
             It cannot repeat DSP, CHG, CLR or DLT: compare with DISPLAY ENTAUTH. Where the queue manager authorizes by
             group, PRINCIPAL changes the user's whole primary group; use --group.""";
-    private static final String SUBSCRIPTION_QUEUES = "SYSTEM.MANAGED.**";
+    static final String SUBSCRIPTION_QUEUES = "SYSTEM.MANAGED.**";
 
     private final MQQueueManager manager;
     private final Grantee grantee;

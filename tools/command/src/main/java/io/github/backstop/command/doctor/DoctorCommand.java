@@ -63,7 +63,7 @@ public final class DoctorCommand implements Callable<Integer> {
         Mqsc mqsc = new Mqsc(features.grantee(properties.getOrDefault("userName", "")),
                 properties.containsKey("ccdtURL") ? "<channel in the table>"
                         : properties.getOrDefault("channel", "SYSTEM.DEF.SVRCONN"));
-        Acceptance acceptance = new Acceptance(scratch, this::report, request -> {
+        Acceptance acceptance = new Acceptance(scratch, mqsc.grantee(), this::report, request -> {
             spec.commandLine().getErr().println(request);
             spec.commandLine().getErr().flush();
         });
@@ -93,7 +93,10 @@ public final class DoctorCommand implements Callable<Integer> {
             exitCode = MqConnectionOptions.exitCode(failure);
         }
         List<Verdict> verdicts = acceptance.results().isEmpty() ? List.of() : Verdict.of(acceptance.results());
-        if (scratch.report().isPresent()) {
+        if (scratch.report().isPresent() && verdicts.isEmpty()) {
+            report(Finding.warning("report", scratch.report().get() + " was not written, because no probe has a "
+                    + "result; mend the errors above and repeat the command"));
+        } else if (scratch.report().isPresent()) {
             support.write(scratch.report().get(), acceptance.results());
         }
         if (json) {

@@ -2,6 +2,7 @@
 package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
+import io.github.backstop.connector.internal.authority.Grantee;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import java.io.IOException;
@@ -69,12 +70,16 @@ enum Probe {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    Finding run(Scratch scratch) throws InterruptedException {
+    Finding run(Scratch scratch, Grantee grantee) throws InterruptedException {
         try {
             return Finding.ok(subject, check.run(scratch));
         } catch (MQException | JMSException | XAException | IOException | ProbeFailure | RuntimeException e) {
             String why = describe(e);
-            String text = why + " (probe " + id() + "); " + (why.contains("MQRC_NOT_AUTHORIZED")
+            boolean refused = why.contains("MQRC_NOT_AUTHORIZED");
+            if (refused && feature == ProbedFeature.TOPICS) {
+                return new ScratchTopic(scratch, grantee).refusal(subject, why + " (probe " + id() + ")");
+            }
+            String text = why + " (probe " + id() + "); " + (refused
                     ? "grant what docs/authorities.md lists for this feature and try again, or " : "")
                     + feature.avoidance();
             // a warning, because scripts rely on exit code 0 where only direct receive fails

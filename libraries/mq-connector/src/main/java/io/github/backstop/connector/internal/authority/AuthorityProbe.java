@@ -35,15 +35,26 @@ public final class AuthorityProbe {
 
     private final MQQueueManager manager;
     private final String name;
+    private final String topicString;
     private final boolean topic;
     private final Map<Authority, Integer> options;
     private final Map<Authority, Integer> reasons = new EnumMap<>(Authority.class);
 
     public AuthorityProbe(MQQueueManager manager, Resource resource, String name) {
+        this(manager, resource, name, "");
+    }
+
+    private AuthorityProbe(MQQueueManager manager, Resource resource, String name, String topicString) {
         this.manager = manager;
         this.name = name;
+        this.topicString = topicString;
         topic = resource.objectType().equals("TOPIC");
         options = topic ? TOPIC_OPTIONS : QUEUE_OPTIONS;
+    }
+
+    /** For a topic whose object is not known. */
+    public static AuthorityProbe ofTopicString(MQQueueManager manager, String topicString) {
+        return new AuthorityProbe(manager, Resource.TOPIC, "", topicString);
     }
 
     /** Returns those that are refused. One that no open tests, such as RESUME, is never among them. */
@@ -78,8 +89,8 @@ public final class AuthorityProbe {
         int wanted = options.get(authority) | CMQC.MQOO_FAIL_IF_QUIESCING;
         try {
             if (topic) {
-                manager.accessTopic("", name, authority == Authority.SUB ? CMQC.MQTOPIC_OPEN_AS_SUBSCRIPTION
-                        : CMQC.MQTOPIC_OPEN_AS_PUBLICATION, wanted).close();
+                manager.accessTopic(topicString, name, authority == Authority.SUB
+                        ? CMQC.MQTOPIC_OPEN_AS_SUBSCRIPTION : CMQC.MQTOPIC_OPEN_AS_PUBLICATION, wanted).close();
             } else {
                 manager.accessQueue(name, wanted).close();
             }

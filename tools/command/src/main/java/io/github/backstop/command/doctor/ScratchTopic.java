@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Authority;
+import io.github.backstop.connector.internal.authority.AuthorityProbe;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Grantee;
+import io.github.backstop.connector.internal.authority.Resource;
+import io.github.backstop.dlq.Reasons;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the grants that the probes of topics need. */
+final class ScratchTopic {
+    /** Grants name a topic object, and only an administrator can ask which one a topic string has. */
+    private static final String OBJECT = "<topic object>";
+
+    private final String topic;
+    private final AuthorityProbe probe;
+    private final Grantee grantee;
+    private final Set<Authority> needed = EnumSet.noneOf(Authority.class);
+
+    ScratchTopic(Scratch scratch, Grantee grantee) {
+        topic = scratch.options().topic().orElseThrow();
+        probe = AuthorityProbe.ofTopicString(scratch.manager(), topic);
+        this.grantee = grantee;
+        needed.addAll(Feature.SENDING.on(Resource.DESTINATION_TOPIC));
+        needed.addAll(Feature.needed(List.of(Feature.SUBSCRIPTION, Feature.DURABLE_SUBSCRIPTION), Resource.TOPIC));
+    }
+
+    /** Finds only what an open can test. A lack of RESUME, or on the subscription's queue, shows in a probe. */
+    Optional<Finding> problem() {
+        Set<Authority> missing = probe.missing(needed);
+        return missing.isEmpty() ? Optional.empty() : Optional.of(refusal("scratch topic", "the user lacks "
+                + Authority.list(missing) + " (" + Reasons.describe(CMQC.MQRC_NOT_AUTHORIZED) + ")"));
+    }
+
+    /** Returns an error with all the grants, so that one round of granting is enough. */
+    Finding refusal(String subject, String why) {
+        return Finding.error(subject, why + "; grant these, where " + OBJECT + " is the name of the one with TOPICSTR("
+                + Mqsc.quote(topic) + "), or else of the nearest above it",
+                grantee.grant(Resource.TOPIC, OBJECT, probe.toGrant(needed)),
+                grantee.grant(Resource.SUBSCRIPTION_QUEUE, AuthorityChecks.SUBSCRIPTION_QUEUES,
+                        Feature.SUBSCRIPTION.on(Resource.SUBSCRIPTION_QUEUE)));
+    }
+}
