@@ -47,6 +47,7 @@ import io.github.backstop.ra.requeue.MqQueueProbe;
 import io.github.backstop.ra.requeue.SourceQueue;
 import io.github.backstop.ra.watch.PortWatch;
 import io.github.backstop.ra.watch.QueueProbe;
+import io.github.backstop.ra.xa.BranchCompleter;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
@@ -194,6 +195,7 @@ final class EndpointActivation implements ActiveBean {
     }
 
     private Delegate engine(String name, String application, GatedEndpointFactory gated) throws ResourceException {
+        BranchCompleter.shared().usedByPort(config.connection(), config.readAllMembers());
         MessageSource source = source(name, application, threads);
         Function<MessageSource, InboundEngine> engines = from ->
                 new InboundEngine(from, gated, this::consumerType, config.localTransaction());

@@ -122,6 +122,11 @@ public final class BranchCompleter {
         routes.reached(settings, "");
     }
 
+    /** Notes how a port uses these settings: several queue managers deserve no warning if it reads them all. */
+    public void usedByPort(ConnectionSettings settings, boolean readsAllMembers) {
+        routes.usedByPort(settings, readsAllMembers);
+    }
+
     CrashRecoveryGate gate() {
         return gate;
     }

@@ -16,21 +16,44 @@ import java.util.Set;
 final class Routes {
     private static final int MOST = 1000;
 
-    // guarded by this; the QMIDs that each has led to, least recently used first
-    private final Map<ConnectionSettings, Set<String>> routes = new LinkedHashMap<>(16, 0.75f, true);
+    // guarded by this; least recently used first
+    private final Map<ConnectionSettings, Route> routes = new LinkedHashMap<>(16, 0.75f, true);
+
+    private static final class Route {
+        final Set<String> qmids = new HashSet<>();
+        boolean portReadsAll;
+        boolean portReadsOne;
+        /** How many queue managers the last warning named. */
+        int reported = 1;
+    }
+
+    synchronized void usedByPort(ConnectionSettings settings, boolean readsAllMembers) {
+        Route route = route(settings);
+        route.portReadsAll |= readsAllMembers;
+        route.portReadsOne |= !readsAllMembers;
+    }
 
     synchronized void reached(ConnectionSettings settings, String qmid) {
-        Set<String> reached = routes.computeIfAbsent(settings.withoutClientId(), key -> new HashSet<>());
-        if (!qmid.isEmpty() && reached.add(qmid)) {
-            // By name, because a queue manager that is created again has a new QMID.
-            List<String> names = reached.stream().map(Routes::nameIn).distinct().sorted().toList();
-            if (names.size() > 1 && settings.queueManager().isBlank()) {
-                XaMessage.SEVERAL_QUEUE_MANAGERS.log(settings, String.join(", ", names));
-            }
+        Route route = route(settings);
+        if (qmid.isEmpty()) {
+            return;
         }
+        route.qmids.add(qmid);
+        boolean severalMeant = !settings.queueManager().isBlank() || (route.portReadsAll && !route.portReadsOne);
+        // By name, because a queue manager that is created again has a new QMID.
+        List<String> names = route.qmids.stream().map(Routes::nameIn).distinct().sorted().toList();
+        if (!severalMeant && names.size() > route.reported) {
+            route.reported = names.size();
+            XaMessage.SEVERAL_QUEUE_MANAGERS.log(settings, String.join(", ", names));
+        }
+    }
+
+    private Route route(ConnectionSettings settings) {
+        Route route = routes.computeIfAbsent(settings.withoutClientId(), key -> new Route());
         if (routes.size() > MOST) {
             routes.remove(routes.keySet().iterator().next());
         }
+        return route;
     }
 
     /** Returns the queue manager's name, which a QMID has before the time of its creation. */
@@ -41,8 +64,8 @@ final class Routes {
     /** The most recently used come first: an older one may hold a password that has been changed since. */
     private synchronized List<ConnectionSettings> to(Decision decision) {
         List<ConnectionSettings> found = new ArrayList<>();
-        routes.forEach((settings, reached) -> {
-            if (reached.contains(decision.qmid()) || settings.toString().equals(decision.address())) {
+        routes.forEach((settings, route) -> {
+            if (route.qmids.contains(decision.qmid()) || settings.toString().equals(decision.address())) {
                 found.add(0, settings);
             }
         });

@@ -42,8 +42,8 @@ enum XaMessage {
             + "run asadmin set configs.config.server-config.transaction-service.automatic-recovery=true, with the "
             + "name of this instance's configuration"),
     SEVERAL_QUEUE_MANAGERS("BSTP0444W", "XA connections to %s have reached different queue managers: %s; a port "
-            + "reads only one of them, and recovery after a crash waits for each; set queueManager if only one is "
-            + "meant");
+            + "reads only one of them unless it has readAllMembers=true, and recovery after a crash waits for each; "
+            + "set queueManager if only one is meant");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 
