@@ -194,6 +194,7 @@
             <zip>${zip}</zip>
             <zip.no-client>${zip.no-client}</zip.no-client>
             <version>${project.version}</version>
+            <openliberty.version>${openliberty.version}</openliberty.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>

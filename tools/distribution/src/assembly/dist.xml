@@ -70,7 +70,13 @@
         <include>queue-manager/docs/**</include>
         <!-- the manual links these -->
         <include>bench/README.md</include>
+        <include>console/README.md</include>
+        <include>console/src/test/resources/io/github/backstop/console/released/README.md</include>
+        <include>libraries/dead-letter-handler/README.md</include>
         <include>libraries/postgresql/README.md</include>
+        <include>libraries/reports/src/test/java/io/github/backstop/reports/client/Client.java</include>
+        <include>queue-manager/src/test/java/io/github/backstop/examples/*</include>
+        <include>rar-overlay/README.md</include>
         <include>src-it/README.md</include>
         <include>src-it/servers/README.md</include>
         <include>tools/migration/README.md</include>
@@ -79,6 +85,7 @@
         <include>libraries/dead-letter-handler/src/test/conformance/*</include>
         <include>examples/orders/**</include>
         <include>examples/sample-bean/src/**</include>
+        <include>examples/spring-boot/**</include>
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>

@@ -1,7 +1,17 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- Copy this file to the server's server.xml, and bootstrap.properties beside it. In its server.env, set
-     BACKSTOP_HOME to the distribution's directory and OPERATOR_PASSWORD to the password of the console user. -->
+<!-- From the distribution's directory, with a password of your own for the console's user, operator:
+
+mvn dependency:copy -Dartifact=io.openliberty:openliberty-runtime:25.0.0.6:zip -DoutputDirectory=. -Dmdep.stripVersion
+unzip -q openliberty-runtime.zip
+wlp/bin/server create shop
+cp setup/liberty.xml wlp/usr/servers/shop/server.xml
+cp setup/bootstrap.properties wlp/usr/servers/shop
+printf '\nBACKSTOP_HOME=%s\nOPERATOR_PASSWORD=choose-a-password\n' "$PWD" >> wlp/usr/servers/shop/server.env
+wlp/bin/server run shop
+
+     The download has 340 MB. The first \n is needed, because Liberty's server.env has no final newline.
+     The server is ready at CWWKF0011I, and the console is at http://localhost:9080/backstop/. -->
 <server>
   <featureManager>
     <!-- With enterpriseBeans-4.0 instead and no key store, applications start 10 seconds late (CWWKS9582E). -->

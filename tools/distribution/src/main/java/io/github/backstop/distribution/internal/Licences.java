@@ -22,6 +22,8 @@ final class Licences {
             |---|---|---|---|
             """;
 
+    private static final String IBM_NOTE = " (IBM's jar and POM hold neither this text nor notices: read it there)";
+
     private Licences() { }
 
     /** Returns the files by their names in the distribution. */
@@ -39,7 +41,7 @@ final class Licences {
             }
             if (!part.isOwn()) {
                 list.append("| %s:%s | %s | %s | <%s> |".formatted(terms.group(), part.artifact(), part.version(),
-                        terms.licence(), terms.project())).append('\n');
+                        licence(part), terms.project())).append('\n');
             }
             for (String id : terms.spdxIds()) {
                 files.put("licenses/" + id + ".txt", text(id));
@@ -47,6 +49,11 @@ final class Licences {
         }
         files.put("THIRD-PARTY.md", list.toString().getBytes(StandardCharsets.UTF_8));
         return files;
+    }
+
+    private static String licence(Part part) {
+        Terms terms = part.terms();
+        return terms.licence() + (terms.group().equals("com.ibm.mq") && part.notices().isEmpty() ? IBM_NOTE : "");
     }
 
     /** CycloneDX's library carries SPDX's texts. */

@@ -8,8 +8,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.cyclonedx.Version;
 import org.cyclonedx.exception.ParseException;
 import org.cyclonedx.model.Bom;
@@ -23,6 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a company's review asks of the download. */
 class ContentsIT {
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)");
+    private static final Pattern CODE = Pattern.compile("(?s:```.*?```)|`[^`\n]*`");
+
     private static Unpacked full;
     private static Unpacked bare;
 
@@ -82,6 +88,38 @@ class ContentsIT {
         assertThat(full.home().resolve("licenses/backstop-queue-manager-" + Unpacked.VERSION + "/NOTICE")).content()
                 .contains("The Netty Project");
         assertThat(full.checksums().keySet()).anyMatch(name -> name.matches("licenses/slf4j-api-.*/LICENSE.txt"));
+    }
+
+    @Test
+    void theListSaysWhyIbmsLicenceIsOnlyAnAddress() throws IOException {
+        assertThat(Files.readAllLines(full.home().resolve("THIRD-PARTY.md")))
+                .filteredOn(row -> row.startsWith("| com.ibm.mq:")).hasSize(2)
+                .allMatch(row -> row.contains("> (IBM's jar and POM hold neither this text nor notices"));
+    }
+
+    @Test
+    void everyRelativeLinkLeadsToAFileInTheZip() throws IOException {
+        List<Path> targets = new ArrayList<>();
+        for (Path file : Packager.files(full.home()).values()) {
+            if (file.toString().endsWith(".md")) {
+                RELATIVE_LINK.matcher(CODE.matcher(Files.readString(file)).replaceAll("")).results()
+                        .forEach(link -> targets.add(file.resolveSibling(link.group(1)).normalize()));
+            }
+        }
+
+        assertThat(targets).contains(full.home().resolve("docs/servers.md"))
+                .filteredOn(target -> !target.startsWith(full.home()) || !Files.exists(target)).isEmpty();
+    }
+
+    /** Parsing it shows that no command has put two hyphens into the comment. */
+    @ParameterizedTest
+    @ValueSource(strings = {"setup/liberty.xml", "setup/javax/liberty.xml"})
+    void libertysSetUpBeginsWithTheCommandsForTheTestedVersion(String file) throws Exception {
+        String comment = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder()
+                .parse(full.home().resolve(file).toFile()).getDocumentElement().getPreviousSibling().getNodeValue();
+
+        assertThat(comment).containsSubsequence("openliberty-runtime:" + System.getProperty("openliberty.version"),
+                "server create shop", "cp " + file + " ", "printf '\\nBACKSTOP_HOME=", "server run shop");
     }
 
     @Test
