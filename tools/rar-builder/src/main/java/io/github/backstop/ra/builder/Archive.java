@@ -30,7 +30,7 @@ final class Archive {
     static Map<String, byte[]> read(Path file, int maxMebibytes) throws IOException {
         Map<String, byte[]> entries = new TreeMap<>();
         if (!Files.isRegularFile(file)) {
-            throw new IOException("there is no file " + file);
+            throw new IOException(file + " cannot be read: there is no file of that name");
         }
         // the directory at the end shows that the archive is complete; reading it as a stream checks the checksums
         try (ZipFile directory = new ZipFile(file.toFile());

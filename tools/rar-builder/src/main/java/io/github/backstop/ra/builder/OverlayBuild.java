@@ -58,7 +58,11 @@ public final class OverlayBuild {
 
     /** The reason can quote the archive, which must not control the terminal. */
     static String refused(Path provider, Exception reason) {
-        return SafeText.lines("BSTP0532E RAR " + provider + ": " + reason.getMessage());
+        String text = String.valueOf(reason.getMessage());
+        // a reason may be about any of the three files, and the line has named this one already
+        String subject = provider + " ";
+        return SafeText.lines("BSTP0532E RAR " + provider + ": "
+                + (text.startsWith(subject + "cannot ") ? text.substring(subject.length()) : text));
     }
 
     /** @throws RefusedRarException if the provider's adapter cannot be extended; nothing is written then */

@@ -6,6 +6,7 @@ import static io.github.backstop.ra.builder.ForeignRar.DESCRIPTOR;
 import static io.github.backstop.ra.builder.ForeignRar.SPEC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchException;
 
 import io.github.backstop.ra.built.BuiltAdapter;
 import io.github.backstop.ra.built.BuiltSpec;
@@ -142,6 +143,21 @@ class OverlayBuildTest {
             assertThat(spec.portProperties()).isEqualTo(Map.of("maxSequentialDeliveryFailures", "5"));
             assertThat(type.getMethod("getMaxSequentialDeliveryFailures").invoke(spec)).isEqualTo(-1);
         }
+    }
+
+    @Test
+    void aRefusalNamesEachFileOnce() throws Exception {
+        Path missing = directory.resolve("missing.rar");
+        Path text = Files.writeString(directory.resolve("text.rar"), "text");
+        Path good = ForeignRar.write(directory, ADAPTER, SPEC, DESCRIPTOR);
+
+        assertThat(refusal(missing, backstop)).containsOnlyOnce("missing.rar").contains(": cannot be read: there is");
+        assertThat(refusal(text, backstop)).containsOnlyOnce("text.rar").contains(": cannot be read as an archive");
+        assertThat(refusal(good, text)).containsOnlyOnce("foreign.rar").contains("text.rar cannot be read");
+    }
+
+    private String refusal(Path provider, Path ours) {
+        return OverlayBuild.refused(provider, catchException(() -> OverlayBuild.build(provider, ours, target)));
     }
 
     @Test
