@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.connector.internal.ChannelTable;
@@ -33,6 +34,24 @@ class OversizeTableTest {
         MqConnector connector = new MqConnector(properties);
 
         assertThatThrownBy(connector::baseConnection).hasMessageContainingAll("ccdt.json", "larger than 16 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[", "{\"a\":"})
+    void soIsOneWhoseDepthWouldOverflowTheStack(String level, @TempDir Path directory) throws IOException {
+        Path table = Files.writeString(directory.resolve("ccdt.json"), "{\"channel\":" + level.repeat(200_000));
+        MqConnector connector = new MqConnector(Map.of("ccdtURL", table.toUri().toString(), "queueManager", "QM1"));
+
+        assertThatThrownBy(connector::baseConnection)
+                .hasMessageEndingWith("ccdt.json: it is nested deeper than 100 levels, the limit for a channel table");
+    }
+
+    @Test
+    void bracketsInAStringAreNoLevels(@TempDir Path directory) throws IOException {
+        Path table = Files.writeString(directory.resolve("ccdt.json"),
+                "{\"channel\":[],\"note\":\"\\\"" + "[".repeat(200) + "\"}");
+
+        assertThat(ChannelTable.read(table.toUri().toURL()).entries("QM1")).isEmpty();
     }
 
     @Test

@@ -24,6 +24,8 @@ public final class ChannelTable {
     private static final int LARGEST = 16 << 20;
     /** A parser needs about 100 bytes for each, however short its text is. */
     private static final int MOST_STRUCTURES = 500_000;
+    /** A parser recurses for each. IBM's schema has fewer than ten. */
+    private static final int MOST_LEVELS = 100;
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(15);
     private static final int DEFAULT_PORT = 1414;
     private static final String CHANNELS = "channel";
@@ -47,8 +49,8 @@ public final class ChannelTable {
     public static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        TooLargeException(String limit) {
-            super("larger than " + limit + ", the limit for a channel table");
+        TooLargeException(String excess) {
+            super(excess + ", the limit for a channel table");
         }
     }
 
@@ -68,16 +70,39 @@ public final class ChannelTable {
         try (InputStream in = connection.getInputStream()) {
             byte[] bytes = in.readNBytes(LARGEST + 1);
             if (bytes.length > LARGEST) {
-                throw new TooLargeException((LARGEST >> 20) + " MiB");
+                throw new TooLargeException("larger than " + (LARGEST >> 20) + " MiB");
             }
             String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             if (text.indexOf('\0') >= 0) {
                 throw new CharacterCodingException();
             }
             if (text.chars().filter(c -> c == '{' || c == '[').count() > MOST_STRUCTURES) {
-                throw new TooLargeException(MOST_STRUCTURES + " objects and arrays");
+                throw new TooLargeException("larger than " + MOST_STRUCTURES + " objects and arrays");
             }
+            checkDepth(text);
             return new ChannelTable(text);
+        }
+    }
+
+    private static void checkDepth(String json) throws TooLargeException {
+        int depth = 0;
+        boolean quoted = false;
+        boolean escaped = false;
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            if (quoted) {
+                quoted = escaped || c != '"';
+                escaped = !escaped && c == '\\';
+            } else if (c == '"') {
+                quoted = true;
+            } else if (c == '{' || c == '[') {
+                depth++;
+            } else if (c == '}' || c == ']') {
+                depth--;
+            }
+            if (depth > MOST_LEVELS) {
+                throw new TooLargeException("nested deeper than " + MOST_LEVELS + " levels");
+            }
         }
     }
 
