@@ -12,12 +12,16 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Oversized input gets one line with the file and the limit. */
 class LimitsTest {
@@ -66,6 +70,44 @@ class LimitsTest {
         assertThat(process.inputReader().lines()).last().asString().startsWith("BSTP0524E")
                 .endsWith("secrets.env is larger than the limit of 1 MiB");
         assertThat(process.waitFor()).isEqualTo(Main.NOT_WRITTEN);
+        assertThat(cell.output.resolve("n1.s1/report.txt")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"META-INF/application.xml", "META-INF/MANIFEST.MF", "org/apache/A.class", "ibm-a.JSP"})
+    void anyOversizeEntryThatIsConvertedIsRefused(String entry, @TempDir Path directory) throws IOException {
+        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of(entry, new byte[33 << 20])));
+
+        assertThat(refusalOf(ear)).hasLineCount(1).endsWith(Path.of(entry) + ": larger than the limit of 32 MiB");
+        assertThat(cell.output).doesNotExist();
+    }
+
+    @Test
+    void aLargeDataFileIsCopiedUnconverted(@TempDir Path directory) throws IOException {
+        byte[] small = "javax.jms.Queue".getBytes(StandardCharsets.UTF_8);
+        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(
+                Map.of("large/a.json", Arrays.copyOf(small, 33 << 20), "small/a.json", small)));
+
+        assertThat(cell.run(ear).exit()).isZero();
+
+        try (ZipFile copy = new ZipFile(cell.output.resolve("a/apps/a.ear").toFile())) {
+            assertThat(copy.getEntry("large/a.json").getSize()).isEqualTo(33 << 20);
+            assertThat(copy.getInputStream(copy.getEntry("small/a.json"))).hasContent("jakarta.jms.Queue");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apps/a.ear", "liberty-server.xml"})
+    void aFailedRunLeavesNeitherReportNorScripts(String blocked, @TempDir Path directory) throws IOException {
+        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of("data", new byte[1])));
+        Path written = cell.output.resolve("a");
+        assertThat(cell.run(ear).exit()).isZero();
+        Files.delete(written.resolve(blocked));
+        Files.createDirectories(written.resolve(blocked).resolve("in the way"));
+
+        assertThat(cell.run(ear).exit()).isEqualTo(Main.NOT_WRITTEN);
+
+        assertThat(written).isDirectoryNotContaining(Files::isRegularFile);
     }
 
     @Test

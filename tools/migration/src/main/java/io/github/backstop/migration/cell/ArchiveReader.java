@@ -21,6 +21,9 @@ import org.apache.commons.io.input.CloseShieldInputStream;
 /** Streams through a packed application, collects its modules and enforces the size limits. Extracts nothing. */
 final class ArchiveReader {
     private static final Pattern NESTED = Pattern.compile("(?i).*\\.([jwe]ar|zip)");
+    /** What may name a javax package, and so must pass through the converter, which holds a file in memory. */
+    private static final Pattern CONVERTED = Pattern.compile(
+            "(?is).*(\\.(class|xml|properties|java|jsp[fx]?|tag[fx]?|tld|groovy)|MANIFEST\\.MF)");
     private static final Pattern ESCAPING = Pattern.compile("^[/\\\\]|^\\w:|(^|[/\\\\])\\.\\.([/\\\\]|$)|\\x00");
 
     /** The modules and libraries by their paths. A single module has its file name as its path. */
@@ -69,26 +72,33 @@ final class ArchiveReader {
                 }
                 if (NESTED.matcher(name).matches()) {
                     scan(archive.resolve(name), prefix + name + "/", zip, depth == 0 ? name : module, depth + 1);
-                } else {
-                    file(archive, prefix, name, zip, module, depth);
-                }
-                for (int read = zip.read(buffer); read >= 0; read = zip.read(buffer)) {
-                    count(read, 0);
+                    skipRest(zip);
+                } else if (file(archive, prefix, name, zip, module, depth) + skipRest(zip) > Limits.FILE_BYTES) {
+                    contents.addLargeDataFile(name);
                 }
             }
         }
     }
 
-    private void file(Path archive, String prefix, String name, InputStream in, String module, int depth)
+    private long skipRest(InputStream in) throws IOException, UnreadableCellException {
+        long before = unpacked;
+        for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            count(read, 0);
+        }
+        return unpacked - before;
+    }
+
+    /** Returns the number of bytes that it has read. */
+    private int file(Path archive, String prefix, String name, InputStream in, String module, int depth)
             throws IOException, UnreadableCellException {
         contents.entry(archive, prefix, name);
         Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(name);
         boolean isDescriptor = descriptor.matches() && depth == (descriptor.group(1) == null ? 1 : 0);
         boolean isClass = depth > 0 && name.endsWith(".class");
         boolean scanned = ArchiveContents.isRead(name);
-        boolean required = isDescriptor || (isClass && depth == 1);
+        boolean required = isDescriptor || CONVERTED.matcher(name).matches();
         if (!required && !scanned) {
-            return;
+            return 0;
         }
         Path file = archive.resolve(name);
         // a data file may be of any size, and is only searched
@@ -100,7 +110,7 @@ final class ArchiveReader {
         if (isDescriptor) {
             files(depth == 0 ? descriptor.group(1) : module, archive).descriptors
                     .put(descriptor.group(2), new Descriptor(file, bytes));
-        } else if (isClass) {
+        } else if (isClass && (depth == 1 || scanned)) {
             ModuleFiles files = files(module, archive);
             Optional<ClassFile.Declarations> declared = ClassFile.read(file, bytes)
                     .filter(type -> scanned || !type.beanType().isEmpty());
@@ -112,6 +122,7 @@ final class ArchiveReader {
                 contents.addClass(file, prefix, name, bytes);
             }
         }
+        return bytes.length;
     }
 
     private ModuleFiles files(String module, Path archive) {

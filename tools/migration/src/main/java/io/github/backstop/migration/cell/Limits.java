@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** Size limits of the input. A single file within them can be read with a heap of 256 MiB. */
 final class Limits {
     static final int MIB = 1024 * 1024;
-    /** For a file that is held in memory: XML, or a class. */
+    /** For a file that is held in memory: XML, source text, or a class. */
     static final int FILE_BYTES = 32 * MIB;
     static final int XML_ELEMENTS = 200_000;
     static final int XML_ATTRIBUTES = 1_000_000;

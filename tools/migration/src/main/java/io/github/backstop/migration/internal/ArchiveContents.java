@@ -65,6 +65,7 @@ public final class ArchiveContents {
     private final Map<String, Path> dataSources = new TreeMap<>();
     private final Map<String, Path> mqClients = new TreeMap<>();
     private final Set<String> withOtherClasses = new HashSet<>();
+    private final Set<String> largeDataFiles = new HashSet<>();
     private Manifest manifest = new Manifest();
 
     /** Returns whether {@link #add} needs the bytes of an entry. */
@@ -103,6 +104,15 @@ public final class ArchiveContents {
         } catch (IOException e) {
             unreadable(file, e);
         }
+    }
+
+    public void addLargeDataFile(String entry) {
+        largeDataFiles.add(entry);
+    }
+
+    /** Returns the entries that are too large to convert, each by its name in the innermost archive. */
+    public Set<String> largeDataFiles() {
+        return largeDataFiles;
     }
 
     private void unreadable(Path file, IOException e) {

@@ -38,9 +38,13 @@ final class ArchiveCopy {
 
     private ArchiveCopy() { }
 
-    /** Writes the copy. The descriptors are given by module path, then by file name. */
+    /**
+     * Writes the copy. The descriptors are given by module path, then by file name.
+     *
+     * @param unconverted names of entries that the converter must not read into memory
+     */
     static void write(Archive archive, Map<String, Map<String, String>> modules, List<ArchiveContents.Repair> repairs,
-                      Namespace namespace, Path target) throws IOException {
+                      Set<String> unconverted, Namespace namespace, Path target) throws IOException {
         Map<String, Optional<byte[]>> descriptors = new TreeMap<>();
         repairs.forEach(repair -> descriptors.put(repair.path(), repair.bytes()));
         modules.forEach((module, files) -> files.forEach((name, text) -> descriptors.put(
@@ -57,7 +61,7 @@ final class ArchiveCopy {
             }
             Files.delete(copy);
             if (namespace == Namespace.JAKARTA) {
-                convert(patched, copy, archive);
+                convert(patched, copy, archive, unconverted);
             }
             Files.move(namespace == Namespace.JAKARTA ? copy : patched, target, StandardCopyOption.REPLACE_EXISTING);
         } finally {
@@ -65,10 +69,12 @@ final class ArchiveCopy {
         }
     }
 
-    private static void convert(Path source, Path target, Archive archive) throws IOException {
+    private static void convert(Path source, Path target, Archive archive, Set<String> unconverted) throws IOException {
         CONVERTER_LOG.setLevel(Level.WARNING);
         Migration converter = new Migration();
         converter.setEESpecProfile(new JakartaProfile());
+        converter.setMatchExcludesAgainstPathName(true);
+        unconverted.forEach(converter::addExclude);
         converter.setSource(source.toFile());
         converter.setDestination(target.toFile());
         try {

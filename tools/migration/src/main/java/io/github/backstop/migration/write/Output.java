@@ -20,13 +20,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The files of each server's plan, below a directory of its own: {@code node1.server1/payara.sh}. */
 public final class Output {
     private record Conversion(Archive archive, Map<String, Map<String, String>> descriptors,
-                              List<ArchiveContents.Repair> repairs, Namespace namespace) { }
+                              List<ArchiveContents.Repair> repairs, Set<String> unconverted, Namespace namespace) { }
+
+    private static final String REPORT = "report.txt";
+    private static final String PAYARA = "payara.sh";
+    private static final String WILDFLY = "wildfly.cli";
+    private static final String LIBERTY = "liberty-server.xml";
+    private static final String LIBERTY_OPTIONS = "liberty-jvm.options";
 
     private final Path directory;
     private final Consumer<Path> converting;
@@ -44,20 +51,49 @@ public final class Output {
         this.converting = converting;
     }
 
-    /** @return where the files are */
+    /**
+     * The scripts and the report come last, so they exist only beside everything that they name.
+     *
+     * @return where the files are
+     */
     public Path write(ServerPlan plan) throws IOException {
-        Path server = directory.resolve(plan.server().path().replace('/', '.'));
-        if (plan.namespace().servers().contains(TargetServer.PAYARA)) {
-            file(server.resolve("payara.sh"), AsadminCommands.script(plan));
-        } else {
-            Files.deleteIfExists(server.resolve("payara.sh")); // an earlier run's would not fit the applications
-        }
-        file(server.resolve("liberty-jvm.options"),
-                "-D" + ServerSettings.READINESS_PROPERTY + "=" + ServerSettings.READINESS + "\n");
-        file(server.resolve("wildfly.cli"), WildFlyCommands.script(plan));
-        file(server.resolve("liberty-server.xml"), LibertyServer.xml(plan));
-        file(server.resolve("report.txt"), Report.text(plan));
+        Path server = inside(directory.resolve(plan.server().path().replace('/', '.')));
+        Files.createDirectories(server);
+        removeScriptsAndReport(server); // an earlier run's would not fit the applications
+        applications(server, plan);
         secrets(server.resolve("secrets.env"), plan);
+        boolean complete = false;
+        try {
+            scriptsAndReport(server, plan);
+            complete = true;
+        } finally {
+            if (!complete) {
+                removeScriptsAndReport(server);
+            }
+        }
+        return server;
+    }
+
+    private void scriptsAndReport(Path server, ServerPlan plan) throws IOException {
+        if (plan.namespace().servers().contains(TargetServer.PAYARA)) {
+            file(server.resolve(PAYARA), AsadminCommands.script(plan));
+        }
+        file(server.resolve(LIBERTY_OPTIONS),
+                "-D" + ServerSettings.READINESS_PROPERTY + "=" + ServerSettings.READINESS + "\n");
+        file(server.resolve(WILDFLY), WildFlyCommands.script(plan));
+        file(server.resolve(LIBERTY), LibertyServer.xml(plan));
+        file(server.resolve(REPORT), Report.text(plan));
+    }
+
+    private static void removeScriptsAndReport(Path server) throws IOException {
+        for (String name : List.of(REPORT, PAYARA, WILDFLY, LIBERTY, LIBERTY_OPTIONS)) {
+            if (Files.isRegularFile(server.resolve(name))) {
+                Files.delete(server.resolve(name));
+            }
+        }
+    }
+
+    private void applications(Path server, ServerPlan plan) throws IOException {
         for (DataSourcePlan.DriverJar jar : plan.driverJars()) {
             Files.createDirectories(server.resolve(jar.path()).getParent());
             if (jar.original().isPresent()) {
@@ -74,7 +110,6 @@ public final class Output {
                     .orElse(new ApplicationPlan(entry.getKey(), Optional.empty(), List.of())), entry.getValue(),
                     plan.namespace());
         }
-        return server;
     }
 
     private void application(Path server, ApplicationPlan application, Map<String, BeanDescriptors> beans,
@@ -95,7 +130,7 @@ public final class Output {
         }
         if (application.archive().isPresent()) {
             archive(new Conversion(application.archive().get(), modules,
-                    application.contents().repairs(namespace), namespace),
+                    application.contents().repairs(namespace), application.contents().largeDataFiles(), namespace),
                     server.resolve("apps").resolve(application.fileName()));
         }
     }
@@ -113,7 +148,7 @@ public final class Output {
         } else {
             converting.accept(target);
             ArchiveCopy.write(conversion.archive(), conversion.descriptors(), conversion.repairs(),
-                    conversion.namespace(), target);
+                    conversion.unconverted(), conversion.namespace(), target);
             converted.put(target, conversion);
         }
     }
@@ -134,10 +169,14 @@ public final class Output {
     }
 
     private void file(Path file, String text) throws IOException {
+        Files.createDirectories(inside(file).getParent());
+        Files.writeString(file, text);
+    }
+
+    private Path inside(Path file) throws IOException {
         if (!file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize())) {
             throw new IOException(file + " is outside the output directory");
         }
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
+        return file;
     }
 }
