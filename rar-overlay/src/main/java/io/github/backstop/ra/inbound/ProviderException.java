@@ -11,7 +11,7 @@ public final class ProviderException extends Exception {
 
     public ProviderException(String subject, Throwable thrown) {
         // no cause: its text is in the line, and its page-long messages are for nobody
-        super(subject + ": " + MqFailure.of(thrown).text());
+        super(subject + ": " + MqFailure.explain(thrown));
         detail = getMessage().substring(subject.length() + 2);
     }
 

@@ -63,8 +63,7 @@ public enum AdapterMessage {
             + "other ports; give the user +inq on it and on the queue manager"),
     QUEUE_FILLS("BSTP0158W", "port %s: queue %s (%s) has %s messages, the oldest since %s; see why in the console, "
             + "then send them again or delete them (warned from queueWatchDepth=%s, or after queueWatchAge=%s s)"),
-    QUEUES_NOT_WATCHED("BSTP0159W", "port %s: not all of its queues can be watched: %s; restore the connection, "
-            + "give its user the authority to look at them (IBM MQ: +inq on them and on the queue manager), or set "
+    QUEUES_NOT_WATCHED("BSTP0159W", "port %s: not all of its queues can be watched: %s; to stop watching, set "
             + "queueWatchInterval=0"),
     PROVIDER_LIMIT("BSTP0162W", "port %s: the provider itself takes a message away after delivery %s (%s), and "
             + "%s; set %s"),

@@ -33,6 +33,9 @@ public record MqFailure(Kind kind, int reason, String text) {
     public static final int GET_INHIBITED = 2016;
     /** MQRC_OPERATION_NOT_ALLOWED. */
     public static final int OPERATION_NOT_ALLOWED = 2534;
+    /** The queue manager does not tell a client which of these made it refuse a login. */
+    public static final String LOGIN_ADVICE = "check the user, the password or token, the CHLAUTH rules, and CONNECT "
+            + "and INQ authority on the queue manager";
     private static final int NO_MSG_AVAILABLE = 2033;
     /** The connection consumer found a message, but the session's get did not (B10). */
     private static final String MESSAGE_GONE = "JMSCC0108";
@@ -41,6 +44,8 @@ public record MqFailure(Kind kind, int reason, String text) {
      * backout queue nor dead-letter queue took it.
      */
     private static final Set<String> NOT_MOVED = Set.of("JMSWMQ0032", "JMSWMQ1079", "JMSWMQ1080");
+    /** With these the JMS client reports a 2035 for a new connection or session. */
+    private static final Set<String> NOT_CONNECTED = Set.of("JMSWMQ2013", "JMSWMQ0018");
 
     /** What to do. */
     public enum Kind {
@@ -72,6 +77,24 @@ public record MqFailure(Kind kind, int reason, String text) {
         boolean handshakeCut = socketFailed && reason == MQConstants.MQRC_JSSE_ERROR;
         return new MqFailure(handshakeCut ? Kind.CONNECTION_LOST : kind(reason, codes), reason,
                 LinkedCauses.appendTo(text(thrown, reason), thrown) + remedy(reason));
+    }
+
+    /** Returns whether a login was refused. A refused open has the same reason code. */
+    public static boolean isRefusedLogin(Throwable thrown) {
+        return of(thrown).reason == MQConstants.MQRC_NOT_AUTHORIZED && LinkedCauses.chain(thrown).stream()
+                .anyMatch(cause -> cause instanceof ConnectFailure || (cause instanceof JMSException jms
+                        && jms.getErrorCode() != null && NOT_CONNECTED.contains(jms.getErrorCode())));
+    }
+
+    /** Returns the text, and for a refused login what to check: the client's own words do not mention a password. */
+    public static String explain(Throwable thrown) {
+        String text = of(thrown).text;
+        if (!isRefusedLogin(thrown)) {
+            return text;
+        }
+        // the connector's own failures have said it already
+        boolean said = LinkedCauses.chain(thrown).stream().anyMatch(ConnectFailure.class::isInstance);
+        return text + (said ? "; " : "; the queue manager refused the login: ") + LOGIN_ADVICE;
     }
 
     /** Returns whether the same call may succeed later on a new connection, with nothing repaired by hand. */

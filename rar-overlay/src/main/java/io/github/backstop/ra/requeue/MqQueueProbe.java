@@ -133,13 +133,23 @@ public final class MqQueueProbe implements QueueProbe {
                 return ContextLoader.<T, MQException>callAsAdapter(call::call);
             } catch (MQException e) {
                 MessageRefusedException refused = new MessageRefusedException(subject + ": completion code "
-                        + e.getCompCode() + ", " + MqFailure.of(e).text() + " on " + connections);
+                        + e.getCompCode() + ", " + MqFailure.of(e).text() + " on " + connections + advice(e));
                 if (e.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
                     poll.denied(request, refused);
                 }
                 throw refused;
             }
         });
+    }
+
+    private static String advice(MQException failure) {
+        if (MqFailure.isRefusedLogin(failure)) {
+            return "; " + MqFailure.LOGIN_ADVICE;
+        }
+        if (failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
+            return "; give the port's user +inq on its queues and on the queue manager";
+        }
+        return MqFailure.of(failure).kind() == MqFailure.Kind.CONNECTION_LOST ? "; restore the connection" : "";
     }
 
     private static void disconnect(MQQueueManager manager) {

@@ -101,7 +101,7 @@ class SharedQueueWatchTest {
         assertThat(depths(port)).containsExactly("INPUT Q1@QM1 0", "BACKOUT BOQ@QM1 0");
         assertThat(site.queueManager().recorder().calls(Verb.MQOPEN, "DLQ")).hasSize(1);
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0159W")).singleElement().asString()
-                .contains("queue DLQ", "2035");
+                .contains("queue DLQ", "2035", "+inq");
     }
 
     @Test
@@ -113,6 +113,8 @@ class SharedQueueWatchTest {
         site.queueManager().close();
         port.refreshWatchedQueues(0, PATIENCE);
         assertThat(depths(port)).isEmpty();
+        assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0159W port watchQ1")).singleElement().asString()
+                .contains("restore the connection").doesNotContain("+inq");
 
         site.startQueueManager(listener);
         port.refreshWatchedQueues(0, PATIENCE);

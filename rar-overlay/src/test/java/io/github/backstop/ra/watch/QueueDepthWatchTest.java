@@ -139,7 +139,8 @@ class QueueDepthWatchTest {
         refuses = true;
         intervalPasses();
         intervalPasses();
-        assertThat(lines()).singleElement().asString().startsWith("BSTP0159W port orders").contains("2035", "+inq");
+        assertThat(lines()).singleElement().asString().startsWith("BSTP0159W port orders")
+                .contains("2035", "queueWatchInterval=0");
 
         refuses = false;
         intervalPasses();

@@ -109,7 +109,7 @@ final class Roster implements MembersMXBean {
             found = connections.survey();
         } catch (JMSException e) {
             synchronized (this) {
-                known.values().forEach(one -> noAnswer(one, MqFailure.of(e).text()));
+                known.values().forEach(one -> noAnswer(one, MqFailure.explain(e)));
             }
             throw e;
         }
@@ -198,7 +198,7 @@ final class Roster implements MembersMXBean {
     }
 
     private static String describe(List<AddressStatus> failed) {
-        return failed.stream().flatMap(status -> status.failure().stream()).map(e -> MqFailure.of(e).text())
+        return failed.stream().flatMap(status -> status.failure().stream()).map(MqFailure::explain)
                 .findFirst().orElse("");
     }
 
