@@ -13,11 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,9 +35,13 @@ class LimitsTest {
     }
 
     private Process startWithSmallHeap() throws IOException {
+        return startWithSmallHeap(cell.root);
+    }
+
+    private Process startWithSmallHeap(Path input) throws IOException {
         return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                Main.class.getName(), cell.root.toString(), cell.output.toString()).redirectErrorStream(true).start();
+                Main.class.getName(), input.toString(), cell.output.toString()).redirectErrorStream(true).start();
     }
 
     private void assertRefusedWithSmallHeap(String message) throws Exception {
@@ -74,8 +80,8 @@ class LimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"META-INF/application.xml", "META-INF/MANIFEST.MF", "org/apache/A.class", "ibm-a.JSP"})
-    void anyOversizeEntryThatIsConvertedIsRefused(String entry, @TempDir Path directory) throws IOException {
+    @ValueSource(strings = {"META-INF/MANIFEST.MF", "org/apache/A.class", "a.war/WEB-INF/beans.xml"})
+    void anOversizeDescriptorOrClassIsRefused(String entry, @TempDir Path directory) throws IOException {
         Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of(entry, new byte[33 << 20])));
 
         assertThat(refusalOf(ear)).hasLineCount(1).endsWith(Path.of(entry) + ": larger than the limit of 32 MiB");
@@ -83,17 +89,51 @@ class LimitsTest {
     }
 
     @Test
-    void aLargeDataFileIsCopiedUnconverted(@TempDir Path directory) throws IOException {
-        byte[] small = "javax.jms.Queue".getBytes(StandardCharsets.UTF_8);
-        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(
-                Map.of("large/a.json", Arrays.copyOf(small, 33 << 20), "small/a.json", small)));
+    void anOversizeApplicationDescriptorIsRefusedWithASmallHeap() throws Exception {
+        ear(InputsTest.zip(Map.of("META-INF/application.xml", new byte[33 << 20])));
+        assertRefusedWithSmallHeap("application.xml: larger than the limit of 32 MiB");
+    }
 
-        assertThat(cell.run(ear).exit()).isZero();
+    /** The first release accepted such an archive. */
+    @Test
+    @Tag("slow")
+    void largeDataFilesAreCopiedUnchangedAndReportedWithASmallHeap(@TempDir Path directory) throws Exception {
+        byte[] small = "javax.jms.Queue ".getBytes(StandardCharsets.UTF_8);
+        byte[] large = "javax.jms.Queue ".concat("<row id='1'/>\n".repeat(3_000_000)).getBytes(StandardCharsets.UTF_8);
+        List<String> texts = List.of("WEB-INF/data.xml", "large/a.json");
+        Map<String, byte[]> entries = new HashMap<>(Map.of("small/a.json", small, "film.bin", large));
+        texts.forEach(name -> entries.put(name, large));
+        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of("a.war", InputsTest.zip(entries))));
 
+        Process process = startWithSmallHeap(ear);
+
+        List<String> said = process.inputReader().lines().toList();
+        assertThat(process.waitFor()).as("%s", said).isZero();
+        String report = Files.readString(cell.output.resolve("a/report.txt"));
+        assertThat(report).contains("BSTP0703W").doesNotContain("film.bin", "small/a.json");
+        Path war = directory.resolve("a.war");
         try (ZipFile copy = new ZipFile(cell.output.resolve("a/apps/a.ear").toFile())) {
-            assertThat(copy.getEntry("large/a.json").getSize()).isEqualTo(33 << 20);
-            assertThat(copy.getInputStream(copy.getEntry("small/a.json"))).hasContent("jakarta.jms.Queue");
+            Files.copy(copy.getInputStream(copy.getEntry("a.war")), war);
         }
+        try (ZipFile copy = new ZipFile(war.toFile())) {
+            assertThat(copy.getInputStream(copy.getEntry("small/a.json"))).hasContent("jakarta.jms.Queue ");
+            for (String name : texts) {
+                assertThat(report).contains(name + " is copied unchanged");
+                assertThat(Arrays.mismatch(copy.getInputStream(copy.getEntry(name)).readAllBytes(), large)).as(name)
+                        .isEqualTo(-1);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void forJavaxALargeFileIsReportedAsNotSearchedWhole(@TempDir Path directory) throws IOException {
+        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of("data.xml", new byte[33 << 20])));
+
+        assertThat(cell.run(ear, "--target=javax").exit()).isZero();
+
+        assertThat(cell.output.resolve("a/report.txt")).content()
+                .contains("data.xml:1: application a.ear has a file that is too large to search whole");
     }
 
     @ParameterizedTest

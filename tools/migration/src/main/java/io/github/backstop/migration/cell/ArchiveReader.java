@@ -21,9 +21,10 @@ import org.apache.commons.io.input.CloseShieldInputStream;
 /** Streams through a packed application, collects its modules and enforces the size limits. Extracts nothing. */
 final class ArchiveReader {
     private static final Pattern NESTED = Pattern.compile("(?i).*\\.([jwe]ar|zip)");
-    /** What may name a javax package, and so must pass through the converter, which holds a file in memory. */
-    private static final Pattern CONVERTED = Pattern.compile(
-            "(?is).*(\\.(class|xml|properties|java|jsp[fx]?|tag[fx]?|tld|groovy)|MANIFEST\\.MF)");
+    /** What a server cannot use unconverted. The converter holds a file in memory, so these have a limit. */
+    private static final Pattern ESSENTIAL = Pattern.compile("(?s).*\\.class|(.*/)?(META|WEB)-INF/(MANIFEST\\.MF"
+            + "|(application(-client)?|ejb-jar|web(-fragment|services)?|ra|beans|persistence|orm|validation"
+            + "|faces-config|(glassfish|payara|sun|jboss|ibm)-[\\w-]+)\\.xml)");
     private static final Pattern ESCAPING = Pattern.compile("^[/\\\\]|^\\w:|(^|[/\\\\])\\.\\.([/\\\\]|$)|\\x00");
 
     /** The modules and libraries by their paths. A single module has its file name as its path. */
@@ -74,7 +75,7 @@ final class ArchiveReader {
                     scan(archive.resolve(name), prefix + name + "/", zip, depth == 0 ? name : module, depth + 1);
                     skipRest(zip);
                 } else if (file(archive, prefix, name, zip, module, depth) + skipRest(zip) > Limits.FILE_BYTES) {
-                    contents.addLargeDataFile(name);
+                    contents.addLargeDataFile(archive.resolve(name), name);
                 }
             }
         }
@@ -96,7 +97,7 @@ final class ArchiveReader {
         boolean isDescriptor = descriptor.matches() && depth == (descriptor.group(1) == null ? 1 : 0);
         boolean isClass = depth > 0 && name.endsWith(".class");
         boolean scanned = ArchiveContents.isRead(name);
-        boolean required = isDescriptor || CONVERTED.matcher(name).matches();
+        boolean required = isDescriptor || ESSENTIAL.matcher(name).matches();
         if (!required && !scanned) {
             return 0;
         }

@@ -20,6 +20,7 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.tomcat.jakartaee.TextConverter;
 import org.w3c.dom.Element;
 
 /** What a packed application uses, and which of its entries the copy replaces. Paths lead into nested archives. */
@@ -65,7 +66,7 @@ public final class ArchiveContents {
     private final Map<String, Path> dataSources = new TreeMap<>();
     private final Map<String, Path> mqClients = new TreeMap<>();
     private final Set<String> withOtherClasses = new HashSet<>();
-    private final Set<String> largeDataFiles = new HashSet<>();
+    private final Map<Path, String> largeDataFiles = new TreeMap<>();
     private Manifest manifest = new Manifest();
 
     /** Returns whether {@link #add} needs the bytes of an entry. */
@@ -106,13 +107,29 @@ public final class ArchiveContents {
         }
     }
 
-    public void addLargeDataFile(String entry) {
-        largeDataFiles.add(entry);
+    /** Notes an entry that is too large to hold in memory. */
+    public void addLargeDataFile(Path file, String entry) {
+        largeDataFiles.put(file, entry);
     }
 
-    /** Returns the entries that are too large to convert, each by its name in the innermost archive. */
+    /** Returns the text that is too large to convert, each entry by its name in the innermost archive. */
     public Set<String> largeDataFiles() {
-        return largeDataFiles;
+        return largeDataFiles.values().stream().filter(new TextConverter()::accepts).collect(Collectors.toSet());
+    }
+
+    /** Returns, by file, what was left undone because of its size. Most such files need nothing. */
+    public Map<Path, String> sizeWarnings(Namespace namespace) {
+        Set<String> unconverted = namespace == Namespace.JAKARTA ? largeDataFiles() : Set.of();
+        Map<Path, String> warnings = new TreeMap<>();
+        largeDataFiles.forEach((file, entry) -> {
+            if (unconverted.contains(entry)) {
+                warnings.put(file, "has a file that is too large to convert or search whole, so each entry named "
+                        + ClassFile.oneLine(entry) + " is copied unchanged; if it names javax packages, rename them");
+            } else if (isRead(entry)) {
+                warnings.put(file, "has a file that is too large to search whole; check it for WebSphere's APIs");
+            }
+        });
+        return warnings;
     }
 
     private void unreadable(Path file, IOException e) {

@@ -44,6 +44,8 @@ final class Verdicts {
     List<Verdict> of(Application application, List<ModulePlan> modules) {
         application.contents().repairs(namespace).forEach(repair -> resources.findings.add(Kind.REPAIR,
                 new Source(repair.file(), 1), "application " + application.name() + ": " + repair.reason()));
+        application.contents().sizeWarnings(namespace).forEach((file, text) -> resources.findings.add(
+                Kind.APPLICATION, new Source(file, 1), "application " + application.name() + " " + text));
         Set<Change> changes = new LinkedHashSet<>(application.contents().changes(namespace));
         changes.addAll(application.contents().missingLibraries(resources.origin.others()));
         modules.forEach(module -> changes.addAll(module.module().components().changes()));
