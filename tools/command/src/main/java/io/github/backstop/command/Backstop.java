@@ -16,18 +16,27 @@ import java.io.PrintStream;
 /** The {@code backstop} command. */
 public final class Backstop {
     private static final boolean HAS_CLIENT = Client.JAKARTA.isOnClassPath();
+    private static final String CLIENT_LOG = "com.ibm.msg.client.commonservices.log.";
+    private static final String CLIENT_CONFIGURATION = "com.ibm.msg.client.config.location";
 
     private Backstop() {
     }
 
     public static void main(String[] arguments) {
-        // the commands report each failure once; IBM's client would also print it, and leave a log file behind
+        turnClientLogOff(); // first, because the client reads its properties when its first class is initialized
         if (HAS_CLIENT) {
-            MQException.log = null;
+            MQException.log = null; // the commands report each failure once; the client would also print it
         }
-        System.getProperties().putIfAbsent("com.ibm.msg.client.commonservices.log.status", "OFF");
         ClientLocale.useEnglishCaseRules();
         System.exit(run(System.out, System.err, arguments));
+    }
+
+    /** IBM's client would leave mqjms.log.0 in the working directory. A user who configures its log still gets it. */
+    private static void turnClientLogOff() {
+        if (System.getProperties().stringPropertyNames().stream()
+                .noneMatch(name -> name.startsWith(CLIENT_LOG) || name.equals(CLIENT_CONFIGURATION))) {
+            System.setProperty(CLIENT_LOG + "status", "OFF");
+        }
     }
 
     static int run(PrintStream out, PrintStream err, String... arguments) {
