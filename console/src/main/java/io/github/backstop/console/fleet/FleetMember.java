@@ -153,7 +153,7 @@ final class FleetMember implements AutoCloseable {
                 others = Optional.of(database.transaction(connection -> new Others(FleetRows.servers(connection),
                         FleetRows.ofOthers(connection, id), stops, System.nanoTime())));
             }
-            queues.pass(others.map(Others::ports).orElse(List.of()));
+            queues.ask(others.map(Others::ports).orElse(List.of()));
             if (!joined) {
                 FleetMessage.JOINED.log(database.serverName());
             }
@@ -194,6 +194,7 @@ final class FleetMember implements AutoCloseable {
             if (!CallRows.open(connection, id).isEmpty()) {
                 calls.wake();
             }
+            queues.answerDue(connection);
             return CommandRows.open(connection, id);
         });
         commands.obey(open, stops, current, views);

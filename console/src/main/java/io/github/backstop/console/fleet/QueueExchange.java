@@ -3,6 +3,8 @@ package io.github.backstop.console.fleet;
 
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.SharedDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -71,8 +73,8 @@ final class QueueExchange {
                 && System.nanoTime() - interest.since() < FIRST_ANSWER.toNanos();
     }
 
-    /** Asks and answers. Only the fleet's thread calls it. */
-    void pass(List<PortReport> others) {
+    /** Asks for the ports that somebody is looking at. Only the fleet's thread calls it. */
+    void ask(List<PortReport> others) {
         wanted.values().removeIf(interest -> System.nanoTime() - interest.last() > WATCHED.toNanos());
         // All who ask choose the same server, and one on which the port runs can reach its queue manager.
         SortedMap<String, String> servers = new TreeMap<>();
@@ -82,19 +84,23 @@ final class QueueExchange {
                 .forEach(report -> servers.putIfAbsent(report.port(), report.server()));
         Map<String, QueueReport> read = new HashMap<>();
         try {
-            List<String> due = database.transaction(connection -> {
-                if (!servers.isEmpty()) {
+            if (!servers.isEmpty()) {
+                read.putAll(database.transaction(connection -> {
                     QueueRows.ask(connection, servers);
-                    read.putAll(QueueRows.read(connection));
-                }
-                return QueueRows.due(connection, database.serverName());
-            });
-            if (!due.isEmpty() && answering.compareAndSet(false, true)) {
-                threads.execute(() -> answer(Set.copyOf(due))); // a silent queue manager must not cost a heartbeat
+                    return QueueRows.read(connection);
+                }));
             }
         } finally {
             read.keySet().retainAll(servers.keySet());
             reports = Map.copyOf(read);
+        }
+    }
+
+    /** Begins to answer the other servers, if they ask. It joins a transaction, so idle servers need none for it. */
+    void answerDue(Connection connection) throws SQLException {
+        List<String> due = QueueRows.due(connection, database.serverName());
+        if (!due.isEmpty() && answering.compareAndSet(false, true)) {
+            threads.execute(() -> answer(Set.copyOf(due))); // a silent queue manager must not cost a heartbeat
         }
     }
 
