@@ -25,11 +25,10 @@ import java.util.UUID;
  * @param total  includes requested messages that were on no queue
  * @param ports  where its messages failed
  * @param actors the ports that a server needs to run it
- * @param seen   the messages that a redrive had looked at when it was made or read from the database
  */
 record JobDefinition(String id, JobRequest.Action action, boolean dryRun, String operator, double perSecond,
         Duration keep, int total, Map<String, Integer> targets, List<String> ports, List<String> actors,
-        Instant started, int seen) {
+        Instant started) {
 
     /** Returns a job without limits. */
     static JobDefinition ofAll(JobRequest.Action action, String operator, List<JobItem> items, Instant now) {
@@ -53,15 +52,14 @@ record JobDefinition(String id, JobRequest.Action action, boolean dryRun, String
         boolean keeps = delete && !request.dryRun() && !targets.isEmpty();
         return new JobDefinition(UUID.randomUUID().toString(), request.action(), request.dryRun(), operator,
                 request.perSecond(), keeps ? keep : Duration.ZERO, total, delete ? Map.of() : targets,
-                List.copyOf(ports), List.copyOf(actors), now.truncatedTo(ChronoUnit.MICROS), 0);
+                List.copyOf(ports), List.copyOf(actors), now.truncatedTo(ChronoUnit.MICROS));
     }
 
     /** The dead letters may be any application's, so the job counts as one of no known port too. */
-    static JobDefinition ofRedrive(String port, int seen, double perSecond, String operator, List<JobItem> items,
-            Instant now) {
+    static JobDefinition ofRedrive(String port, double perSecond, String operator, List<JobItem> items, Instant now) {
         JobDefinition all = ofAll(JobRequest.Action.REDRIVE, operator, items, now);
         return new JobDefinition(all.id, all.action, false, operator, perSecond, Duration.ZERO, all.total, all.targets,
-                List.of("", port), List.of(port), all.started, seen);
+                List.of("", port), List.of(port), all.started);
     }
 
     boolean isRedriveOf(String port) {

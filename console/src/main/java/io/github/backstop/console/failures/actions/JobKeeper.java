@@ -108,9 +108,10 @@ final class JobKeeper implements AutoCloseable {
         try {
             List<JobItem> items = trash.toPurge(expired.id(), later.stream().map(StoredJobs.Job::id).toList());
             JobDefinition job = JobDefinition.ofAll(JobRequest.Action.DELETE, OPERATOR, items, now);
+            JobPosition start = JobPosition.start(job, items);
             database.durably(connection -> stored.stopKeeping(connection, expired) && !items.isEmpty()
-                    ? Optional.of(stored.create(connection, job, items)) : Optional.<StoredJobLog>empty())
-                    .ifPresent(log -> local.start(job, items, log));
+                    ? Optional.of(stored.create(connection, job, start, items)) : Optional.<StoredJobLog>empty())
+                    .ifPresent(log -> local.start(job, start, log));
         } catch (PortRefusedException e) {
             JobMessage.TRASH_NOT_EMPTIED.log(expired.id(), e.getMessage());
         }

@@ -3,6 +3,7 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.JobState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,10 @@ import java.util.Optional;
 record JobPosition(JobState state, int done, int gone, int refused, int processed, int failedAgain, String note,
         String lastRefusal, Optional<Instant> ended, Optional<Instant> keptUntil, int next, int announcedUntil,
         int seen) {
+
+    static JobPosition start(JobDefinition job, List<JobItem> items) {
+        return start(job.total() - items.size(), 0);
+    }
 
     static JobPosition start(int missing, int seen) {
         return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, "", "", Optional.empty(), Optional.empty(),

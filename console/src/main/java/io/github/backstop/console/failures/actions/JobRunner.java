@@ -132,13 +132,14 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         List<JobItem> items = items(request, selected, kept.map(Trash.Settings::queue).orElse(""));
         JobDefinition job = JobDefinition.of(request, requester.name(),
                 kept.map(Trash.Settings::keep).orElse(Duration.ZERO), plan.count(), items, indexer.now());
-        return local.start(job, items, store(job, items));
+        JobPosition start = JobPosition.start(job, items);
+        return local.start(job, start, store(job, start, items));
     }
 
-    private JobLog store(JobDefinition job, List<JobItem> items) {
+    private JobLog store(JobDefinition job, JobPosition start, List<JobItem> items) {
         // Without its record, nothing could restore a delete's messages or take them off the trash queue.
         if (!job.keep().isZero() || stored.isAvailable()) {
-            return stored.create(job, items);
+            return stored.create(job, start, items);
         }
         JobMessage.NOT_STORED.log(job.id());
         return new MemoryJobLog(journal, items);
@@ -168,15 +169,15 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
         List<JobItem> items = IntStream.range(0, letters.names().size())
                 .mapToObj(number -> JobItem.ofLetter(number, port, letters)).toList();
         return redrives.alone(port, () -> {
-            JobDefinition job = JobDefinition.ofRedrive(port, letters.seenAfter(0), wish.perSecond(), requester.name(),
-                    items, indexer.now());
-            JobLog log = store(job, items);
+            JobDefinition job = JobDefinition.ofRedrive(port, wish.perSecond(), requester.name(), items, indexer.now());
+            JobPosition start = JobPosition.start(0, letters.seenAfter(0));
+            JobLog log = store(job, start, items);
             RedriveMessage.BEGINS.log(port, requester.name(), letters.queue(),
                     wish.filter().isEmpty() ? "all" : wish.filter());
             if (items.isEmpty()) { // a job knows its queue only from its messages
                 RedriveReport.logEnd(port, letters.queue(), JobPosition.start(0, 0));
             }
-            return local.start(job, items, log);
+            return local.start(job, start, log);
         });
     }
 
@@ -269,7 +270,8 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
             throw new PortRefusedException("No message of job " + jobId + " is on the trash queue.");
         }
         JobDefinition job = JobDefinition.ofAll(JobRequest.Action.MOVE, requester.name(), items, indexer.now());
-        JobStatus restore = local.start(job, items, stored.create(job, items));
+        JobPosition start = JobPosition.start(job, items);
+        JobStatus restore = local.start(job, start, stored.create(job, start, items));
         journal.audit(new OperatorAction(requester.name(), "", jobId, "undid the delete with job " + restore.id(),
                 List.of()));
         return restore;

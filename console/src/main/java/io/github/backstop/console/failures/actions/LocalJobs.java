@@ -41,8 +41,8 @@ final class LocalJobs {
         return job.actors().stream().filter(port -> !deployed.contains(port)).toList();
     }
 
-    JobStatus start(JobDefinition job, List<JobItem> items, JobLog log) {
-        return run(new BulkJob(job, JobPosition.start(job.total() - items.size(), job.seen()), job.operator(),
+    JobStatus start(JobDefinition job, JobPosition start, JobLog log) {
+        return run(new BulkJob(job, start, job.operator(),
                 "started a " + job.name() + " of " + job.total() + " messages", log, context));
     }
 

@@ -65,11 +65,12 @@ final class StoredJobs {
     }
 
     /** Throws for a redrive if another one of its port is running. */
-    StoredJobLog create(JobDefinition job, List<JobItem> items) {
-        return database.durably(connection -> create(connection, job, items));
+    StoredJobLog create(JobDefinition job, JobPosition start, List<JobItem> items) {
+        return database.durably(connection -> create(connection, job, start, items));
     }
 
-    StoredJobLog create(Connection connection, JobDefinition job, List<JobItem> items) throws SQLException {
+    StoredJobLog create(Connection connection, JobDefinition job, JobPosition start, List<JobItem> items)
+            throws SQLException {
         String owner = UUID.randomUUID().toString();
         JobItems.insert(connection, job.id(), items);
         if (!isOnlyRedrive(connection, job)) { // after the items, so that the lock is held briefly
@@ -78,10 +79,10 @@ final class StoredJobs {
         Sql.update(connection, "insert into backstop_job (id, action, dry_run, operator_name, acting_operator, "
                 + "per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, server, seen) "
                 + "values (" + Sql.placeholders(16) + ")", job.id(), job.action().name(), job.dryRun(), job.operator(),
-                job.operator(), job.perSecond(), job.keep().toSeconds(), job.total(), job.total() - items.size(),
+                job.operator(), job.perSecond(), job.keep().toSeconds(), job.total(), start.gone(),
                 join(job.targets().entrySet().stream().map(target -> target.getValue() + " " + target.getKey())),
                 join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName(),
-                job.seen());
+                start.seen());
         return new StoredJobLog(database, job.id(), owner);
     }
 
@@ -193,7 +194,7 @@ final class StoredJobs {
                 row.getString("operator_name"), row.getDouble("per_second"),
                 Duration.ofSeconds(row.getLong("keep_seconds")), row.getInt("total"), targets,
                 split(row.getString("ports")), split(row.getString("actors")),
-                Sql.instant(row, "started_at").orElseThrow(), row.getInt("seen"));
+                Sql.instant(row, "started_at").orElseThrow());
         boolean expired = row.getBoolean("expired");
         JobPosition position = new JobPosition(
                 expired && row.getBoolean("abandoned") ? JobState.INTERRUPTED
