@@ -34,10 +34,20 @@ public final class FleetScaling implements Benchmark {
     @Override
     public Section run(Setting setting) throws IOException {
         Path scratch = Files.createTempDirectory("backstop-fleet");
-        try (Postgres postgres = new Postgres(scratch);
-                SimulatedFleet small = new SimulatedFleet(5, postgres, scratch);
-                SimulatedFleet large = new SimulatedFleet(50, postgres, scratch)) {
-            return compare(small, large, setting);
+        try (Postgres postgres = new Postgres(scratch)) {
+            Section section = new Section("12. Several servers").say("One real console renders the overview, without "
+                    + "HTTP. The other servers are rows in PostgreSQL. Each server has " + SimulatedFleet.PORTS
+                    + " ports.");
+            Table table = new Table("servers", "5", "50", "50 / 5");
+            for (int elsewhere : new int[] {0, SimulatedFleet.PORTS / 2}) {
+                try (SimulatedFleet small = new SimulatedFleet(5, elsewhere, postgres, scratch);
+                        SimulatedFleet large = new SimulatedFleet(50, elsewhere, postgres, scratch)) {
+                    String layout = elsewhere == 0 ? "" : ", " + elsewhere + " ports only elsewhere";
+                    section.reach(Reach.atMost(ALLOWED_RATIO, "Overview" + layout + ": time at 10 times the servers",
+                            compare(small, large, layout, table, setting), true));
+                }
+            }
+            return section.table(table);
         } catch (JMException | SQLException e) {
             throw new IOException(e);
         } finally {
@@ -49,8 +59,9 @@ public final class FleetScaling implements Benchmark {
         }
     }
 
-    private static Section compare(SimulatedFleet small, SimulatedFleet large, Setting setting)
-            throws IOException, SQLException {
+    /** Adds two rows to the table, and returns the ratio of the overview's times. */
+    private static Sample compare(SimulatedFleet small, SimulatedFleet large, String layout, Table table,
+            Setting setting) throws IOException, SQLException {
         List<Times> few = new ArrayList<>();
         List<Times> many = new ArrayList<>();
         for (int round = setting.form().name().equals("smoke") ? ROUNDS - 1 : -WARM_UPS; round < ROUNDS; round++) {
@@ -59,19 +70,17 @@ public final class FleetScaling implements Benchmark {
             if (round >= 0) {
                 few.add(five);
                 many.add(fifty);
-                setting.report().raw("12 overview", "5", round, "ms", five.overview());
-                setting.report().raw("12 overview", "50", round, "ms", fifty.overview());
+                setting.report().raw("12 overview" + layout, "5", round, "ms", five.overview());
+                setting.report().raw("12 overview" + layout, "50", round, "ms", fifty.overview());
             }
         }
         Sample ratio = Sample.paired(many, few, (fifty, five) -> fifty.overview() / five.overview());
-        Table table = new Table("servers", "5", "50", "50 / 5");
-        table.row("Overview, ms", sample(few, Times::overview), sample(many, Times::overview), ratio.toString());
-        table.row("First read of the database, ms", sample(few, Times::firstRead), sample(many, Times::firstRead),
+        table.row("Overview" + layout + ", ms", sample(few, Times::overview), sample(many, Times::overview),
+                ratio.toString());
+        table.row("First read of the database" + layout + ", ms", sample(few, Times::firstRead),
+                sample(many, Times::firstRead),
                 Sample.paired(many, few, (fifty, five) -> fifty.firstRead() / five.firstRead()).toString());
-        Section section = new Section("12. Several servers").say("One real console renders the overview, without HTTP. "
-                + "The other servers are rows in PostgreSQL. Each server has " + SimulatedFleet.PORTS + " ports.");
-        section.reach(Reach.atMost(ALLOWED_RATIO, "Overview: time at 10 times the servers", ratio, true));
-        return section.table(table);
+        return ratio;
     }
 
     private static String sample(List<Times> times, Function<Times, Double> figure) {
@@ -83,14 +92,14 @@ public final class FleetScaling implements Benchmark {
         Instant deadline = Instant.now().plusSeconds(60);
         while (!fleet.overview()) {
             if (Instant.now().isAfter(deadline)) {
-                throw new IOException("the overview does not show every server");
+                throw new IOException("the overview does not show every server and its queue figures");
             }
         }
         long start = System.nanoTime();
         int pages = 0;
         for (; System.nanoTime() - start < SLICE.toNanos(); pages++) {
             if (!fleet.overview()) {
-                throw new IOException("the overview lost a server");
+                throw new IOException("the overview lost a server or its queue figures");
             }
         }
         double overview = millisSince(start) / pages;

@@ -41,8 +41,10 @@ final class SimulatedFleet implements AutoCloseable {
     static final int PORTS = 100;
 
     private static final String OTHERS = "'simulated-' || number";
+    private static final long WAITING = 7;
 
     private final int servers;
+    private final int elsewhere;
     private final DataSource database;
     private final Journal journal;
     private final Fleet fleet;
@@ -79,14 +81,16 @@ final class SimulatedFleet implements AutoCloseable {
         }
     }
 
-    SimulatedFleet(int servers, Postgres postgres, Path directory) throws JMException, SQLException {
+    /** @param elsewhere how many of the other servers' ports the real one lacks; it has as many that they lack */
+    SimulatedFleet(int servers, int elsewhere, Postgres postgres, Path directory) throws JMException, SQLException {
         this.servers = servers;
+        this.elsewhere = elsewhere;
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
         for (int i = 0; i < PORTS; i++) {
             jmx.registerMBean(new StartedPort("LP." + i),
                     new ObjectName("io.github.backstop:type=ListenerPort,name=" + ObjectName.quote("LP." + i)));
         }
-        String schema = "fleet" + servers;
+        String schema = "fleet" + servers + "_" + elsewhere;
         database = postgres.createSchema(schema);
         Properties properties = new Properties();
         Map.of("serverName", "real", "dataSource", schema, "directory", directory.resolve(schema).toString())
@@ -108,19 +112,28 @@ final class SimulatedFleet implements AutoCloseable {
             Sql.update(connection, "insert into backstop_port select (jsonb_populate_record(port, "
                     + "jsonb_build_object('server', " + OTHERS + "))).* from (select p as port from backstop_port p) "
                     + "own," + numbers);
+            Sql.update(connection, "update backstop_port set port = 'OTHER.' || port where server like 'simulated-%' "
+                    + "and substr(port, 4)::integer < ?", elsewhere);
         }
     }
 
-    /** Writes what the other servers would in one second, if all their ports were busy. */
+    /** Writes what the other servers would in one second, if all their ports were busy, and their queue figures. */
     void report() throws SQLException {
         try (Connection connection = database.getConnection()) {
             Sql.update(connection, "update backstop_server set seen_at = now() where id like 'simulated-%'");
             Sql.update(connection, "update backstop_port set committed = committed + 1 "
                     + "where server like 'simulated-%'");
+            // In the console's order of rows, which rules out a deadlock. Each port has a backout queue of its own.
+            Sql.update(connection, "insert into backstop_port_queues (port, server, read_at, waiting, backed_out, "
+                    + "dead_lettered, oldest, cause, cause_count, queues, own) select port, server, now(), ?, 3, 0, "
+                    + "now(), 'IllegalStateException', 3, total, total from (select port, server, concat_ws(chr(31), "
+                    + "'QM1', port || '.BACKOUT', 'false', '3') as total from backstop_port where port like 'OTHER.%' "
+                    + "and server = 'simulated-2') answers order by port collate \"C\" "
+                    + "on conflict (port) do update set read_at = now()", WAITING);
         }
     }
 
-    /** Makes the page, and returns whether it counts every server for every port. */
+    /** Makes the page, and returns whether it counts every server and has the other servers' queue figures. */
     boolean overview() throws IOException {
         Overview overview = rows.overview(new Visit(Link.to("./"), new Caller("bench", true),
                 new Requester("bench", true), ""), journal.status());
@@ -129,7 +142,8 @@ final class SimulatedFleet implements AutoCloseable {
                 new Class<?>[] {HttpServletResponse.class},
                 (self, method, arguments) -> method.getName().equals("getWriter") ? html : null),
                 new View("overview/page", overview));
-        return overview.rows().stream().filter(row -> row.fleet().servers() == servers).count() == PORTS;
+        return overview.rows().stream().mapToInt(row -> row.fleet().servers()).sum() == servers * PORTS
+                && overview.rows().stream().filter(row -> row.waiting().value() == WAITING).count() == elsewhere;
     }
 
     /** Returns a second console without ports, which has read nothing yet. */
