@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import com.ibm.mq.MQException;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.ra.internal.sending.Loan;
+import io.github.backstop.ra.internal.sending.LossNotice;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.QuiesceNotice;
 import io.github.backstop.ra.overlay.EndpointBatch;
@@ -74,6 +75,7 @@ final class DeliveryAttempt {
         endpoint = loop.factory.createEndpoint(session.lender());
         endpoint.excuseRollbacks(this::isExcused);
         QuiesceNotice.clear();
+        LossNotice.clear();
         Loan loan = session.isXa() ? session.lender().lend() : null;
         try {
             if (session.isXa()) {

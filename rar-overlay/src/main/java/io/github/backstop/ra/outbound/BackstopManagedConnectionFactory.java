@@ -47,6 +47,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     private transient volatile TransactionSynchronizationRegistry registry;
     private transient volatile boolean registryFailureLogged;
     private transient volatile boolean transactional;
+    private transient volatile long lastLoss;
 
     /** Parsed settings with the properties they came from: the pool asks for them at every allocation. */
     private record Configuration(Map<String, String> own, Map<String, String> inherited,
@@ -194,6 +195,15 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     /** Whether the server has shown that this pool supports transactions. No contract tells the adapter directly. */
     boolean supportsTransactions() {
         return transactional;
+    }
+
+    /** Returns a value that changes whenever a connection of this pool breaks. */
+    long lastLoss() {
+        return lastLoss;
+    }
+
+    void noteLoss() {
+        lastLoss = System.nanoTime();
     }
 
     void transactionRequested() {

@@ -59,7 +59,8 @@ final class ManagedMqConnection implements ManagedConnection {
     }
 
     boolean matches(ConnectionSettings wanted) {
-        return isUsable() && settings.equals(wanted) && (!secret.hasChanged() || physical.hasOpenTransaction());
+        return isUsable() && settings.equals(wanted) && (!secret.hasChanged() || physical.hasOpenTransaction())
+                && physical.answers();
     }
 
     /** A queue manager that quiesces lets an open transaction finish. */
@@ -119,6 +120,7 @@ final class ManagedMqConnection implements ManagedConnection {
         if (physical == null) {
             return; // still being constructed: its first use will fail and come here again
         }
+        physical.noteLoss(cause);
         lostBy = cause;
         // marked first, so that a transaction that completes right now finds it in cleanup
         if (!broken.compareAndSet(false, true)) {
@@ -141,8 +143,11 @@ final class ManagedMqConnection implements ManagedConnection {
     void explain(JMSException failure) {
         JMSException cause = lostBy;
         QuiesceNotice.note(cause);
-        if (cause != null && !cause.equals(failure) && failure.getLinkedException() == null
-                && failure.getCause() == null) {
+        if (cause == null) {
+            return;
+        }
+        physical.noteLoss(cause);
+        if (!cause.equals(failure) && failure.getLinkedException() == null && failure.getCause() == null) {
             failure.setLinkedException(cause);
         }
     }
@@ -160,6 +165,7 @@ final class ManagedMqConnection implements ManagedConnection {
 
     /** Completing a transaction has failed. The server is the caller, so it is not called back. */
     private void retire(Exception cause) {
+        physical.noteLoss(cause);
         if (broken.compareAndSet(false, true)) {
             closeAfterTransaction(cause);
         }

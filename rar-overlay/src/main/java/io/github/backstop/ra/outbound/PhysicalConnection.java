@@ -3,8 +3,10 @@ package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.sending.Loan;
+import io.github.backstop.ra.internal.sending.LossNotice;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.QuiesceNotice;
 import io.github.backstop.ra.xa.BranchGuard;
 import jakarta.jms.ExceptionListener;
@@ -53,6 +55,7 @@ final class PhysicalConnection {
     private final ReentrantLock lock = new ReentrantLock(true);
     private volatile boolean closing;
     private volatile boolean closed;
+    private volatile long answeredAfter;
 
     // written under lock
     private volatile Mode mode = Mode.NONE;
@@ -68,10 +71,47 @@ final class PhysicalConnection {
         this.shares = shares;
         this.xaFailures = xaFailures;
         this.listener = listener;
+        answeredAfter = factory.lastLoss();
         client = ClientConnection.open(settings, listener);
         queueManagerId = MqConnections.queueManagerId(client.get());
         branches = new BranchGuard(settings, client.get(), "connection factory");
         branches.onBroken(xaFailures);
+        branches.onUnanswered(this::noteLoss);
+    }
+
+    /** Tells this thread's port, and has the pool's other connections checked. */
+    void noteLoss(Exception cause) {
+        LossNotice.note(MqFailure.of(cause).text());
+        factory.noteLoss();
+    }
+
+    /**
+     * Returns false if a transacted session does not answer. It asks once after each loss in the pool: connections
+     * share sockets, and a message can fail on one after the other before the client has reported them all.
+     */
+    boolean answers() {
+        long loss = factory.lastLoss();
+        if (loss == answeredAfter || hasOpenTransaction()) {
+            return true;
+        }
+        try {
+            exclusively(() -> hasOpenTransaction() ? null : ContextLoader.callAsAdapter(this::askSessions));
+        } catch (Exception dead) { // the client's own report takes the connection out of the pool
+            return false;
+        }
+        answeredAfter = loss;
+        return true;
+    }
+
+    /** Neither call changes anything in an idle session, or needs an authority. */
+    private Void askSessions() throws JMSException, XAException {
+        if (sessions.get(Mode.GLOBAL) instanceof XASession global) {
+            global.getXAResource().recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
+        }
+        if (sessions.containsKey(Mode.LOCAL)) {
+            sessions.get(Mode.LOCAL).rollback();
+        }
+        return null;
     }
 
     /** Runs a call during which no transaction starts or ends on this connection. It must not call the pool. */

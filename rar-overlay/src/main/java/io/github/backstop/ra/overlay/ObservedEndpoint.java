@@ -8,6 +8,7 @@ import io.github.backstop.port.internal.platform.ServerFailures;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
+import io.github.backstop.ra.internal.sending.LossNotice;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;
@@ -371,7 +372,8 @@ final class ObservedEndpoint implements GatedEndpoint {
             ended.diagnosed(diagnosis.cause(resource, thrown));
         }
         if (move == null) {
-            failure = ended.completed(late ? DeliveryOutcome.REFUSED_BY_GATE : outcome, thrown);
+            failure = ended.completed(late ? DeliveryOutcome.REFUSED_BY_GATE : outcome,
+                    outcome == DeliveryOutcome.ROLLED_BACK && outage != null ? LossNotice.explain(thrown) : thrown);
             if (failure.isPresent()) {
                 requeue.failed(failure.get());
             }

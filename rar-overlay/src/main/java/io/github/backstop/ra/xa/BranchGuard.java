@@ -18,6 +18,7 @@ public final class BranchGuard {
     private final Runnable marking;
     private final OpenBranches open = new OpenBranches();
     private volatile Consumer<XAException> brokenListener = failure -> { };
+    private volatile Consumer<XAException> unansweredListener = failure -> { };
 
     /** Guards a connection that was made with the given settings. {@code owner} names its user in the log. */
     public BranchGuard(ConnectionSettings settings, XAConnection connection, String owner) {
@@ -52,6 +53,17 @@ public final class BranchGuard {
     /** Sets who is told that completing a branch met a dead connection. The call itself may still succeed. */
     public void onBroken(Consumer<XAException> listener) {
         brokenListener = listener;
+    }
+
+    /** Sets who is told that a start or an end got no answer. The connection must stay open for the rollback. */
+    public void onUnanswered(Consumer<XAException> listener) {
+        unansweredListener = listener;
+    }
+
+    void failed(XAException failure) {
+        if (XaErrors.isUnanswered(failure)) {
+            unansweredListener.accept(failure);
+        }
     }
 
     void broken(XAException failure) {

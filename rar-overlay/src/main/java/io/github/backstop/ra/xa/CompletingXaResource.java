@@ -60,6 +60,7 @@ public final class CompletingXaResource implements XAResource {
         try {
             resource.start(xid, flags);
         } catch (XAException | RuntimeException e) {
+            guard.failed(XaErrors.checked(e));
             if (added) {
                 if (flags == TMNOFLAGS && XaErrors.isUnanswered(XaErrors.checked(e))) {
                     rollBackHere(xid); // it has no work yet, so it needs no new connection
@@ -76,6 +77,7 @@ public final class CompletingXaResource implements XAResource {
             resource.end(xid, flags);
         } catch (XAException | RuntimeException e) {
             XAException failure = XaErrors.checked(e);
+            guard.failed(failure);
             if (failure.errorCode != XAException.XAER_PROTO) {
                 if (!XaErrors.isUnanswered(failure) || !rollBackHere(xid)) {
                     rollBackElsewhere(BranchId.of(xid), failure);

@@ -61,9 +61,10 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         return plan;
     }
 
-    /** Just these kinds, in this order, each at commit. */
-    static List<ChaosFault> named(String kinds) {
-        return Stream.of(kinds.split(",")).map(kind -> new ChaosFault(Kind.valueOf(kind), Step.COMMIT, false)).toList();
+    /** Just these faults, in this order. Each is a kind, at commit or at the step after a colon. */
+    static List<ChaosFault> named(String faults) {
+        return Stream.of(faults.split(",")).map(fault -> fault.split(":")).map(fault -> new ChaosFault(
+                Kind.valueOf(fault[0]), fault.length > 1 ? Step.valueOf(fault[1]) : Step.COMMIT, false)).toList();
     }
 
     boolean breaksConnection() {
