@@ -19,6 +19,7 @@ import jakarta.jms.Topic;
 import jakarta.resource.ResourceException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -121,6 +122,26 @@ class PoisonFilterTest extends RefusingSite {
         soon().until(() -> ports.stream().allMatch(port -> port.getProblem().isEmpty())
                 && log.lines().stream().filter(line -> line.startsWith("BSTP2021I")).count() == ports.size());
         assertThat(log.lines()).noneMatch(line -> line.contains("without reporting"));
+    }
+
+    @Test
+    void thePortFindsOutByItselfThatItsLoginIsAcceptedAgain() throws Exception {
+        site.adapter().setPassword("secret");
+        start("a", failingAt("bad"), "1");
+        refuseOneLogin();
+        awaitFilters(1);
+        otherSession.rollback();
+        changePassword("secret");
+        assertThat(site.depth("BOQ")).isZero();
+
+        Duration usual = PoisonFilter.retry;
+        PoisonFilter.retry = Duration.ofSeconds(1);
+        try {
+            soon().until(() -> site.depth("BOQ") == 1);
+        } finally {
+            PoisonFilter.retry = usual;
+        }
+        assertThat(refused()).isEqualTo(1);
     }
 
     @ParameterizedTest
