@@ -59,7 +59,8 @@ final class Attempt<C, E extends Exception> {
                 }
             }
         } catch (TimeoutException e) {
-            String why = limit.equals(Dialer.GLANCE) && book.isSilent(route) ? ", as before" : " (addressTimeout)";
+            String why = limit.equals(Dialer.GLANCE) && book.isSilent(route) ? ", and none within addressTimeout before"
+                    : " (addressTimeout)";
             giveUp(limit);
             throw unanswered(" gave no answer within " + limit.toSeconds() + " s" + why);
         } catch (ExecutionException e) {

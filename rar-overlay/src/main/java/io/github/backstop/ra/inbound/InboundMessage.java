@@ -20,8 +20,8 @@ public enum InboundMessage {
             + "publication in the next delivery's transaction, and again if that fails; grant the port's user GET, "
             + "BROWSE and INQ on SYSTEM.MANAGED.**"),
     POISON_WAITS("BSTP2020W", "the port's login was refused, and IBM's client needs it to move a message; messages at "
-            + "BOTHRESH(%s) stay on the queue until the login is accepted, and all others are delivered; correct the "
-            + "password"),
+            + "BOTHRESH(%s) stay on the queue until the login is accepted, and all others are delivered unless the "
+            + "port has to reconnect; correct the password"),
     POISON_MOVES("BSTP2021I", "the port's login is accepted, and messages at BOTHRESH are moved again"),
     UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
             + "causes on this port were: %s; inspect the messages, and fix the sender"),

@@ -32,6 +32,20 @@ class GroupDoctorTest {
     }
 
     @Test
+    void aMemberThatRefusesTheLoginIsNotTakenForAStandby() {
+        try (EmbeddedQueueManager first = EmbeddedQueueManager.named("QM1").start();
+                EmbeddedQueueManager second = EmbeddedQueueManager.named("QM2").mqsc("""
+                        ALTER QMGR CHLAUTH(ENABLED)
+                        SET CHLAUTH('*') TYPE(ADDRESSMAP) ADDRESS('*') USERSRC(NOACCESS)""").start()) {
+            CommandRun run = CommandRun.of("doctor",
+                    "--address=127.0.0.1(" + first.port() + "),127.0.0.1(" + second.port() + ")");
+
+            assertThat(run.out()).containsSubsequence("WARNING address 127.0.0.1(" + second.port() + ")", "2035",
+                    "check the password").doesNotContain("standby");
+        }
+    }
+
+    @Test
     void aDeadAddressIsAWarningInTheOutputAndInTheReport(@TempDir Path directory) throws IOException {
         Path report = directory.resolve("report.json");
         try (Socket dead = new Socket(); EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1")

@@ -36,7 +36,13 @@ final class ConnectionChecks {
     static List<Finding> addresses(List<AddressStatus> addresses) {
         return addresses.stream().flatMap(status -> status.failure().stream().map(failure -> Finding.warning(
                 "address " + status.address(), mqFailure(failure).map(Reasons::explain).orElseGet(failure::toString)
-                        + "; unless it is a standby instance, repair or remove it"))).distinct().toList();
+                        + advice(failure)))).distinct().toList();
+    }
+
+    private static String advice(Exception failure) {
+        return mqFailure(failure).filter(cause -> cause.getReason() == CMQC.MQRC_NOT_AUTHORIZED).isPresent()
+                ? "; check the password, the channel rules and the user's authority to connect there"
+                : "; unless it is a standby instance, repair or remove it";
     }
 
     /** Returns the exception with the reason code, which a JMS exception links. */
