@@ -3,6 +3,7 @@ package io.github.backstop.cli;
 
 import io.github.backstop.formats.internal.BuildVersion;
 import java.io.Console;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -109,7 +110,10 @@ public final class CommandTree {
         CommandLine command = invalid.getCommandLine();
         command.getErr().println(describe(invalid));
         UnmatchedArgumentException.printSuggestions(invalid, command.getErr());
-        command.getErr().println("See '" + command.getCommandSpec().qualifiedName() + " --help'.");
+        // the help has nothing to say about a faulty file
+        if (!(invalid.getCause() instanceof UsageException usage && usage.getCause() instanceof IOException)) {
+            command.getErr().println("See '" + command.getCommandSpec().qualifiedName() + " --help'.");
+        }
         return ExitCode.USAGE.number();
     }
 

@@ -45,9 +45,9 @@ final class Password {
             return PasswordFile.read(file)
                     .orElseThrow(() -> new UsageException(option + " " + file + " is empty"));
         } catch (TextFileException refused) {
-            throw new UsageException(option + " " + refused.getMessage());
+            throw new UsageException(option + " " + refused.getMessage(), refused);
         } catch (IOException unreadable) {
-            throw new UsageException(option + " " + file + " cannot be read: " + unreadable);
+            throw new UsageException(option + " " + file + " cannot be read: " + unreadable, unreadable);
         }
     }
 }

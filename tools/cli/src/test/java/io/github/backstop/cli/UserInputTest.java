@@ -63,6 +63,18 @@ class UserInputTest {
     }
 
     @Test
+    void anOversizePasswordFileIsRefusedInOneLine() throws IOException {
+        Path file = Files.writeString(directory.resolve("password"), "x".repeat(1_048_577));
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream both = new PrintStream(printed, true);
+
+        assertThat(new BackstopCommand(InputStream.nullInputStream(), both, both, Map.of(), null)
+                .run("ports", "--url=http://127.0.0.1:0/", "--user=alice", "--password-file=" + file))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(printed.toString()).hasLineCount(1).contains("larger than 1 MiB");
+    }
+
+    @Test
     void anAnswerIsReadOnlyUpToItsLimit() throws IOException {
         InputStream longer = new ByteArrayInputStream(new byte[1000]);
 
