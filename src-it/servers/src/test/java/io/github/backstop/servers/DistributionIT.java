@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +73,27 @@ class DistributionIT {
             assertThat(Http.get(httpPort, "/health")).as("the server's own check").contains("backstop-listener-ports");
             assertThat(server.output()).contains("BSTP2900I Backstop " + System.getProperty("servers.version")
                     + " (commit ").doesNotContain("BSTP0443W", "BSTP2100W", "BSTP1804W");
+        }
+        updateIbmsClientOnMicro(httpPort);
+    }
+
+    private void updateIbmsClientOnMicro(int httpPort) throws IOException {
+        Path client;
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(
+                Path.of(System.getProperty("servers.target"), "archives/next-client"), "*.jar")) {
+            client = jars.iterator().next();
+        }
+        Path deployed = site.directory().resolve("micro/applications/backstop").resolve(client.getFileName());
+        assertThat(deployed).doesNotExist();
+        assertThat(run("bin/backstop install-client '" + client + "'")).contains("setup/micro/update.asadmin");
+        String start = Distribution.read(site, "setup/micro/update.asadmin").lines()
+                .filter(line -> line.startsWith("#   java ")).findFirst().orElseThrow().substring("#   java ".length());
+        try (ServerProcess server = shell("updated", "exec \"$JAVA\" " + start + " --port " + httpPort).start()) {
+            PayaraMicro.awaitStart(server);
+            assertThat(deployed).exists();
+            run("bin/backstop put ORDERS hello");
+            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(
+                    run("bin/backstop show LP.ORDERS --json")).contains("\"committed\":1"));
         }
     }
 
