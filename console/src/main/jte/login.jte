@@ -6,6 +6,11 @@
     <h1 class="brand"><img src="assets/icon.svg" alt="" width="36" height="36">Backstop</h1>
     <form method="post" action="login" class="card stack">
       @if(!form.problem().isEmpty())<p class="problem" role="alert">${form.problem()}</p>@endif
+      @if(form.cutOff())
+        <p id="cut-off" class="notice warn" role="status"><b>The journal's database is unavailable,</b> so only the
+          server that takes your login knows it. If a proxy brings you back to this form, log in at one server's own
+          address, or use the <code>backstop</code> command.</p>
+      @endif
       @if(form.singleSignOn())
         <a id="single-sign-on" class="button primary" href="login-start" autofocus>Log in with single sign-on</a>
         @if(form.password())<p class="quiet alternative">or with a password</p>@endif

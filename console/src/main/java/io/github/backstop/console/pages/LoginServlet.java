@@ -27,8 +27,13 @@ public class LoginServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param problem why the last attempt failed; empty at first */
-    public record Form(String token, String problem, boolean password, boolean singleSignOn) { }
+    /**
+     * The login form.
+     *
+     * @param problem why the last attempt failed; empty at first
+     * @param cutOff  whether a login holds only on the server that takes it
+     */
+    public record Form(String token, String problem, boolean password, boolean singleSignOn, boolean cutOff) { }
 
     /** A page that goes on to another. */
     public record Forward(String address) { }
@@ -93,7 +98,7 @@ public class LoginServlet extends HttpServlet {
     private static void show(HttpServletRequest request, HttpServletResponse response, String problem)
             throws IOException {
         ConsoleSession session = ConsoleSession.of(request);
-        Templates.send(response, new View("login",
-                new Form(session.token(), problem, session.allowsPasswords(), session.singleSignOn().isPresent())));
+        Templates.send(response, new View("login", new Form(session.token(), problem, session.allowsPasswords(),
+                session.singleSignOn().isPresent(), session.loginsAreCutOff())));
     }
 }

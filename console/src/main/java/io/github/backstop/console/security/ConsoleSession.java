@@ -109,6 +109,11 @@ public final class ConsoleSession {
         return accounts.allows(Method.PASSWORD);
     }
 
+    /** Returns whether servers that share their logins cannot learn of a new one at the moment. */
+    public boolean loginsAreCutOff() {
+        return sessions.areCutOff();
+    }
+
     public Optional<SingleSignOn> singleSignOn() {
         return accounts.provider().map(provider -> new SingleSignOn(provider, this, request, response));
     }

@@ -69,6 +69,11 @@ final class LoginStore implements AutoCloseable {
         return reachable;
     }
 
+    /** Asks the database now. */
+    boolean answers() {
+        return ask(() -> table.find("")).isPresent();
+    }
+
     void add(Row row) {
         keep(new Local(row, Unsent.NEW));
         ask(() -> true);

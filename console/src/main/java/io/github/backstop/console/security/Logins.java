@@ -26,7 +26,8 @@ public final class Logins implements AutoCloseable {
                 settings.provider().map(provider -> new IdentityProvider(provider, settings.recheck(), clock)),
                 registry);
         store = new LoginStore(journal.logins(), clock);
-        sessions = new Sessions(store, settings.recheck(), settings.passwordLogin(), clock);
+        sessions = new Sessions(store, journal.database().isShared(), settings.recheck(), settings.passwordLogin(),
+                clock);
     }
 
     /** Makes {@link ConsoleSession#of} work for this request. */

@@ -26,12 +26,14 @@ final class Sessions {
     }
 
     private final LoginStore store;
+    private final boolean shared;
     private final Duration recheck;
     private final Duration passwordLogin;
     private final InstantSource clock;
 
-    Sessions(LoginStore store, Duration recheck, Duration passwordLogin, InstantSource clock) {
+    Sessions(LoginStore store, boolean shared, Duration recheck, Duration passwordLogin, InstantSource clock) {
         this.store = store;
+        this.shared = shared;
         this.recheck = recheck;
         this.passwordLogin = passwordLogin;
         this.clock = clock;
@@ -42,6 +44,10 @@ final class Sessions {
         SessionKey key = SessionKey.random();
         store.add(StoredLogin.begin(account, clock.instant()).encrypt(key, clock.instant()));
         return key;
+    }
+
+    boolean areCutOff() {
+        return shared && !store.answers();
     }
 
     void end(SessionKey key) {

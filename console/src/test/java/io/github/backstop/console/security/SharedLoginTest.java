@@ -76,6 +76,27 @@ class SharedLoginTest {
     }
 
     @Test
+    void theFormExplainsWhyALoginDoesNotHoldWithoutTheSharedDatabase() {
+        SERVERS.start(DefaultLogins.closedJournal());
+        Http login = SERVERS.logIn("olga");
+
+        assertThat(SERVERS.send(Http.get("", null).inSessionOf(login)).status).as("on the next server").isEqualTo(302);
+        for (int server = 0; server < 2; server++) {
+            assertThat(SERVERS.send(Http.get("/login", null).inSessionOf(login)).body.toString())
+                    .contains("database is unavailable", "log in at one server's own");
+        }
+    }
+
+    @Test
+    void aServerWithItsOwnJournalNeverSpeaksOfOthersOnTheForm() throws Exception {
+        Journal journal = Servers.openJournal();
+        SERVERS.start(journal);
+        journal.close();
+
+        assertThat(SERVERS.send(Http.get("/login", null)).body.toString()).contains("Log in").doesNotContain("cut-off");
+    }
+
+    @Test
     void aRemovedUserLosesAccessAtTheNextCheckAndForGood() {
         SERVERS.start();
         Http login = SERVERS.logIn("olga");
