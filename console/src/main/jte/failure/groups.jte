@@ -43,7 +43,9 @@
               <td data-label="First">@template.part.time(group.oldest())</td>
               <td data-label="Last">@template.part.time(group.newest())</td>
               <td>
-                @if(visit.operator())<p class="buttons">@template.failure.actions(members.at("confirm"))</p>@endif
+                @if(visit.operator())
+                  <p class="buttons">@template.failure.actions(visit, members.at("confirm"))</p>
+                @endif
               </td>
             </tr>
           @endfor

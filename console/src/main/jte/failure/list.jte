@@ -3,6 +3,7 @@
 @import io.github.backstop.console.pages.failure.FailuresServlet
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.privacy.Originals
 @param FailuresServlet.Listing listing
 !{boolean operator = listing.visit().operator();}
 <form action="confirm" class="card selectable">
@@ -12,12 +13,14 @@
       <p class="buttons with-selection">
         <span id="selection-count" class="quiet"></span>
         <button class="primary" name="verb" value="resend">Resend</button>
-        <button name="verb" value="move">Move</button>
-        <button name="verb" value="export">Export</button>
+        @if(listing.visit().caller().operatesAll())<button name="verb" value="move">Move</button>@endif
+        @if(Originals.areAllowed())<button name="verb" value="export">Export</button>@endif
         <button class="danger" name="verb" value="delete">Delete</button>
       </p>
       @if(listing.isComplete())
-        <p class="buttons without-selection">@template.failure.actions(listing.criteria().confirmation(), " all")</p>
+        <p class="buttons without-selection">
+          @template.failure.actions(listing.visit(), listing.criteria().confirmation(), " all")
+        </p>
       @endif
     @endif
   </div>

@@ -5,6 +5,7 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.console.privacy.Originals
 @param MessageServlet.Page page
 !{Visit visit = page.visit();}
 !{FailedMessage message = page.detail().message();}
@@ -24,7 +25,7 @@
       >History</a>
       @if(visit.operator())
         @if(page.editable())<a class="button" href="${self.at("edit").href()}">Edit and resend</a>@endif
-        @template.failure.actions(self.at("confirm"))
+        @template.failure.actions(visit, self.at("confirm"))
       @endif
     </p>
   </div>
@@ -33,11 +34,11 @@
       @template.failure.cause(message.cause(), page.attempts())
       @template.part.body(visit, page.body(), @`
         @if(!content.isComplete())The first ${Format.size(content.body().limit())} of@endif
-        ${Format.size(content.bodyLength())}, CCSID ${content.ccsid()} ·
+        ${Format.size(content.bodyLength())}, CCSID ${content.ccsid()}
         @if(!content.isComplete() && !visit.get("whole").equals("true"))
-          <a href="${visit.link().with("view", "text").with("whole", "true").href()}#body">Show more</a> ·
+          · <a href="${visit.link().with("view", "text").with("whole", "true").href()}#body">Show more</a>
         @endif
-        <a href="${self.at("api/failed-message/body").href()}">Download</a>
+        @if(Originals.areAllowed())· <a href="${self.at("api/failed-message/body").href()}">Download</a>@endif
       `)
     </div>
     <div>

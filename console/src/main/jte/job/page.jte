@@ -61,7 +61,7 @@
       </div>
     </div>
     <p class="buttons">
-      @if(job.isRedrive())
+      @if(job.isRedrive() && job.visit().caller().seesAll())
         <a class="button" href="${Link.port(job.ports().get(0)).at("dead-letters").href()}">Back to dead letters</a>
       @else
         <a class="button" href="failures">Back to failed messages</a>

@@ -6,7 +6,7 @@
   <p class="crumbs"><a href="./">Ports</a></p>
   @template.port.state(page)
   @if(page.list().isPresent())@template.part.loading(page.list().get())@endif
-  @if(page.tab().equals("DEAD_LETTER"))
+  @if(page.tab().equals("DEAD_LETTER") && page.visit().caller().seesAll())
     <p><a href="${Link.port(page.row().name()).at("dead-letters").href()}">All dead letters of the queue manager</a></p>
   @endif
 `)

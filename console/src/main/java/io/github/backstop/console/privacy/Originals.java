@@ -8,9 +8,14 @@ public final class Originals {
     private Originals() {
     }
 
+    /** Returns whether the pages may offer these actions. */
+    public static boolean areAllowed() {
+        return Privacy.ofThisServer().allowsOriginals();
+    }
+
     /** Throws SecurityException if the privacy rules forbid it. */
     public static void require(String action) {
-        if (!Privacy.ofThisServer().allowsOriginals()) {
+        if (!areAllowed()) {
             throw new SecurityException("Masking rules are in force, so nobody may " + action + ". To let operators "
                     + "do so, add the line 'allow originals' to the file that " + Privacy.PROPERTY + " names.");
         }

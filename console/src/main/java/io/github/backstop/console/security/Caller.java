@@ -38,6 +38,10 @@ public record Caller(String user, boolean operator, PortRoles roles) {
         return roles.sees(port);
     }
 
+    public boolean seesAll() {
+        return roles.sees(PortRoles.ALL);
+    }
+
     public boolean operatesAll() {
         return roles.operates(PortRoles.ALL);
     }

@@ -14,6 +14,7 @@ import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.privacy.Originals;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.List;
@@ -49,7 +50,7 @@ public class MessageServlet extends ViewServlet {
                 whole ? MessageContents.MAX_BODY_BYTES : BodyView.PREVIEW_BYTES, visit.requester());
         String charset = Format.or(visit.get("charset"), detail.content().charset());
         return new Page(visit, detail, BodyView.of(detail.content().bytes(), charset, mode), attempts(visit, detail),
-                jobs.isEditEnabled());
+                jobs.isEditEnabled() && Originals.areAllowed());
     }
 
     private Optional<List<JournalEntry>> attempts(Visit visit, MessageDetail detail) {

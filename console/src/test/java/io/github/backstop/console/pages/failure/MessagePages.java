@@ -2,6 +2,7 @@
 package io.github.backstop.console.pages.failure;
 
 import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.security.Caller;
@@ -17,6 +18,16 @@ public record MessagePages(MessageContents contents, BulkJobs jobs, Journal jour
         servlet.jobs = jobs;
         servlet.journal = journal;
         Http http = Http.get("/message", null).parameter("id", id).as(caller);
+        servlet.doGet(http.request(), http.response());
+        return http.body.toString();
+    }
+
+    /** Returns the list of all failed messages. */
+    public String list(FailedMessages messages, Caller caller) throws IOException {
+        FailuresServlet servlet = new FailuresServlet();
+        servlet.messages = messages;
+        servlet.journal = journal;
+        Http http = Http.get("/messages", null).as(caller);
         servlet.doGet(http.request(), http.response());
         return http.body.toString();
     }

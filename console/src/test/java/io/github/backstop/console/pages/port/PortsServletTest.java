@@ -8,6 +8,8 @@ import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.journal.Journal;
 import io.github.backstop.console.ports.PortActivity;
 import io.github.backstop.console.ports.Ports;
+import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.security.PortRoles;
 import io.github.backstop.console.testing.FakeMembers;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
@@ -194,6 +196,18 @@ class PortsServletTest {
         Http http = Http.get("/ports", null).as(Http.VIEWER);
         page.doGet(http.request(), http.response());
         assertThat(http.body.toString()).contains("orders").doesNotContain("data-action");
+    }
+
+    @Test
+    void theWholeDeadLetterQueueIsOfferedOnlyToAUserOfAllPorts() throws Exception {
+        FakePort.full("lp/own").in(server);
+        Http http = Http.get("/port", null).parameter("name", "lp/own").parameter("tab", "DEAD_LETTER")
+                .as(new Caller("paula", new PortRoles(List.of(), List.of("lp/own"))));
+
+        page.doGet(http.request(), http.response());
+
+        assertThat(http.body.toString()).contains("place=DEAD_LETTER").doesNotContain("dead-letters?");
+        assertThat(get("/port", "name", "lp/own", "tab", "DEAD_LETTER")).contains("dead-letters?name=lp%2Fown");
     }
 
     @Test
