@@ -10,9 +10,15 @@
       in the <a href="history?kind=ACTION">audit</a>.</p>
   </div>
   <div id="live" class="card" data-part="jobs">
-    @if(page.jobs().isEmpty())
+    @if(!page.problem().isEmpty())
+      <div class="padded stack" data-key="incomplete">
+        <p class="notice warn"><b>The list is incomplete:</b> it has only this server's latest jobs.
+          <bdi>${page.problem()}</bdi></p>
+      </div>
+    @elseif(page.jobs().isEmpty())
       <p class="empty">No jobs. Start one from the <a href="failures">failed messages</a>.</p>
-    @else
+    @endif
+    @if(!page.jobs().isEmpty())
       <table>
         <thead><tr><th>Job</th><th>State</th><th class="number">Done</th><th>Note</th><th>Started</th></tr></thead>
         <tbody>

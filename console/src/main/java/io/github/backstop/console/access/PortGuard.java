@@ -6,6 +6,7 @@ import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureOverview.QueueCounts;
 import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
 import jakarta.servlet.http.HttpServletRequest;
@@ -99,8 +100,10 @@ public record PortGuard(FailedMessages messages, BulkJobs jobs, Caller caller) {
         }
     }
 
-    public static List<JobStatus> visibleJobs(BulkJobs jobs, Caller caller) {
-        return jobs.list().stream().filter(job -> portsOf(job, caller).stream().allMatch(caller::sees)).toList();
+    public static RecentJobs visibleJobs(BulkJobs jobs, Caller caller) {
+        RecentJobs all = jobs.recent();
+        return new RecentJobs(all.jobs().stream().filter(job -> portsOf(job, caller).stream().allMatch(caller::sees))
+                .toList(), all.problem());
     }
 
     /** Whoever started a job was allowed its messages of no known port. */

@@ -10,6 +10,7 @@ import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.security.Caller;
@@ -24,6 +25,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -69,17 +71,26 @@ public class JobResource {
         }
         JobPlan plan = jobs.plan(delete, requester);
         if (confirm == null || confirm != plan.count()) {
-            throw new PortRefusedException("Nothing was deleted. Messages selected: " + plan.count()
-                    + ". To delete them permanently, confirm that number (confirm=" + plan.count() + ").");
+            throw new PortRefusedException("Nothing was deleted. Messages selected: " + plan.count() + ". "
+                    + howToConfirm(plan.count()));
         }
         return jobs.start(parameters.confirmedDelete(plan), requester);
+    }
+
+    private String howToConfirm(int count) {
+        String confirm = "confirm that number (confirm=" + count + ").";
+        return jobs.undoPeriod().map(Duration::toHours)
+                .map(hours -> "To delete them, " + confirm + " The trash queue keeps them for " + hours
+                        + (hours == 1 ? " hour" : " hours") + ". Behind a wrapped adapter, a delete is final at once.")
+                .orElse("To delete them permanently, " + confirm);
     }
 
     @GET
     @Path("jobs")
     @Operation(summary = "List the running and recent jobs of all servers, newest first.")
     public JobList listJobs() {
-        return new JobList(PortGuard.visibleJobs(jobs, Caller.of(request)));
+        RecentJobs recent = PortGuard.visibleJobs(jobs, Caller.of(request));
+        return new JobList(recent.jobs(), recent.problem());
     }
 
     @GET

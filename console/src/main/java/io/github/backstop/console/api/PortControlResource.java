@@ -4,6 +4,7 @@ package io.github.backstop.console.api;
 import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ErrorMapper;
 import io.github.backstop.console.api.http.PortAudit;
+import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.fleet.CommandOutcome;
@@ -70,17 +71,19 @@ public class PortControlResource {
     @POST
     @Path(ConsoleApi.PORT + "/start")
     @Operation(summary = "Start a port on one server, and wait until it has started or failed.")
-    public Message startPort(@PathParam("port") String port,
+    @APIResponseSchema(value = Message.class, responseCode = "200", responseDescription = "OK")
+    public Response startPort(@PathParam("port") String port,
             @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server) {
-        return onServer(PortCommand.START, port, server);
+        return changeOne(PortCommand.START, port, server);
     }
 
     @POST
     @Path(ConsoleApi.PORT + "/stop")
     @Operation(summary = "Stop a port on one server, and wait for its deliveries in flight.")
-    public Message stopPort(@PathParam("port") String port,
+    @APIResponseSchema(value = Message.class, responseCode = "200", responseDescription = "OK")
+    public Response stopPort(@PathParam("port") String port,
             @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server) {
-        return onServer(PortCommand.STOP, port, server);
+        return changeOne(PortCommand.STOP, port, server);
     }
 
     @POST
@@ -118,6 +121,15 @@ public class PortControlResource {
         return changeEach(PortCommand.STOP, names, everywhere);
     }
 
+    private Response changeOne(PortCommand verb, String port, String server) {
+        return Response.ok(onServer(verb, port, server))
+                .header(ProgressHeaders.NOTICE, server == null ? onlyHere(verb) : null).build();
+    }
+
+    private String onlyHere(PortCommand verb) {
+        return ScopeNotice.of(fleet, word(verb) + "-everywhere");
+    }
+
     private Response changeEach(PortCommand verb, List<String> names, boolean everywhere) {
         if (names.isEmpty()) {
             throw new IllegalArgumentException("parameter 'port' is required");
@@ -135,6 +147,7 @@ public class PortControlResource {
         String summary = "Done for " + (results.size() - refused.size()) + " of " + results.size() + " ports."
                 + (refused.isEmpty() ? "" : " Refused: " + String.join(", ", refused));
         return Response.status(refused.isEmpty() ? Response.Status.OK : Response.Status.CONFLICT)
+                .header(ProgressHeaders.NOTICE, everywhere ? null : onlyHere(verb))
                 .entity(new PortResults(summary, results)).build();
     }
 

@@ -2,12 +2,14 @@
 package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.RecordJson;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.HistoryEntry;
 import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.Port;
 import io.github.backstop.console.api.model.Setting;
+import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.security.Caller;
 import jakarta.enterprise.context.RequestScoped;
@@ -22,6 +24,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -43,6 +46,8 @@ public class PortResource {
     @Inject
     private Ports ports;
     @Inject
+    private Fleet fleet;
+    @Inject
     private HttpServletRequest request;
 
     public record PortList(List<Port> ports) { }
@@ -55,11 +60,12 @@ public class PortResource {
     @Path("ports")
     @Operation(summary = "List the ports, those that need attention first.")
     @APIResponseSchema(value = PortList.class, responseCode = "200", responseDescription = "OK")
-    public JsonObject listPorts(@Parameter(description = "The fields to return, separated by commas.")
+    public Response listPorts(@Parameter(description = "The fields to return, separated by commas.")
             @QueryParam("fields") @Accepts(ValueRule.ANY) @DefaultValue("") String fields) {
-        return RecordJson.object(Map.of("ports",
+        JsonObject list = RecordJson.object(Map.of("ports",
                 ports.withQueues().stream().filter(port -> Caller.of(request).sees(port.view().name()))
                         .map(port -> only(fields, RecordJson.object(Port.of(port)))).toList()));
+        return Response.ok(list).header(ProgressHeaders.NOTICE, ScopeNotice.of(fleet, "fleet")).build();
     }
 
     @GET

@@ -21,7 +21,12 @@ public interface BulkJobs {
     JobStatus status(String jobId);
 
     /** Returns the running and recent jobs of all servers, newest first. */
-    List<JobStatus> list();
+    RecentJobs recent();
+
+    /** The same, without saying whether any are missing. */
+    default List<JobStatus> list() {
+        return recent().jobs();
+    }
 
     /** Ends a job after its current message. */
     JobStatus cancel(String jobId, Requester requester);

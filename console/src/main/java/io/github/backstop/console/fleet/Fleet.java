@@ -102,6 +102,12 @@ public final class Fleet implements AutoCloseable {
                 others.isPresent() || member.isEmpty() ? "" : problem());
     }
 
+    /** Returns the servers as last read, without their ports. Never waits for the database. */
+    public FleetView lastKnownServers() {
+        return new FleetView(database.serverName(), member.map(FleetMember::servers).orElseGet(() -> List.of(self())),
+                List.of(), member.map(FleetMember::problem).orElse(""));
+    }
+
     private FleetServer self() {
         return new FleetServer(id, database.serverName(), FleetServer.Presence.PRESENT, Instant.now());
     }

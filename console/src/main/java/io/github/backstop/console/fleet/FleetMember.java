@@ -53,6 +53,7 @@ final class FleetMember implements AutoCloseable {
     private final QueueExchange queues;
     private final Thread thread = daemon(this::run);
     private volatile Map<String, FleetStop> stops = Map.of();
+    private volatile List<FleetServer> servers = List.of();
     private volatile Optional<Others> others = Optional.empty();
     private volatile long watchedUntil = System.nanoTime();
     private volatile long passBegan = System.nanoTime();
@@ -100,6 +101,11 @@ final class FleetMember implements AutoCloseable {
             sync();
         }
         return problem().isEmpty() ? others : Optional.empty();
+    }
+
+    /** As of the last pass. */
+    List<FleetServer> servers() {
+        return servers;
     }
 
     String problem() {
@@ -191,6 +197,7 @@ final class FleetMember implements AutoCloseable {
         // The rows are committed by now, so a stop is either among those read here, or sends this server a command.
         List<Command> open = database.transaction(connection -> {
             stops = CommandRows.stops(connection);
+            servers = FleetRows.servers(connection);
             if (!CallRows.open(connection, id).isEmpty()) {
                 calls.wake();
             }

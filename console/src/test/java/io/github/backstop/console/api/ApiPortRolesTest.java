@@ -108,7 +108,8 @@ class ApiPortRolesTest {
     @Test
     void listsHaveOnlyOwnPortsAndTheirJobs() {
         assertThat(send(ApiRuntime.request("GET /jobs"), OWNER).body.toString()).contains("j1");
-        assertThat(send(ApiRuntime.request("GET /jobs"), OTHER_TEAM).body.toString()).isEqualTo("{\"jobs\":[]}");
+        assertThat(send(ApiRuntime.request("GET /jobs"), OTHER_TEAM).body.toString())
+                .isEqualTo("{\"jobs\":[],\"problem\":\"\"}");
         assertThat(send(ApiRuntime.request("GET /ports?fields=name"), OWNER).body.toString())
                 .isEqualTo("{\"ports\":[{\"name\":\"orders\"}]}");
         assertThat(send(ApiRuntime.request("GET /fleet/ports"), OWNER).body.toString()).contains("orders")

@@ -7,7 +7,9 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.journal.OperatorAction;
 import io.github.backstop.console.testing.Http;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +71,16 @@ class FailedMessageApiTest {
         assertThat(API.send("POST /jobs/delete?group=g1&confirm=3").status).isEqualTo(200);
         assertThat(API.failures.asked).last().asString().startsWith("start")
                 .contains("asOf=Optional[" + FakeFailures.TIME, "confirmed=true");
+    }
+
+    @Test
+    void aDeleteIsCalledPermanentOnlyWithoutATrashQueue() {
+        assertThat(API.send("POST /jobs/delete?group=g1&confirm=2").body.toString()).contains("permanently");
+
+        API.failures.undoPeriod = Optional.of(Duration.ofHours(72));
+
+        assertThat(API.send("POST /jobs/delete?group=g1&confirm=2").body.toString())
+                .contains("(confirm=3)", "keeps them for 72 hours").doesNotContain("permanently");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessageContent;
 import io.github.backstop.console.failures.MessageDetail;
 import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.journal.MessageKey;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,6 +47,7 @@ public final class FakeFailures {
     final List<String> asked = new ArrayList<>();
     JobState state = JobState.DONE;
     int refused;
+    Optional<Duration> undoPeriod = Optional.empty();
     String streamed = "Hi";
     RuntimeException afterStreaming;
 
@@ -69,7 +72,8 @@ public final class FakeFailures {
             case "browseQueue" -> browse(arguments[2]);
             case "plan" -> new JobPlan(3, Map.of(), 0, List.of(), TIME);
             case "start", "status", "cancel", "resume", "undo" -> job;
-            case "list" -> List.of(job);
+            case "recent" -> new RecentJobs(List.of(job), "");
+            case "undoPeriod" -> undoPeriod;
             case "editAndResend" -> "ORDERS";
             default -> null;
         };

@@ -94,6 +94,25 @@ class FleetTest {
     }
 
     @Test
+    void anAnswerForOneServerNamesItWhileThereAreOthers() {
+        for (String verb : List.of("stop", "start")) {
+            String notice = "This covers only the server two, of 2 servers. To cover all, use: " + verb + "-everywhere";
+            eventually().untilAsserted(() -> {
+                assertThat(two.notice("POST /ports/lp/orders/" + verb)).isEqualTo(notice);
+                assertThat(two.notice("POST /" + verb + "-ports?port=lp/orders")).isEqualTo(notice);
+            });
+        }
+        eventually().untilAsserted(() ->
+                assertThat(one.notice("GET /ports")).contains("only the server one", "use: fleet"));
+        assertThat(one.notice("POST /ports/lp/orders/stop?server=one")).isNull();
+        assertThat(one.notice("POST /stop-ports?port=lp/orders&everywhere=true")).isNull();
+
+        two.close();
+
+        eventually().until(() -> one.notice("GET /ports") == null);
+    }
+
+    @Test
     void aFleetWideStopHoldsForALaterServerUntilItIsLifted() throws Exception {
         one.send("POST /ports/lp/orders/stop-everywhere");
         TestServer three = start("three");
@@ -174,10 +193,14 @@ class FleetTest {
                     .contains("Nothing was changed");
             assertThat(one.send("POST /ports/lp/orders/stop?server=one")).startsWith("200");
             assertThat(one.state("lp/orders")).isEqualTo("STOPPED");
+            assertThat(one.notice("POST /ports/lp/orders/stop")).contains("only the server one", "own address");
+            assertThat(one.send("GET /jobs")).startsWith("200 {\"jobs\":[],\"problem\":\"The journal is unavailable");
+            assertThat(one.notice("GET /jobs")).contains("The list is incomplete", "The journal is unavailable");
         } finally {
             POSTGRES.start();
         }
         eventually().untilAsserted(() -> assertThat(two.send("GET /fleet/ports"))
                 .contains("\"servers\":2,\"started\":1"));
+        eventually().until(() -> one.notice("GET /jobs") == null);
     }
 }

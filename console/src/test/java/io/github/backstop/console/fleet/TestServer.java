@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.fleet;
 
+import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
@@ -80,8 +81,17 @@ public final class TestServer implements AutoCloseable {
 
     /** Sends a request line, such as {@code GET /fleet/ports}, and returns the status and the text. */
     public String send(String line) {
-        Http http = api.send(new Http(line.split(" ", 2)[0], "/api", line.split(" ", 2)[1]).as(Http.OPERATOR));
+        Http http = exchange(line);
         return http.status + " " + http.body;
+    }
+
+    /** The same, but returns what the command prints on standard error; null if nothing. */
+    String notice(String line) {
+        return exchange(line).answered.get(ProgressHeaders.NOTICE);
+    }
+
+    private Http exchange(String line) {
+        return api.send(new Http(line.split(" ", 2)[0], "/api", line.split(" ", 2)[1]).as(Http.OPERATOR));
     }
 
     public Overview overview(Caller caller) {

@@ -40,7 +40,7 @@ enum Verb {
     EXPORT_FAILED("[ID...]", "api/failed-messages/export", false, "Write failed messages to standard output."),
     RESEND_FAILED("[ID...]", "api/jobs/resend", true, "Resend failed messages to the queues they came from."),
     MOVE_FAILED("[ID...]", "api/jobs/move", true, "Move failed messages to another queue."),
-    DELETE_FAILED("[ID...]", "api/jobs/delete", true, "Delete failed messages permanently."),
+    DELETE_FAILED("[ID...]", "api/jobs/delete", true, "Delete failed messages, to the trash queue if one is set."),
     EDIT_RESEND("ID", "api/failed-message/edit-and-resend", true, "Resend with a new body from standard input."),
     JOBS("", "api/jobs", false, "List running and recent jobs."),
     JOB("JOB", "api/jobs/{id}", false, "Show a job's progress."),

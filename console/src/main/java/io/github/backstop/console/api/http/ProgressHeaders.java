@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.failures.FailureGroups;
@@ -48,6 +49,9 @@ public final class ProgressHeaders {
             warn(groups.freshness(), headers);
         } else if (answer instanceof MessagePage page) {
             addPage(page, headers);
+        } else if (answer instanceof JobList list && !list.problem().isEmpty()) {
+            headers.add(NOTICE, notice("The list is incomplete: it has only this server's latest jobs. %s",
+                    list.problem()));
         } else if (answer instanceof JournalPage page) {
             if (page.next() != null) {
                 headers.add(NOTICE, notice("Older entries: --before=%d", page.next()));

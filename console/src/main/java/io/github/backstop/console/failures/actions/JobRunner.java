@@ -8,6 +8,7 @@ import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.index.IndexedMessage;
@@ -198,15 +199,18 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
     }
 
     @Override
-    public List<JobStatus> list() {
+    public RecentJobs recent() {
         Map<String, JobStatus> jobs = new HashMap<>();
         local.all().stream().map(BulkJob::status).forEach(job -> jobs.put(job.id(), job));
+        String problem = "";
         try {
             stored.recent(LocalJobs.MAX_LISTED).forEach(job -> jobs.put(job.id(), job.status()));
         } catch (JournalUnavailableException down) {
             // This server's own jobs must stay within reach of a cancel.
+            problem = down.getMessage();
         }
-        return jobs.values().stream().sorted(Comparator.comparing(JobStatus::started).reversed()).toList();
+        return new RecentJobs(
+                jobs.values().stream().sorted(Comparator.comparing(JobStatus::started).reversed()).toList(), problem);
     }
 
     @Override

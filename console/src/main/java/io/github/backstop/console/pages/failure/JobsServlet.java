@@ -7,6 +7,7 @@ import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.View;
@@ -35,17 +36,26 @@ public class JobsServlet extends ViewServlet {
     public record Confirmation(Visit visit, String verb, Criteria criteria, Optional<FailureGroup> group, JobPlan plan,
             Link selection, Optional<Duration> undoPeriod) { }
 
-    /** Newest first. */
-    public record Recent(Visit visit, List<JobPage> jobs) { }
+    /**
+     * Newest first.
+     *
+     * @param problem why jobs may be missing; usually empty
+     */
+    public record Recent(Visit visit, List<JobPage> jobs, String problem) { }
 
     @Override
     protected View view(Visit visit) {
         return switch (visit.link().path()) {
             case "confirm" -> new View("job/confirm", confirmation(visit));
             case "job" -> new View("job/page", JobPage.withNewFailures(visit, jobs.status(visit.get("id")), messages));
-            default -> new View("job/list", new Recent(visit, PortGuard.visibleJobs(jobs, visit.caller()).stream()
-                    .map(job -> new JobPage(visit, job, 0)).toList()));
+            default -> new View("job/list", recent(visit));
         };
+    }
+
+    private Recent recent(Visit visit) {
+        RecentJobs recent = PortGuard.visibleJobs(jobs, visit.caller());
+        return new Recent(visit, recent.jobs().stream().map(job -> new JobPage(visit, job, 0)).toList(),
+                recent.problem());
     }
 
     private Confirmation confirmation(Visit visit) {

@@ -13,6 +13,7 @@ import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
 import io.github.backstop.console.testing.Http;
@@ -88,6 +89,28 @@ class JobsServletTest {
                 Optional.empty());
 
         assertThat(page(redrive, 0)).contains("<dt>Port</dt>", "\"port?name=LP\">LP<", "\"dead-letters?name=LP\"");
+
+        caller = new Caller("paula", new PortRoles(List.of(), List.of("LP")));
+        assertThat(page(redrive, 0)).contains("Back to failed messages").doesNotContain("dead-letters");
+    }
+
+    @Test
+    void anIncompleteListSaysWhyAndDoesNotClaimThatThereAreNoJobs() throws IOException {
+        String problem = "The journal is unavailable: <refused>";
+
+        assertThat(list(new RecentJobs(List.of(), ""))).contains("No jobs").doesNotContain("incomplete");
+        assertThat(list(new RecentJobs(List.of(), problem)))
+                .contains("The list is incomplete", "unavailable: &lt;refused&gt;").doesNotContain("No jobs", "<table");
+        assertThat(list(new RecentJobs(List.of(resendOf("LP")), problem)))
+                .contains("The list is incomplete", "job?id=j1");
+    }
+
+    private String list(RecentJobs recent) throws IOException {
+        JobsServlet servlet = new JobsServlet();
+        servlet.jobs = stub(BulkJobs.class, arguments -> recent);
+        Http http = Http.get("/jobs", null).as(caller);
+        servlet.doGet(http.request(), http.response());
+        return http.body.toString();
     }
 
     private String page(JobRequest.Action action, boolean dryRun, Instant ended, int failed) throws IOException {
