@@ -7,6 +7,10 @@ import static io.github.backstop.console.failures.JobRequest.Action.RESEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.ibm.mq.MQGetMessageOptions;
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.MQQueue;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
@@ -18,6 +22,8 @@ import io.github.backstop.console.journal.HistoryQuery;
 import io.github.backstop.console.journal.JournalEntry;
 import io.github.backstop.console.journal.Sql;
 import io.github.backstop.port.internal.redrive.RedriveJobsMXBean;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.server.Ports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +96,35 @@ class SharedJobsTest extends FleetIncident {
         eventually().until(() -> jobs.status(job.id()).processed() == 130);
         assertThat(processed).hasSize(130).doesNotHaveDuplicates();
         assertThat(audit(job)).containsAll(ids);
+    }
+
+    /** A kill rolls a delivery back and records no failure. With BOTHRESH(1) that returns the message. */
+    @Test
+    void aMessageThatReturnedBeforeTheTakeOverIsNotCountedAsProcessed() throws Exception {
+        fixed = true;
+        ListenerPortMXBean port = startedPort("ORDERS", 5);
+        port.stop();
+        Ports.awaitState("LP.ORDERS", "STOPPED");
+        sender.put("BOQ", 4, i -> Sender.text("order " + i));
+        freezeAfter = 3;
+        JobStatus job = second.jobs().start(new JobRequest(RESEND, EVERYTHING, "", 0, 2, false, false), OPERATOR);
+        eventually().until(() -> transfers.get() == freezeAfter);
+        MQQueue input = sender.connection().accessQueue("ORDERS", CMQC.MQOO_INPUT_SHARED);
+        MQGetMessageOptions inSyncpoint = new MQGetMessageOptions();
+        inSyncpoint.options = CMQC.MQGMO_SYNCPOINT;
+        input.get(new MQMessage(), inSyncpoint);
+        sender.connection().backout();
+        input.close();
+        port.start();
+        eventually().until(() -> processed.size() == 2 && bodies("BOQ").contains("order 0"));
+
+        takenOver(job);
+
+        eventually().untilAsserted(() -> {
+            advance(Duration.ofSeconds(1));
+            assertThat(jobs.status(job.id())).extracting(JobStatus::processed, JobStatus::failedAgain)
+                    .containsExactly(3, 1);
+        });
     }
 
     @Test

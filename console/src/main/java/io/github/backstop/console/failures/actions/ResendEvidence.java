@@ -103,6 +103,14 @@ final class ResendEvidence {
         return wrapped && consumers.haveRolledBack() ? Math.max(1, consumers.moved()) : 0;
     }
 
+    /** As {@link #hasReturned}, for a return before this run began. A crash can cause one without any failure. */
+    boolean hadReturned(JobItem item) {
+        return session.names(item.source(), item.messageId()).stream().anyMatch(name ->
+                index.numberOf(item.queueKey(), name).flatMap(index::get)
+                        .filter(row -> row.fingerprint().equals(item.fingerprint())).isPresent()
+                        && returnsCounted.add(name));
+    }
+
     /** Returns whether the message is back where it was, which also tells of a consumer that has no journal. */
     boolean hasReturned(JobItem item) {
         for (String name : session.names(item.source(), item.messageId())) {

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +44,8 @@ final class ResendFollower {
     private final Set<JobItem> waiting = new LinkedHashSet<>();
     /** With the time at which each was first missed on the target. */
     private final Map<JobItem, Instant> taken = new LinkedHashMap<>();
+    /** Sent by an earlier run, and not yet looked for on their source. */
+    private final Set<JobItem> adopted = new HashSet<>();
     /** The latest, because a slow consumer on another server may still fail them. */
     private final Deque<JobItem> processed = new ArrayDeque<>();
     /** The place of each followed message among those that this run has sent. */
@@ -90,6 +93,7 @@ final class ResendFollower {
     /** Follows a message that an earlier run sent. Its failure does not stop this run. */
     void adopt(JobItem item) {
         waiting.add(item);
+        adopted.add(item);
     }
 
     boolean mustWait() {
@@ -182,7 +186,9 @@ final class ResendFollower {
         for (JobItem item : List.copyOf(taken.keySet())) {
             Instant since = taken.get(item);
             boolean mayBeInFlightHere = !idle && committed <= processedCount && taken.size() <= WINDOW;
-            if (allCommittedHere) {
+            if (adopted.remove(item) && evidence.hadReturned(item)) {
+                fail(item);
+            } else if (allCommittedHere) {
                 succeed(item);
             } else if (now.isAfter(since.plus(mayBeInFlightHere ? PATIENCE : QUIET))) {
                 if (evidence.hasReturned(item)) {
