@@ -3,10 +3,13 @@ package io.github.backstop.console.journal;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.servlet.ServletContext;
 import java.lang.management.ManagementFactory;
 
@@ -27,6 +30,15 @@ public class JournalLifecycle {
     @Produces
     Journal journal() {
         return journal;
+    }
+
+    /**
+     * Runs after the observers that still need the journal. By the time it destroys beans, Payara loads no more of the
+     * console's classes, and the waiting entries could not be saved.
+     */
+    void undeploying(@Observes @Priority(ObserverMethod.DEFAULT_PRIORITY + 1)
+            @BeforeDestroyed(ApplicationScoped.class) ServletContext console) {
+        stop();
     }
 
     @PreDestroy

@@ -4,11 +4,13 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.port.event.JournalSpool;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,11 +65,7 @@ class DistributionIT {
     void payaraMicro7() throws IOException, InterruptedException {
         int httpPort = FreePorts.one();
         assertThat(readme("mvn dependency:copy")).contains(":payara-micro:" + System.getProperty("servers.payara7"));
-        Files.copy(Payara7.jar(), site.directory().resolve("payara-micro.jar"));
-        setup("payara.asadmin");
-        environment.put("JAVA", Payara7.java().toString());
-        try (ServerProcess server = shell("server", readme("echo ").replace("choose-a-password", PASSWORD)
-                + "\nexec \"$JAVA\" " + readme("java ").substring("java ".length()) + " --port " + httpPort).start()) {
+        try (ServerProcess server = startMicro("", httpPort)) {
             PayaraMicro.awaitStart(server);
             stopAndRestartThePort(httpPort);
             assertThat(Http.get(httpPort, "/health")).as("the server's own check").contains("backstop-listener-ports");
@@ -75,6 +73,30 @@ class DistributionIT {
                     + " (commit ").doesNotContain("BSTP0443W", "BSTP2100W", "BSTP1804W");
         }
         updateIbmsClientOnMicro(httpPort);
+    }
+
+    @Test
+    void aStoppedMicroSavesTheEntriesThatItsJournalCouldNotWrite() throws IOException {
+        int httpPort = FreePorts.one();
+        try (ServerProcess server = startMicro("-Dbackstop.journal.dataSource=jdbc/missing ", httpPort)) {
+            PayaraMicro.awaitStart(server);
+            await().atMost(TIMEOUT).until(() -> server.output().contains("BSTP0001I"));
+
+            server.java().destroy();
+            await().atMost(TIMEOUT).until(server::hasEnded);
+        }
+
+        List<List<String>> saved = new ArrayList<>();
+        new JournalSpool(site.directory().resolve("micro/backstop/journal")).drain(saved::add);
+        assertThat(saved).anyMatch(entry -> entry.contains("BSTP0001I"));
+    }
+
+    private ServerProcess startMicro(String javaOptions, int httpPort) throws IOException {
+        Files.copy(Payara7.jar(), site.directory().resolve("payara-micro.jar"));
+        setup("payara.asadmin");
+        environment.put("JAVA", Payara7.java().toString());
+        return shell("server", readme("echo ").replace("choose-a-password", PASSWORD) + "\nexec \"$JAVA\" "
+                + javaOptions + readme("java ").substring("java ".length()) + " --port " + httpPort).start();
     }
 
     private void updateIbmsClientOnMicro(int httpPort) throws IOException {
