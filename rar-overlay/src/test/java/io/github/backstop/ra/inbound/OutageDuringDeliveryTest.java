@@ -53,10 +53,10 @@ class OutageDuringDeliveryTest {
                     }
                 }
             });
-            site.send("good");
-
-            ListenerPortMXBean port = site.activate("port", bean,
+            ListenerPortMXBean port = site.startForQuiesce("port", bean,
                     consumer.with(spec -> spec.setRecoveryRetries("600")));
+
+            site.send("good");
 
             soon().until(() -> failed.get() && port.getActiveSessions() == 0 && !port.getState().equals("STARTED"));
             assertThat(port.getState()).isEqualTo("RECOVERING");

@@ -147,7 +147,7 @@ class PortProblemsTest {
                     return XAResource.XA_OK;
                 });
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> transaction.enlist(slow));
-        ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> {
+        ListenerPortMXBean port = site.startForQuiesce("port", bean, consumer.with(spec -> {
             spec.setMaximumSessions("2");
             spec.setDrainTimeout("0");
             spec.setRecoveryInterval("600");

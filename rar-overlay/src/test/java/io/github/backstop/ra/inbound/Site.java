@@ -10,6 +10,7 @@ import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.PendingBranches;
+import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
@@ -141,6 +142,20 @@ final class Site implements AutoCloseable {
             throws ResourceException {
         activate(port, bean, values);
         return Ports.awaitState(port, "STARTED"); // before that a port is stopped, too
+    }
+
+    /**
+     * As {@link #start}, and waits until the port makes no further connection. IBM's classes for Java leak one if a
+     * quiesce begins while they make it, and the queue manager would then not end.
+     */
+    ListenerPortMXBean startForQuiesce(String port, TestBean bean, Consumer<BackstopActivationSpec> values)
+            throws ResourceException {
+        adapter.setQueueWatchInterval("0");
+        try (AdapterLog log = new AdapterLog("io.github.backstop.port")) {
+            ListenerPortMXBean started = start(port, bean, values);
+            Consumers.soon().until(() -> log.lines().stream().anyMatch(line -> line.startsWith("BSTP0019I")));
+            return started;
+        }
     }
 
     void deactivateAll() {

@@ -156,7 +156,8 @@ class StressTest {
         if (engine == Engine.IBM) {
             site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ)");
         }
-        ListenerPortMXBean port = site.start("stress", bean, settings(engine, sessions));
+        ListenerPortMXBean port = site.activate("stress", bean, settings(engine, sessions));
+        await().atMost(LONGEST).until(() -> port.getDelivered() > 0); // a fault may stop it before it is seen STARTED
         await().atMost(LONGEST).pollInterval(Duration.ofMillis(200)).until(() -> {
             operate(port);
             return recovered() && site.depth("Q1") == 0 && allCommitted();
