@@ -59,8 +59,8 @@ final class Attempt<C, E extends Exception> {
                 }
             }
         } catch (TimeoutException e) {
-            String why = limit.equals(Dialer.GLANCE) && book.isSilent(route) ? ", and none within addressTimeout before"
-                    : " (addressTimeout)";
+            String why = limit.equals(Dialer.GLANCE) && book.isSilent(route)
+                    ? " (a short check, as it has already exceeded addressTimeout)" : " (addressTimeout)";
             giveUp(limit);
             throw unanswered(" gave no answer within " + limit.toSeconds() + " s" + why);
         } catch (ExecutionException e) {
