@@ -4,7 +4,6 @@ package io.github.backstop.console.failures;
 import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** Resends, moves and deletes failed messages, each in its own unit of work. Only operators may. Thread safe. */
@@ -22,11 +21,6 @@ public interface BulkJobs {
 
     /** Returns the running and recent jobs of all servers, newest first. */
     RecentJobs recent();
-
-    /** The same, without saying whether any are missing. */
-    default List<JobStatus> list() {
-        return recent().jobs();
-    }
 
     /** Ends a job after its current message. */
     JobStatus cancel(String jobId, Requester requester);

@@ -94,7 +94,7 @@ class OtherServersPortTest extends FleetIncident {
         assertThat(two.page("LP.ORDERS")).containsPattern("(?s)Backed out.{0,200}>4<");
         assertThat(two.send("POST /jobs/move?port=LP.ORDERS&body=wanted&target=OTHER")).startsWith("200");
 
-        assertThat(end(jobs.list().get(0)).done()).isEqualTo(3);
+        assertThat(end(jobs.recent().jobs().get(0)).done()).isEqualTo(3);
         assertThat(bodies("BOQ")).containsExactly("other");
     }
 

@@ -127,7 +127,7 @@ class RedriveAsReleasedTest extends Incident {
 
         letters.redrive(PORT, SLOWLY, "script");
         assertRefused(() -> redrives.start(PORT, ALL, OPERATOR));
-        assertRefused(() -> jobs.resume(jobs.list().get(0).id(), OPERATOR));
+        assertRefused(() -> jobs.resume(jobs.recent().jobs().get(0).id(), OPERATOR));
         mxBean.cancelRedrive("script");
         awaitEnds(2);
     }
@@ -168,7 +168,7 @@ class RedriveAsReleasedTest extends Incident {
         redrives.start(PORT, ALL, OPERATOR);
         await("DONE");
 
-        assertThat(jobs.list()).extracting(JobStatus::done, JobStatus::refused).containsExactly(tuple(3, 1));
+        assertThat(jobs.recent().jobs()).extracting(JobStatus::done, JobStatus::refused).containsExactly(tuple(3, 1));
         assertThat(mxBean.getRedrive().getLastRefusal()).startsWith("queue OTHER@QM1: ");
         assertThat(depth("DLQ")).isOne();
     }
@@ -189,7 +189,7 @@ class RedriveAsReleasedTest extends Incident {
         await("DONE");
 
         assertThat(bodies("OTHER")).containsExactly("nameless", "nameless");
-        assertThat(jobs.list()).extracting(JobStatus::done).containsExactly(2);
+        assertThat(jobs.recent().jobs()).extracting(JobStatus::done).containsExactly(2);
         assertThat(depth("DLQ")).isEqualTo(3);
     }
 

@@ -151,7 +151,7 @@ class SharedJobsTest extends FleetIncident {
         sender.put("BOQ", 2, i -> Sender.text("order " + i));
         JobStatus job = second.jobs().start(new JobRequest(DELETE, EVERYTHING, "", 0, 0.001, false, true), OPERATOR);
         eventually().until(() -> jobs.status(job.id()).done() == 1);
-        assertThat(jobs.list()).extracting(JobStatus::server).containsExactly("two");
+        assertThat(jobs.recent().jobs()).extracting(JobStatus::server).containsExactly("two");
 
         jobs.cancel(job.id(), OPERATOR);
 
@@ -187,7 +187,7 @@ class SharedJobsTest extends FleetIncident {
         JobStatus job = second.jobs().start(request(DELETE, EVERYTHING, ""), OPERATOR);
 
         eventually().during(Duration.ofMillis(500)).until(() -> depth("BOQ") == 10);
-        assertThat(second.jobs().list()).extracting(JobStatus::state).containsExactly(JobState.RUNNING);
+        assertThat(second.jobs().recent().jobs()).extracting(JobStatus::state).containsExactly(JobState.RUNNING);
         POSTGRES.loseAnswer("two");
         POSTGRES.cut("two", false);
 
@@ -208,7 +208,7 @@ class SharedJobsTest extends FleetIncident {
         assertThat(two.send("POST /ports/LP.ORDERS/redrive?filter=REASON(2053)")).startsWith("200");
         eventually().until(() -> transfers.get() == freezeAfter);
 
-        JobStatus job = jobs.list().get(0);
+        JobStatus job = jobs.recent().jobs().get(0);
         assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
         assertThat(redrive().state()).isIn("RUNNING", "DONE");
         takenOver(job);
@@ -234,7 +234,7 @@ class SharedJobsTest extends FleetIncident {
 
         eventually().untilAsserted(() -> assertThat(two.send("GET /ports/LP.ORDERS/redrive"))
                 .contains("\"state\":\"CANCELLED\"", "\"refused\":1", "the message names no queue"));
-        assertThat(end(jobs.resume(jobs.list().get(0).id(), OPERATOR)).state()).isEqualTo(JobState.DONE);
+        assertThat(end(jobs.resume(jobs.recent().jobs().get(0).id(), OPERATOR)).state()).isEqualTo(JobState.DONE);
         assertThat(bodies("OTHER")).containsExactly("first", "second");
         assertThat(redrive().lastRefusal()).as("after the resume").endsWith("the message names no queue");
     }
@@ -266,7 +266,7 @@ class SharedJobsTest extends FleetIncident {
         eventually().until(() -> onOne.isDone() && onTwo.isDone());
         assertThat(List.of(onOne, onTwo)).filteredOn(CompletableFuture::isCompletedExceptionally).singleElement()
                 .satisfies(loser -> assertThatThrownBy(loser::join).hasMessageContaining("a redrive is under way"));
-        assertThat(jobs.list()).filteredOn(job -> job.state() == JobState.RUNNING).hasSize(1);
+        assertThat(jobs.recent().jobs()).filteredOn(job -> job.state() == JobState.RUNNING).hasSize(1);
     }
 
     @Test

@@ -131,14 +131,15 @@ class SharedTablesTest {
         journal.database().transaction(connection ->
                 Sql.update(connection, "update backstop_job set renewed_at = ?", Instant.EPOCH));
         try (FailureServices services = new FailureServices(jmx, journal, directory, () -> LOGGED_IN)) {
-            assertThat(services.jobs().list()).extracting(JobStatus::action, JobStatus::state, JobStatus::total,
-                    JobStatus::done, JobStatus::targets, JobStatus::resumable, job -> job.undoUntil().isPresent())
+            assertThat(services.jobs().recent().jobs()).extracting(JobStatus::action, JobStatus::state,
+                    JobStatus::total, JobStatus::done, JobStatus::targets, JobStatus::resumable,
+                    job -> job.undoUntil().isPresent())
                     .containsExactly(
                             tuple(MOVE, JobState.INTERRUPTED, 3, 1, Map.of("OTHER", 3), true, false),
                             tuple(REDRIVE, JobState.DONE, 1, 1, Map.of("OTHER@QM1", 1), false, false),
                             tuple(DELETE, JobState.DONE, 1, 1, Map.of(), false, true));
             assertThat(redrives().last("LP.ORDERS").seen()).isEqualTo(seen);
-            String move = services.jobs().list().get(0).id();
+            String move = services.jobs().recent().jobs().get(0).id();
             assertThatThrownBy(() -> services.jobs().resume(move, OPERATOR)).hasMessageContaining("port LP.ORDERS");
             assertThat(StoredItems.of(journal, move)).containsExactly("BOQ to OTHER", "BOQ to OTHER", "BOQ to OTHER");
         }
