@@ -302,6 +302,8 @@ class OutageDetectionTest {
                 Site.durable("shop", "prices", detecting(Consumers.ASF, 1)));
         site.publish("prices", "one", "two");
         failAttempts(port, 6);
+        // An attempt that has failed delivers until its start ends, and could leave the next one no message.
+        soon().until(() -> !port.getNextAttempt().isEmpty());
         assertRecovers("one", "two");
     }
 
