@@ -10,15 +10,18 @@ import java.util.stream.Stream;
 /**
  * Finds 13 to 19 digits with a correct Luhn check digit, which single spaces or hyphens may group. Other numbers may
  * stand beside them, such as an expiry date. In a fixed-width record, nothing separates those from the card number.
+ * Other separators count only between the groups that cards show, because dots also join the parts of most numbers.
  */
 final class CardNumbers implements Mask {
     private static final int SHORTEST = 13;
     private static final int LONGEST = 19;
     private static final int LAST_GROUP = 4;
+    private static final String SEPARATOR = "[\\h\\p{Pd}./_]{1,3}";
     /** Most long numbers contain some run with a correct check digit, so only the shapes that cards have count. */
     private static final List<Pattern> SHAPES = Stream.of("[1-9]\\d{15}", "3[47]\\d{13}", "3[0689]\\d{12}",
-            "[56]\\d{16}", "[56]\\d{17}", "[3-6]\\d{18}", "[1-9]\\d{3}(?:[ -]\\d{4}){3}",
-            "3\\d{3}[ -]\\d{6}[ -]\\d{4}", "3\\d{3}[ -]\\d{6}[ -]\\d{5}").map(Pattern::compile).toList();
+            "[56]\\d{16}", "[56]\\d{17}", "[3-6]\\d{18}", "[3-6]\\d{3}(?: \\d{4}){3} \\d{3}",
+            "[1-9]\\d{3}(?: \\d{4}){3}", "3\\d{3} \\d{6} \\d{4}", "3\\d{3} \\d{6} \\d{5}")
+            .map(shape -> Pattern.compile(shape.replace(" ", SEPARATOR))).toList();
 
     @Override
     public void find(String text, BitSet hidden) {

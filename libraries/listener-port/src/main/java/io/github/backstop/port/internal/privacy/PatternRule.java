@@ -31,7 +31,8 @@ record PatternRule(List<Mask> masks, List<String> doubts) {
             new Slip("write the expression without slashes", text -> text.replaceFirst("^/(.+)/[gmsu]*$", "$1")
                     .replaceFirst("^/(.+)/[gimsu]+$", "(?i)$1")),
             new Slip("write each backslash once", text -> text.replaceAll("\\\\(\\\\[dDwWsSbp.])", "$1")),
-            new Slip("^ and $ match only at the ends of a whole text, and an exception quotes a value within one",
+            new Slip("^ and $ match only at the ends of a whole text, and an exception quotes a value within one; "
+                    + "count columns from text that marks the record, as in CUST\\d{6}(?<hide>.{1,20})",
                     text -> text.replaceFirst("^(\\(\\?[a-z]+\\))?\\^(?=.)", "$1")
                             .replaceFirst("(?<=[^\\\\])\\$$", "")));
 

@@ -24,6 +24,12 @@ class FailClosedTest {
             P000000034012888888881881 EUR                   | P************************ EUR
             P00000003782822463100051228                     | P**************************
             P00004111 1111 1111 11111228                    | P***************************
+            card 4111.1111.1111.1111.                       | card *******************.
+            card 4111  1111  1111  1111  EUR                | card **********************  EUR
+            card 3782 - 822463 - 10005 EUR                  | card ********************* EUR
+            card 4111\u00a01111\u20131111/1111 EUR          | card ******************* EUR
+            card 6011.0000.0000.0000.001 EUR                | card *********************** EUR
+            at 1735300000.009 from 192.168.100.100          | at 1735300000.009 from 192.168.100.100
             P[name=Agatha Numbat, born=17 March 1961, n=7]  | P[name=*************, born=*************, n=7]
             C[name=Lima, Ana (Annie), town=Lyon]            | C[name=*****************, town=Lyon]
             C{name='O'Neill', n=1}                          | C{name='*******', n=1}
@@ -86,6 +92,17 @@ class FailClosedTest {
         Privacy privacy = rules("mask pattern " + pattern);
 
         assertThat(privacy.text(text)).isEqualTo(shown);
+        assertThat(privacy.warnings()).isEmpty();
+    }
+
+    @Test
+    void theManualsRuleForFixedColumnsHidesThemInARecordAndInAnException() throws IOException {
+        Privacy privacy = rules(Files.readAllLines(Path.of("../../docs/journal.md")).stream()
+                .filter(line -> line.startsWith("mask pattern CUST")).findFirst().orElseThrow());
+
+        assertThat(privacy.text("CUST000123Numbat, Agatha      012500EUR"))
+                .isEqualTo("CUST000123********************012500EUR");
+        assertThat(privacy.text("record too short: CUST000123Numb")).isEqualTo("record too short: CUST000123****");
         assertThat(privacy.warnings()).isEmpty();
     }
 
