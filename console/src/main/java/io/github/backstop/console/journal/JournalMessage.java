@@ -10,8 +10,8 @@ final class JournalMessage {
             "%s; deliveries go on, and entries wait in memory until the buffer is full");
     static final LogMessage DROPPED = LogMessage.ofConsole("BSTP0752W",
             "journal: %s entries were dropped; the causes of some failed messages may be missing");
-    static final LogMessage AUDIT = LogMessage.ofConsole("BSTP0753I", "audit: %s: port %s: %s");
-    static final LogMessage ANNOUNCED = LogMessage.ofConsole("BSTP2600I", "audit: %s: port %s: %s");
+    static final LogMessage AUDIT = LogMessage.ofConsole("BSTP0753I", "audit: %s: %s");
+    static final LogMessage ANNOUNCED = LogMessage.ofConsole("BSTP2600I", "audit: %s: %s");
     static final LogMessage SPOOL_FAILED = LogMessage.ofConsole("BSTP0754W",
             "journal: unwritten entries could not be kept across the restart in %s: %s");
     static final LogMessage NOT_PRUNED = LogMessage.ofConsole("BSTP0755W",

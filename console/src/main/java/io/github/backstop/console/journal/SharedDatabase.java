@@ -121,8 +121,8 @@ public final class SharedDatabase {
     }
 
     private static void log(LogMessage code, OperatorAction action) {
-        code.log(action.operator(), action.port(),
-                action.text() + (action.messageIds().isEmpty() ? "" : ": " + String.join(" ", action.messageIds())));
+        code.log(action.operator(), (action.port().isEmpty() ? "" : "port " + action.port() + ": ")
+                + action.text() + (action.messageIds().isEmpty() ? "" : ": " + String.join(" ", action.messageIds())));
     }
 
     private void write(Connection connection, LogMessage code, List<OperatorAction> actions) throws SQLException {
