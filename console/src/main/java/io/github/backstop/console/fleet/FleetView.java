@@ -25,6 +25,11 @@ public record FleetView(String self, List<FleetServer> servers, List<FleetPort> 
         return Stream.concat(missing.stream(), ports.stream()).toList();
     }
 
+    /** Returns the number of servers whose ports it has. */
+    public int answering() {
+        return problem.isEmpty() ? (int) servers.stream().filter(FleetServer::answers).count() : 1;
+    }
+
     /** @param own are preferred, because they need no call through the database */
     Map<String, StandIn> standIns(List<PortView> own) {
         List<String> here = own.stream().map(PortView::name).toList();

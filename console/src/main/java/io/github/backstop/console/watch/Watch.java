@@ -3,6 +3,7 @@ package io.github.backstop.console.watch;
 
 import io.github.backstop.console.fleet.Fleet;
 import io.github.backstop.console.fleet.FleetPort;
+import io.github.backstop.console.fleet.FleetView;
 import io.github.backstop.console.journal.JournalUnavailableException;
 import io.github.backstop.console.journal.SharedDatabase;
 import io.github.backstop.console.ports.PortActivity;
@@ -55,12 +56,12 @@ public final class Watch implements AutoCloseable {
 
     private void chart(Fleet fleet, PortActivity activity, Instant now) {
         // Only the first view waits for the other servers, whose whole counts would otherwise show as one spike.
-        List<PortActivity.Counts> counts = (charting ? fleet.recentView() : fleet.view()).allPorts().stream()
-                .map(FleetPort::counts).toList();
+        FleetView view = charting ? fleet.recentView() : fleet.view();
+        List<PortActivity.Counts> counts = view.allPorts().stream().map(FleetPort::counts).toList();
         if (charting) {
-            activity.sample(counts, now);
+            activity.sample(counts, view.answering(), now);
         } else {
-            activity.begin(counts);
+            activity.begin(counts, view.answering());
             charting = true;
         }
     }

@@ -119,7 +119,7 @@ public class PortRows {
     }
 
     private ActivityChart chart(FleetPort port) {
-        return ActivityChart.of(activity.of(port.counts()));
+        return ActivityChart.of(activity.of(port.counts(), fleet.lastKnownServers().answering()));
     }
 
     private static Optional<FailureOverview.PortCounts> counts(String port, FailureOverview failures) {
