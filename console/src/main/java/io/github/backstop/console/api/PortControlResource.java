@@ -90,7 +90,7 @@ public class PortControlResource {
     @Path(ConsoleApi.PORT + "/start-everywhere")
     @Operation(summary = "Start a port on all servers that share the journal, or on its cluster (stopScope=CLUSTER).")
     public Message startPortEverywhere(@PathParam("port") String port) {
-        return everywhere(PortCommand.START, List.of(port)).apply(port);
+        return changeEverywhere(PortCommand.START, port);
     }
 
     @POST
@@ -98,7 +98,7 @@ public class PortControlResource {
     @Operation(summary = "Stop a port on all servers that share the journal, or on its cluster (stopScope=CLUSTER). "
             + "It stays stopped on a server that starts later.")
     public Message stopPortEverywhere(@PathParam("port") String port) {
-        return everywhere(PortCommand.STOP, List.of(port)).apply(port);
+        return changeEverywhere(PortCommand.STOP, port);
     }
 
     @POST
@@ -126,6 +126,10 @@ public class PortControlResource {
                 .header(ProgressHeaders.NOTICE, server == null ? onlyHere(verb) : null).build();
     }
 
+    private Message changeEverywhere(PortCommand verb, String port) {
+        return MissingPorts.explaining(fleet, () -> everywhere(verb, List.of(port)).apply(port));
+    }
+
     private String onlyHere(PortCommand verb) {
         return ScopeNotice.of(fleet, word(verb) + "-everywhere");
     }
@@ -138,7 +142,7 @@ public class PortControlResource {
                 : ports.list().stream().map(PortView::name).toList();
         for (String name : names) {
             if (!known.contains(name)) {
-                throw new NoSuchPortException(name);
+                throw MissingPorts.explained(fleet, new NoSuchPortException(name));
             }
         }
         Function<String, Message> action = everywhere ? everywhere(verb, names) : port -> onServer(verb, port, null);
@@ -169,7 +173,10 @@ public class PortControlResource {
         try {
             return port + " is now " + verb.run(ports, port, operator);
         } catch (NoSuchPortException notHere) {
-            throw !fleet.portsElsewhere().contains(port) ? notHere : new NoSuchPortException(port + "; it is on "
+            if (!fleet.portsElsewhere().contains(port)) {
+                throw MissingPorts.explained(fleet, notHere);
+            }
+            throw new NoSuchPortException(port + "; it is on "
                     + fleet.servers(port).stream().map(ServerPort::server).filter(FleetServer::answers)
                             .map(FleetServer::name).collect(Collectors.joining(", "))
                     + ". Name a server, or use " + word(verb) + "-everywhere");

@@ -10,7 +10,7 @@ import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.Port;
 import io.github.backstop.console.api.model.Setting;
 import io.github.backstop.console.fleet.Fleet;
-import io.github.backstop.console.fleet.FleetPort;
+import io.github.backstop.console.fleet.FleetView;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.ports.WaitingMessage;
@@ -78,12 +78,13 @@ public class PortResource {
                     all.ports().stream().map(port -> only(fields, RecordJson.object(port))).toList()))).build();
         }
         Caller caller = Caller.of(request);
-        List<Port> own = ports.withQueues().stream().filter(port -> caller.sees(port.view().name())).map(this::state)
-                .toList();
+        List<PortSignals> deployed = ports.withQueues();
+        List<Port> own = deployed.stream().filter(port -> caller.sees(port.view().name())).map(this::state).toList();
         JsonObject list = RecordJson.object(Map.of("ports",
                 own.stream().map(port -> only(fields, RecordJson.object(port))).toList()));
         Response.ResponseBuilder answer = Response.ok(list);
-        Stream.of(ScopeNotice.of(fleet, "fleet"), missing(caller)).filter(Objects::nonNull)
+        FleetView view = fleet.recentView(deployed.stream().map(PortSignals::view).toList());
+        Stream.of(ScopeNotice.of(fleet, "fleet"), MissingPorts.notice(view, caller)).filter(Objects::nonNull)
                 .forEach(notice -> answer.header(ProgressHeaders.NOTICE, notice));
         return answer.build();
     }
@@ -94,7 +95,7 @@ public class PortResource {
     @APIResponse(responseCode = "200", description = "OK",
             content = @Content(schema = @Schema(allOf = {Port.class, PortWaiting.class, PortSettings.class})))
     public JsonObject getPort(@PathParam("port") String port) {
-        Port state = state(ports.withQueues(port));
+        Port state = state(MissingPorts.explaining(fleet, () -> ports.withQueues(port)));
         JsonObjectBuilder details = RecordJson.JSON.createObjectBuilder(RecordJson.object(state));
         // Released commands take all that follows the settings for settings.
         RecordJson.object(new PortWaiting(ports.waiting(port).first())).forEach(details::add);
@@ -107,18 +108,12 @@ public class PortResource {
     @Path(ConsoleApi.PORT + "/history")
     @Operation(summary = "List a port's last 200 events since it was deployed, newest first.")
     public PortHistory listPortEvents(@PathParam("port") String port) {
-        return new PortHistory(OpenRecords.list(HistoryEntry.class, ports.history(port)));
+        return new PortHistory(OpenRecords.list(HistoryEntry.class,
+                MissingPorts.explaining(fleet, () -> ports.history(port))));
     }
 
     private Port state(PortSignals port) {
         return Port.of(port, fleet.flow().stall(port.view().name()));
-    }
-
-    /** The list has only what runs, so without this it would look healthy. Returns null if no port is missing. */
-    private String missing(Caller caller) {
-        List<String> names = fleet.recentView().missing().stream().map(FleetPort::name).filter(caller::sees).toList();
-        return names.isEmpty() ? null : ProgressHeaders.notice("The list leaves out what no server runs, which "
-                + "\"ports --fleet\" shows: %s", String.join(", ", names));
     }
 
     private static JsonObject only(String fields, JsonObject port) {

@@ -90,7 +90,7 @@ public final class Fleet implements OtherPorts, AutoCloseable {
     @Override
     public Map<String, StandIn> standIns() {
         List<PortView> own = ports.list();
-        return view(own, member.flatMap(FleetMember::recentOthers)).standIns(own);
+        return recentView(own).standIns(own);
     }
 
     @Override
@@ -137,7 +137,11 @@ public final class Fleet implements OtherPorts, AutoCloseable {
 
     /** Returns a view in which the other servers' ports may be some seconds old. Never waits for the database. */
     public FleetView recentView() {
-        return view(ports.list(), member.flatMap(FleetMember::recentOthers));
+        return recentView(ports.list());
+    }
+
+    public FleetView recentView(List<PortView> own) {
+        return view(own, member.flatMap(FleetMember::recentOthers));
     }
 
     private FleetView view(List<PortView> own, Optional<FleetMember.Others> others) {
