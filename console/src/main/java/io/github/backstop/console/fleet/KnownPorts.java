@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,8 @@ import javax.management.MBeanServer;
  */
 public final class KnownPorts {
     private static final Duration NOTED_EVERY = Duration.ofMinutes(1);
+    /** After these, a new port's queues are left to the regular poll. They may never be readable. */
+    private static final int EARLY_POLLS = 5;
 
     private final Ports ports;
     private final SharedDatabase database;
@@ -36,7 +39,9 @@ public final class KnownPorts {
     private volatile Map<String, QueueReport> queues = Map.of();
     private volatile boolean tried;
     private volatile boolean current;
-    private Instant noted = Instant.MIN; // guarded by this
+    // guarded by this
+    private final Map<String, Integer> earlyPolls = new HashMap<>();
+    private Instant noted = Instant.MIN;
 
     KnownPorts(MBeanServer jmx, SharedDatabase database) {
         this.database = database;
@@ -47,19 +52,36 @@ public final class KnownPorts {
     /** Records this server's ports and refusals, and reads those of all. Without the database, it keeps what it has. */
     public synchronized void refresh() {
         // A port whose adapter has stopped may be shown under a name that it will not have again.
-        List<PortSignals> running = ports.signals().stream()
+        List<PortSignals> running = deployed().stream()
                 .filter(port -> !port.view().stoppedBy().equals("ADAPTER_STOPPED")).toList();
         running.forEach(port -> refused.remove(port.view().name()));
         try {
+            if (!current) {
+                known = read();
+            }
             own = database.transaction(connection -> record(connection, running));
-            known = database.transaction(KnownPortRows::all).stream()
-                    .collect(Collectors.toUnmodifiableMap(KnownPort::name, port -> port));
+            known = read();
             current = true;
         } catch (JournalUnavailableException down) {
             current = false; // the journal reports its outage
         } finally {
             tried = true;
         }
+    }
+
+    private Map<String, KnownPort> read() {
+        return database.transaction(KnownPortRows::all).stream()
+                .collect(Collectors.toUnmodifiableMap(KnownPort::name, port -> port));
+    }
+
+    /** A port learns where its queues are from a poll, and a bad release may be gone before the first regular one. */
+    private List<PortSignals> deployed() {
+        List<PortSignals> deployed = ports.signals();
+        Set<String> unread = deployed.stream().filter(port -> port.input().isEmpty()).map(port -> port.view().name())
+                .collect(Collectors.toSet());
+        earlyPolls.keySet().retainAll(deployed.stream().map(port -> port.view().name()).collect(Collectors.toSet()));
+        deployed.forEach(port -> earlyPolls.merge(port.view().name(), 1, Integer::sum));
+        return unread.stream().anyMatch(port -> earlyPolls.get(port) <= EARLY_POLLS) ? ports.withQueues() : deployed;
     }
 
     private Map<String, Row> record(Connection connection, List<PortSignals> running) throws SQLException {
@@ -99,13 +121,18 @@ public final class KnownPorts {
         }
         for (PortSignals port : running) {
             PortView view = port.view();
-            Row before = stored.get(view.name());
-            boolean keepsQueues = port.input().isEmpty() && before != null
-                    && before.destination().equals(view.destination());
             wanted.put(view.name(), new Row(view.name(), view.application(), view.destination(),
-                    keepsQueues ? before.queues() : KnownPort.Queues.of(port), "", true));
+                    port.input().isEmpty() ? rememberedQueues(view, stored) : KnownPort.Queues.of(port), "", true));
         }
         return wanted;
+    }
+
+    /** A new server that never reaches the queue manager must not hide what an earlier one has found. */
+    private KnownPort.Queues rememberedQueues(PortView port, Map<String, Row> stored) {
+        return Optional.ofNullable(stored.get(port.name())).filter(row -> row.destination().equals(port.destination()))
+                .map(Row::queues).or(() -> Optional.ofNullable(known.get(port.name()))
+                        .filter(other -> other.destination().equals(port.destination())).map(KnownPort::queues))
+                .orElse(KnownPort.Queues.UNKNOWN);
     }
 
     /** Forgets the port. A server that still runs it records it again. Returns false if it was not known. */

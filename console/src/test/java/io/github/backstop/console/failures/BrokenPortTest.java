@@ -63,10 +63,11 @@ class BrokenPortTest extends Incident {
 
     @Test
     void aPortThatIsNotDeployedAgainIsTheFirstRowUntilItIsRetired() throws Exception {
+        adapter.setQueueWatchInterval("86400");
         startedPort("ORDERS", 5);
         startedPort("REFUNDS", 5);
         eventually().until(() -> {
-            overviewWith("2 ports, all started");
+            console.fleet.known().refresh(); // no page is opened, and no regular poll is due
             return console.fleet.view().ports().stream().flatMap(port -> port.known().stream())
                     .filter(port -> !port.queues().backout().isEmpty()).count() == 2;
         });
@@ -86,6 +87,10 @@ class BrokenPortTest extends Incident {
         assertThat(console.send("GET /fleet/ports") + console.send("GET /ports")).doesNotContain("LP.REFUNDS");
         assertThat(console.notice("GET /ports")).contains("ports --fleet").endsWith(": LP.REFUNDS");
         assertThat(console.send("GET /fleet/ports/LP.REFUNDS")).startsWith("404").contains("nobody has retired it");
+        assertThat(Stream.of("GET /ports/LP.REFUNDS", "GET /ports/LP.REFUNDS/history", "POST /ports/LP.REFUNDS/start",
+                "POST /ports/LP.REFUNDS/stop-everywhere").map(console::send)).allSatisfy(answer ->
+                assertThat(answer).startsWith("404").contains("no listener port LP.REFUNDS. The port is missing"));
+        assertThat(console.send("GET /ports/LP.REFUND")).startsWith("404").doesNotContain("missing");
         assertThat(console.send("GET /fleet/ports?missing=true")).contains("\"LP.REFUNDS\",\"state\":\"MISSING\"");
         assertThat(console.send("GET /failed-messages?scope=fleet")).contains("\"total\":40", "\"warnings\":[]");
         assertThat(console.send("GET /failed-messages")).contains("\"total\":0");
@@ -110,7 +115,8 @@ class BrokenPortTest extends Incident {
 
         overviewWith("data-state=\"Refused\"", "stateDirectory");
         assertThat(console.page("LP.ORDERS")).contains("stateDirectory", "Correct the setting");
-        assertThat(console.send("GET /fleet/ports/LP.ORDERS")).startsWith("404").contains("stateDirectory");
+        assertThat(List.of(console.send("GET /fleet/ports/LP.ORDERS"), console.send("GET /ports/LP.ORDERS")))
+                .allSatisfy(answer -> assertThat(answer).startsWith("404").contains("stateDirectory"));
         assertThat(Scrapes.readiness("REFUSED", console.fleet)).isEqualTo(503);
         awaitEvents("missing firing LP.ORDERS");
 

@@ -60,7 +60,7 @@ abstract class Incident {
             ? new ArithmeticException("no price") : new IllegalStateException("sold out");
 
     private final TestServer server = new TestServer();
-    private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
+    final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
     private final Map<TestBean, BackstopActivationSpec> beans = new HashMap<>();
     private final AtomicLong secondsAhead = new AtomicLong();
     private FailureServices services;

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.console.journal.SharedPostgres;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Needs PostgreSQL's programs. */
+@Tag("external")
+class KnownPortsTest {
+    @RegisterExtension
+    static final SharedPostgres POSTGRES = new SharedPostgres();
+
+    @Test
+    void aServerThatCannotReadAPortsQueuesKeepsWhatAnEarlierOneFound(@TempDir Path directory) throws Exception {
+        try (TestServer old = TestServer.start("old", POSTGRES, directory)) {
+            old.deploy("orders", 0);
+            refresh(old);
+        }
+        POSTGRES.sql("update backstop_known_port set queue_manager_id = 'QM1_1', input_queue = 'Q.orders'");
+
+        try (TestServer later = TestServer.start("later", POSTGRES, directory)) {
+            later.deploy("orders", 0);
+            refresh(later);
+            IntStream.range(0, 2).forEach(more -> later.fleet.known().refresh());
+
+            assertThat(later.fleet.known().all().get("orders").queues())
+                    .isEqualTo(new KnownPort.Queues("QM1_1", "Q.orders", ""));
+        }
+    }
+
+    private static void refresh(TestServer server) {
+        await().atMost(Duration.ofMinutes(2)).until(() -> {
+            server.fleet.known().refresh();
+            return server.fleet.known().areCurrent();
+        });
+    }
+}
