@@ -12,18 +12,19 @@ import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.internal.watch.ProbeNotes;
+import io.github.backstop.ra.internal.watch.ProbeNotes.Head;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.watch.QueuePoll;
 import io.github.backstop.ra.watch.QueuePoll.Request;
 import io.github.backstop.ra.watch.QueueProbe;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -33,11 +34,14 @@ public final class MqQueueProbe implements QueueProbe {
     // Priority can put the oldest message behind others, but each message browsed costs a round trip.
     private static final int FAILED_MESSAGES_BROWSED = 100;
     private static final int WAITING_MESSAGES_BROWSED = 10;
+    /** For so long after those were browsed, only the first message is read. It ends before the next regular poll. */
+    private static final Duration BROWSE_LASTS = Duration.ofSeconds(50);
+    /** Round trips to connect, to ask for the queue manager's attributes, and to disconnect. */
+    private static final int LINK_CALLS = 20;
+    /** An open takes IBM's classes for Java two round trips. */
+    private static final int OPEN_AND_CLOSE = 3;
 
     private record Link(MQQueueManager manager, String name, String id) { }
-
-    /** The first message's put time tells whether a queue of the same depth needs to be browsed again. */
-    private record Head(int depth, Instant first, Instant oldest) { }
 
     private interface MqCall<T> {
         T call() throws MQException;
@@ -46,8 +50,6 @@ public final class MqQueueProbe implements QueueProbe {
     private final MqConnections connections;
     private final SourceQueue source;
     private final Supplier<PortSettings> settings;
-    // of the one poll at a time
-    private final Map<MessagePlace, Head> heads = new EnumMap<>(MessagePlace.class);
 
     public MqQueueProbe(MqConnections connections, SourceQueue source, Supplier<PortSettings> settings) {
         this.connections = connections;
@@ -77,6 +79,7 @@ public final class MqQueueProbe implements QueueProbe {
         MQQueueManager manager = ask(poll, MQQueueManager.class, wanted, "connecting",
                 () -> connections.baseConnection(wanted));
         poll.onClose(() -> disconnect(manager));
+        notes(poll).spent(LINK_CALLS);
         return ask(poll, Link.class, wanted, "the queue manager's name",
                 () -> new Link(manager, QueueInquiry.queueManagerName(manager), QueueInquiry.identifier(manager)));
     }
@@ -88,42 +91,63 @@ public final class MqQueueProbe implements QueueProbe {
     }
 
     private QueueAttributes attributes(Link link, String name, QueuePoll poll) {
-        return ask(poll, QueueAttributes.class, link.id(), "queue " + name,
-                () -> QueueAttributes.read(link.manager(), name));
+        return ask(poll, QueueAttributes.class, link.id(), "queue " + name, () -> {
+            QueueAttributes queue = QueueAttributes.read(link.manager(), name);
+            boolean alias = queue.depth() >= 0 && !queue.baseName().equals(name);
+            notes(poll).spent(name.isEmpty() ? 0 : (OPEN_AND_CLOSE + 1) * (alias ? 2 : 1));
+            return queue;
+        });
     }
 
     private Instant oldest(Link link, MessagePlace place, String name, int depth, QueuePoll poll) {
+        ProbeNotes notes = notes(poll);
+        String key = link.id() + " " + name;
+        if (depth == 0) {
+            notes.noteHead(key, Optional.empty());
+            return null;
+        }
+        int limit = place == MessagePlace.INPUT ? WAITING_MESSAGES_BROWSED : FAILED_MESSAGES_BROWSED;
         try {
-            return depth == 0 ? null
-                    : ask(poll, Instant.class, link.id(), name, () -> browse(link.manager(), place, name, depth));
+            return ask(poll, Instant.class, link.id(), name, () -> {
+                notes.spent(OPEN_AND_CLOSE);
+                try (QueueCursor cursor = QueueCursor.open(link.manager(), name, QueueCursor.BROWSE)) {
+                    Optional<Head> found = browse(cursor, depth, Math.min(depth, limit), notes.head(key), notes);
+                    notes.noteHead(key, found);
+                    return found.map(Head::oldest).orElse(null);
+                }
+            });
         } catch (MessageRefusedException notBrowsable) {
             return null; // without +browse, or with GET(DISABLED), the depth is still worth having
         }
     }
 
-    private Instant browse(MQQueueManager manager, MessagePlace place, String name, int depth) throws MQException {
-        int limit = place == MessagePlace.INPUT ? WAITING_MESSAGES_BROWSED : FAILED_MESSAGES_BROWSED;
-        int count = Math.min(depth, limit);
-        Head last = heads.get(place);
+    /** The first message's put time tells whether a queue of the same depth needs to be browsed again. */
+    private static Optional<Head> browse(QueueCursor cursor, int depth, int count, Optional<Head> before,
+            ProbeNotes notes) throws MQException {
         List<Instant> times = new ArrayList<>();
-        try (QueueCursor cursor = QueueCursor.open(manager, name, QueueCursor.BROWSE)) {
-            for (int seen = 0; seen < count; seen++) {
-                Optional<MQMessage> message = cursor.next(null, 0, 0);
-                if (message.isEmpty()) {
-                    break;
-                }
-                message.map(found -> found.putDateTime).ifPresent(put -> times.add(put.toInstant()));
-                if (last != null && last.depth() == depth && times.equals(List.of(last.first()))) {
-                    return last.oldest();
+        for (int seen = 0; seen < count; seen++) {
+            notes.spent(1);
+            Optional<MQMessage> message = cursor.next(null, 0, 0);
+            if (message.isEmpty()) {
+                break;
+            }
+            message.map(found -> found.putDateTime).ifPresent(put -> times.add(put.toInstant()));
+            if (before.isPresent() && times.size() == 1) {
+                Head last = before.get();
+                Instant first = times.get(0);
+                boolean same = first.equals(last.first());
+                if ((same && last.browsedDepth() == depth)
+                        || Duration.between(last.browsedAt(), Instant.now()).abs().compareTo(BROWSE_LASTS) < 0) {
+                    return same ? before : Optional.of(new Head(first, first, 0, last.browsedAt()));
                 }
             }
         }
-        if (times.isEmpty()) {
-            return null;
-        }
-        Instant oldest = Collections.min(times);
-        heads.put(place, new Head(depth, times.get(0), oldest));
-        return oldest;
+        return times.isEmpty() ? Optional.empty()
+                : Optional.of(new Head(times.get(0), Collections.min(times), depth, Instant.now()));
+    }
+
+    private static ProbeNotes notes(QueuePoll poll) {
+        return poll.once(new Request<>(ProbeNotes.class, ""), ProbeNotes::new);
     }
 
     private <T> T ask(QueuePoll poll, Class<T> type, String queueManagerId, String subject, MqCall<T> call) {

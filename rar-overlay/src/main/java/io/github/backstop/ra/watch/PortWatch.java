@@ -3,13 +3,15 @@ package io.github.backstop.ra.watch;
 
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
+import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 
 /** One port's share of a {@link QueueDepthWatch}. It has no samples until {@link QueueWatches#start} is called. */
 public final class PortWatch implements WatchedQueues {
@@ -18,6 +20,11 @@ public final class PortWatch implements WatchedQueues {
     private final QueueProbe probe;
     private volatile Optional<QueueDepthWatch> watch = Optional.empty();
     private volatile List<QueueSample> samples = List.of();
+    private volatile Set<String> problems = Set.of();
+    // guarded by the shared watch
+    boolean askedFor;
+    /** The number of its last read among those of the watch; 0 before the first. */
+    long turn;
 
     public PortWatch(String name, QueueProbe probe) {
         this.name = name;
@@ -31,7 +38,7 @@ public final class PortWatch implements WatchedQueues {
 
     @Override
     public void refresh(Duration maxAge, Duration wait) {
-        watch.ifPresent(shared -> shared.refresh(maxAge, wait));
+        watch.ifPresent(shared -> shared.refresh(this, maxAge, wait));
     }
 
     String name() {
@@ -44,16 +51,38 @@ public final class PortWatch implements WatchedQueues {
     }
 
     /** A queue that cannot be read hides no other queue, of this port or of another. */
-    List<QueueSample> poll(QueuePoll poll, Consumer<String> problems) {
+    List<QueueSample> poll(QueuePoll poll) {
         List<QueueSample> found = new ArrayList<>();
+        Set<String> failures = new LinkedHashSet<>();
         for (MessagePlace place : MessagePlace.values()) {
             try {
                 probe.sample(place, poll).ifPresent(found::add);
             } catch (RuntimeException e) {
-                problems.accept(e instanceof MessageRefusedException ? e.getMessage() : e.toString());
+                failures.add(e instanceof MessageRefusedException ? e.getMessage() : e.toString());
             }
         }
         samples = List.copyOf(found);
+        problems = failures;
         return found;
+    }
+
+    /** Returns why queues could not be read at its last poll. */
+    Set<String> problems() {
+        return problems;
+    }
+
+    /** Takes over what was read for other ports, so that all tell the same about a queue that they share. */
+    void adopt(List<QueueSample> newer) {
+        samples = samples.stream().map(own -> newer.stream()
+                .filter(other -> other.baseQueue().equals(own.baseQueue())
+                        && other.queueManagerId().equals(own.queueManagerId()))
+                .findFirst().map(other -> updated(own, other)).orElse(own)).toList();
+    }
+
+    private static QueueSample updated(QueueSample own, QueueSample other) {
+        QueueDepth depth = new QueueDepth(own.depth().place(), own.depth().queue(), other.depth().depth(),
+                other.depth().oldest());
+        return new QueueSample(depth, own.baseQueue(), own.queueManager(), own.queueManagerId(), other.capped(),
+                other.sampledAt());
     }
 }

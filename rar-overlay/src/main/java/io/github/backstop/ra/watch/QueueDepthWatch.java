@@ -3,21 +3,32 @@ package io.github.backstop.ra.watch;
 
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
+import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.ra.config.QueueWatchSettings;
+import io.github.backstop.ra.internal.watch.ProbeNotes;
 import io.github.backstop.ra.log.AdapterMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
-/** Polls the queues of all ports that connect alike: one poll at a time, on a thread that no delivery needs. */
+/**
+ * Polls the queues of all ports that connect alike: one poll at a time, on a thread that no delivery needs. A regular
+ * poll reads every port. One for a page reads the new ones, and in turn as many as the {@link CallBudget} allows. No
+ * queue stays open between polls, which would save calls but make CLEAR QLOCAL and DELETE QLOCAL fail.
+ */
 final class QueueDepthWatch {
 
     /** After this long without an answer, the depths count as unknown. */
@@ -30,18 +41,24 @@ final class QueueDepthWatch {
     private final QueueWarnings warnings;
     private final List<PortWatch> ports = new CopyOnWriteArrayList<>();
     private final Map<QueuePoll.Request<?>, RuntimeException> denials = new ConcurrentHashMap<>();
+    private final AtomicInteger portsOfAdapter;
     // of the one poll at a time
-    private Set<String> reported = Set.of();
+    private final ProbeNotes notes = new ProbeNotes();
     // guarded by this
+    private final CallBudget budget = new CallBudget();
+    private long turns;
     private PortScheduler.Timer next;
     private CountDownLatch running;
     private Instant startedAt = Instant.EPOCH;
     private Instant endedAt = Instant.EPOCH;
     private Instant progressAt = Instant.EPOCH;
     private boolean portAdded;
+    /** Whether the running poll, or else the next, must read every port. */
+    private boolean allDue;
 
     QueueDepthWatch(QueueWatchSettings settings, Clock clock, PortWork work, PortScheduler scheduler,
-                    QueueWarnings warnings) {
+                    QueueWarnings warnings, AtomicInteger portsOfAdapter) {
+        this.portsOfAdapter = portsOfAdapter;
         this.settings = settings;
         this.clock = clock;
         this.work = work;
@@ -51,6 +68,7 @@ final class QueueDepthWatch {
 
     synchronized void add(PortWatch port) {
         ports.add(port);
+        portsOfAdapter.incrementAndGet();
         portAdded = true;
         if (next == null) {
             next = scheduler.schedule(settings.interval(), this::intervalPassed);
@@ -59,7 +77,9 @@ final class QueueDepthWatch {
 
     /** Returns true if that was the last port, which ends this watch. */
     synchronized boolean remove(PortWatch port) {
-        ports.remove(port);
+        if (ports.remove(port)) {
+            portsOfAdapter.decrementAndGet();
+        }
         if (ports.isEmpty()) {
             next.cancel();
         }
@@ -70,7 +90,11 @@ final class QueueDepthWatch {
         return running != null && progressAt.plus(OVERDUE).isBefore(clock.instant());
     }
 
-    void refresh(Duration maxAge, Duration wait) {
+    void refresh(PortWatch port, Duration maxAge, Duration wait) {
+        synchronized (this) {
+            port.askedFor = true;
+            allDue |= maxAge.isZero();
+        }
         pollIfOlderThan(maxAge);
         CountDownLatch poll;
         Duration left;
@@ -98,6 +122,7 @@ final class QueueDepthWatch {
                 return;
             }
             next = scheduler.schedule(settings.interval(), this::intervalPassed);
+            allDue = true;
         }
         denials.clear();
         pollIfOlderThan(Duration.ZERO);
@@ -106,6 +131,10 @@ final class QueueDepthWatch {
     private void pollIfOlderThan(Duration maxAge) {
         synchronized (this) {
             if (running != null || (!portAdded && since(endedAt).compareTo(maxAge) < 0)) {
+                return;
+            }
+            budget.earn(ports.size(), portsOfAdapter.get(), clock.instant());
+            if (!allDue && !portAdded && !budget.hasCredit()) {
                 return;
             }
             running = new CountDownLatch(1);
@@ -121,24 +150,50 @@ final class QueueDepthWatch {
     }
 
     private void poll() {
-        Set<String> problems = new HashSet<>();
+        Set<String> reported = ports.stream().flatMap(port -> port.problems().stream())
+                .collect(Collectors.toCollection(HashSet::new));
+        List<PortWatch> unread = new ArrayList<>(ports);
+        List<QueueSample> found = new ArrayList<>();
         try (QueuePoll poll = new QueuePoll(denials)) {
-            for (PortWatch port : ports) {
-                port.poll(poll, problem -> {
-                    if (problems.add(problem) && !reported.contains(problem)) {
-                        AdapterMessage.QUEUES_NOT_WATCHED.log(port.name(), problem);
-                    }
-                }).forEach(sample -> warnings.check(port.name(), sample, settings));
-                progressed();
+            poll.once(new QueuePoll.Request<>(ProbeNotes.class, ""), () -> notes);
+            for (Optional<PortWatch> due = take(unread); due.isPresent(); due = take(unread)) {
+                PortWatch port = due.get();
+                List<QueueSample> samples = port.poll(poll);
+                port.problems().stream().filter(reported::add)
+                        .forEach(problem -> AdapterMessage.QUEUES_NOT_WATCHED.log(port.name(), problem));
+                samples.forEach(sample -> warnings.check(port.name(), sample, settings));
+                found.addAll(samples);
             }
-            reported = problems;
+            unread.forEach(port -> port.adopt(found));
         } finally {
             ended();
         }
+        if (!unread.isEmpty() && isAllDue()) {
+            pollIfOlderThan(Duration.ZERO); // the interval passed while this poll was closing
+        }
     }
 
-    private synchronized void progressed() {
+    /** Takes the port that has waited longest, of those that somebody asked for if there are any. */
+    private synchronized Optional<PortWatch> take(List<PortWatch> unread) {
         progressAt = clock.instant();
+        if (!allDue) {
+            budget.spend(notes.takeSpent());
+        } else if (unread.isEmpty()) {
+            budget.spendEvery(settings.interval(), notes.takeSpent());
+            allDue = false;
+        }
+        Optional<PortWatch> due = unread.stream().filter(port -> allDue || port.turn == 0 || budget.hasCredit())
+                .min(Comparator.comparing((PortWatch port) -> !port.askedFor).thenComparingLong(port -> port.turn));
+        due.ifPresent(port -> {
+            unread.remove(port);
+            port.askedFor = false;
+            port.turn = ++turns;
+        });
+        return due;
+    }
+
+    private synchronized boolean isAllDue() {
+        return allDue;
     }
 
     private synchronized void ended() {

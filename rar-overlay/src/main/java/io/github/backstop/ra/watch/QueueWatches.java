@@ -7,6 +7,7 @@ import io.github.backstop.ra.config.QueueWatchSettings;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An adapter's queue watches: one for each way to connect, so that a silent queue manager holds up no other. */
 public final class QueueWatches {
@@ -17,6 +18,7 @@ public final class QueueWatches {
     private final PortWork work;
     private final PortScheduler scheduler;
     private final QueueWarnings warnings = new QueueWarnings();
+    private final AtomicInteger ports = new AtomicInteger();
     // guarded by this
     private final Map<Key, QueueDepthWatch> watches = new HashMap<>();
 
@@ -38,7 +40,7 @@ public final class QueueWatches {
         }
         Key key = new Key(connection, settings);
         port.join(watches.computeIfAbsent(key,
-                absent -> new QueueDepthWatch(settings, clock, work, scheduler, warnings)));
+                absent -> new QueueDepthWatch(settings, clock, work, scheduler, warnings, ports)));
         return () -> stop(key, port);
     }
 

@@ -8,6 +8,7 @@ import io.github.backstop.console.failures.queues.PortDirectory;
 import io.github.backstop.console.failures.queues.SessionGroup;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.journal.Journal;
+import io.github.backstop.console.ports.QueueReadings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,7 @@ public final class Indexer implements AutoCloseable {
 
     private final PortDirectory ports;
     private final QueueDiscovery discovery;
+    private final Looks looks = new Looks();
     private final ScheduledExecutorService thread;
     private final Future<?> timer;
     private final Map<String, TrackedQueue> queues = new ConcurrentSkipListMap<>();
@@ -102,16 +104,17 @@ public final class Indexer implements AutoCloseable {
     }
 
     private void start(boolean urgent) {
+        boolean all = urgent || expired;
         expired = false;
         busySince = pass.isDone() ? System.nanoTime() : busySince;
-        pass = CompletableFuture.runAsync(() -> run(urgent), thread);
+        pass = CompletableFuture.runAsync(() -> run(urgent, all), thread);
     }
 
     private synchronized Duration busyFor() {
         return pass.isDone() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - busySince);
     }
 
-    private void run(boolean urgent) {
+    private void run(boolean urgent, boolean all) {
         synchronized (this) {
             urgentPassQueued &= !urgent;
         }
@@ -122,8 +125,9 @@ public final class Indexer implements AutoCloseable {
             if (index().hasFailed()) {
                 replaceIndex();
             }
-            track(discovery.discover(sessions, now(), urgent));
-            queues.values().forEach(queue -> queue.update(sessions, urgent));
+            QueueReadings readings = QueueReadings.of(ports.server(), !all);
+            track(discovery.discover(sessions, readings, now(), urgent));
+            looks.pass(queues.values(), readings, sessions, now(), all, urgent);
             problem = "";
         } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
             problem = thread.isShutdown() ? "" : FailuresMessage.report("indexing", e);

@@ -8,6 +8,7 @@ import io.github.backstop.console.failures.queues.PortRoute;
 import io.github.backstop.console.failures.queues.SessionGroup;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.ports.MemberView;
+import io.github.backstop.console.ports.QueueReadings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -20,10 +21,16 @@ import java.util.stream.Stream;
 /** Finds the ports' backout and dead-letter queues. A port whose provider is down keeps those that it had. */
 final class QueueDiscovery {
     private static final Duration MAX_AGE = Duration.ofSeconds(30);
+    /** While the queue watch finds the same queues. It does not see a BOQNAME that backoutRequeueQueue overrides. */
+    private static final Duration MAX_WATCHED_AGE = Duration.ofMinutes(30);
+
+    /** @param watched the queues that the watch had found by then */
+    private record Described(PortQueues queues, List<String> watched, Instant at) {
+    }
 
     private final PortDirectory ports;
     /** By port and {@link PortRoute#member}. */
-    private final Map<String, Map<String, PortQueues>> known = new TreeMap<>();
+    private final Map<String, Map<String, Described>> known = new TreeMap<>();
     private final Denials denials = new Denials();
     private Instant expires = Instant.MIN;
     private volatile Map<String, String> problems = Map.of();
@@ -32,7 +39,7 @@ final class QueueDiscovery {
         this.ports = ports;
     }
 
-    List<FailureQueue> discover(SessionGroup sessions, Instant now, boolean urgent) {
+    List<FailureQueue> discover(SessionGroup sessions, QueueReadings readings, Instant now, boolean urgent) {
         List<String> names = ports.borrowed().withOwn();
         known.keySet().retainAll(names);
         boolean expired = now.isAfter(expires);
@@ -43,12 +50,13 @@ final class QueueDiscovery {
                     ports.refreshMembers(port);
                 }
                 List<PortRoute> routes = ports.routes(port);
-                Map<String, PortQueues> members = known.computeIfAbsent(port, any -> new TreeMap<>());
+                Map<String, Described> members = known.computeIfAbsent(port, any -> new TreeMap<>());
                 members.keySet().retainAll(routes.stream().map(PortRoute::member).toList());
                 Stream<String> neverSeen = ports.members(port).stream()
                         .filter(member -> member.queueManagerId().isEmpty()).map(MemberView::noAnswer);
                 failed.put(port, Stream.concat(routes.stream().map(route -> denials.of(port + route.member(), now)
-                                .filter(problem -> !urgent).orElseGet(() -> describe(route, sessions, now, expired))),
+                                .filter(problem -> !urgent)
+                                .orElseGet(() -> describe(route, sessions, readings, now, urgent))),
                         neverSeen).filter(problem -> !problem.isEmpty()).distinct().collect(Collectors.joining("; ")));
             } catch (PortRefusedException e) {
                 failed.put(port, e.getMessage());
@@ -61,25 +69,44 @@ final class QueueDiscovery {
         // A queue is read through its first user, which should not be another server's port, or a missing one.
         List<String> own = ports.names();
         return FailureQueue.of(known.values().stream().flatMap(members -> members.values().stream())
+                .map(Described::queues)
                 .sorted(Comparator.comparing((PortQueues user) -> !own.contains(user.port()))
                         .thenComparing(user -> user.route().isOfMissingPort())).toList());
     }
 
     /** Returns the problem; empty if there is none. */
-    private String describe(PortRoute route, SessionGroup sessions, Instant now, boolean expired) {
-        Map<String, PortQueues> members = known.get(route.port());
+    private String describe(PortRoute route, SessionGroup sessions, QueueReadings readings, Instant now,
+            boolean urgent) {
+        Map<String, Described> members = known.get(route.port());
         String problem;
         try {
-            PortQueues before = members.get(route.member());
-            if (expired || before == null || !before.route().equals(route)) {
-                members.put(route.member(), sessions.of(route).describe(route));
+            Described before = members.get(route.member());
+            if (before == null || !before.queues().route().equals(route) || isOutdated(before, readings, now, urgent)) {
+                PortQueues queues = sessions.of(route).describe(route);
+                members.put(route.member(), new Described(queues, watched(queues, readings), now));
             }
-            problem = members.get(route.member()).problem();
+            problem = members.get(route.member()).queues().problem();
         } catch (PortRefusedException e) {
             problem = e.getMessage();
         }
         denials.ended(route.port() + route.member(), problem, now);
         return problem;
+    }
+
+    /** A description costs a dozen calls, so among many ports each is asked less often. */
+    private boolean isOutdated(Described before, QueueReadings readings, Instant now, boolean urgent) {
+        long age = Duration.between(before.at(), now).abs().toSeconds();
+        List<String> watched = watched(before.queues(), readings);
+        if (urgent || !before.queues().problem().isEmpty()) {
+            return age >= MAX_AGE.toSeconds();
+        }
+        return age >= (!watched.isEmpty() && watched.equals(before.watched()) ? MAX_WATCHED_AGE.toSeconds()
+                : Math.max(MAX_AGE.toSeconds(), known.size()));
+    }
+
+    private static List<String> watched(PortQueues queues, QueueReadings readings) {
+        return readings.on(queues.port(), queues.queueManagerId()).stream()
+                .map(queue -> queue.place() + ' ' + queue.queue() + ' ' + queue.baseQueue()).toList();
     }
 
     List<String> portsElsewhere() {

@@ -6,24 +6,30 @@ import io.github.backstop.console.failures.queues.PortQueues;
 import io.github.backstop.console.failures.queues.QueueSession;
 import io.github.backstop.console.failures.queues.SessionGroup;
 import io.github.backstop.console.jmx.PortRefusedException;
+import io.github.backstop.console.ports.QueueSignal;
 import io.github.backstop.port.internal.privacy.Privacy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * Keeps one queue's rows up to date. It reads on from the last message it knows, and reads the whole queue only if the
- * count then differs from the depth, or from time to time. Only the indexer's thread updates it.
+ * Keeps one queue's rows up to date. It reads on from the last message it knows, and looks for {@link Departures}. It
+ * reads the whole queue from time to time, or if that leaves too much unexplained. Only the indexer's thread
+ * updates it.
  */
 public final class TrackedQueue {
     private static final Duration FULL_SCAN_INTERVAL = Duration.ofMinutes(30);
     private static final Duration LATE_CAUSES = Duration.ofSeconds(3);
     /** Unless somebody waits for one, full scans are this many times their own duration apart. */
     private static final int REST_FACTOR = 4;
+    /** A message that has left unseen justifies reading this many that stay. */
+    private static final int READS_FOR_EACH_DEPARTURE = 25;
 
     private final IndexContext context;
     private final Denials denials = new Denials();
@@ -33,13 +39,22 @@ public final class TrackedQueue {
     private volatile Optional<Instant> checkedAt = Optional.empty();
     private volatile String problem = "";
     private volatile boolean causesMissing;
+    private volatile int departed;
+    private final Departures departures;
     private RowFactory rows;
     private String last = "";
+    private Instant lookedAt = Instant.MIN;
+    /** The watch's reading at the last look, if that left nothing to do. */
+    private Optional<QueueSignal> settled = Optional.empty();
+    /** The rows from this number on are read again when their causes are due. */
+    private int withoutCause = Integer.MAX_VALUE;
+    private Instant causesDue = Instant.MAX;
     private Instant fullScanDue = Instant.MIN;
     private Instant restUntil = Instant.MIN;
 
     TrackedQueue(FailureQueue queue, IndexContext context) {
         this.context = context;
+        departures = new Departures(queue.key(), context);
         describe(queue);
     }
 
@@ -53,8 +68,29 @@ public final class TrackedQueue {
         }
     }
 
+    /** Returns whether the watch's reading shows a change, or something else is to be read. */
+    boolean needsLook(Optional<QueueSignal> reading, Instant now) {
+        return checkedAt.isEmpty() || expired.get() || isFullScanDue(now) || !now.isBefore(causesDue)
+                || reading.filter(found -> settled.filter(known -> isUnchanged(known, found)).isEmpty()).isPresent();
+    }
+
+    private boolean isUnchanged(QueueSignal known, QueueSignal found) {
+        return found.equals(known) || (found.depth() == size() - departed
+                && (found.depth() == 0 || Objects.equals(found.oldest(), known.oldest())));
+    }
+
+    private boolean isFullScanDue(Instant now) {
+        return !now.isBefore(fullScanDue) || (causesMissing && context.journal().status().available());
+    }
+
+    /** The watch has seen no change. */
+    void confirm(QueueSignal reading) {
+        checkedAt = checkedAt.map(known -> known.isAfter(reading.sampledAt()) ? known : reading.sampledAt());
+    }
+
     /** Tries each user's credentials, since only some may browse a shared queue. */
-    void update(SessionGroup sessions, boolean urgent) {
+    void update(SessionGroup sessions, Optional<QueueSignal> reading, boolean urgent) {
+        lookedAt = context.clock().instant();
         Set<String> tried = new HashSet<>();
         String refusal = "";
         for (PortQueues user : Stream.concat(Stream.of(reader), queue.users().stream()).toList()) {
@@ -69,6 +105,8 @@ public final class TrackedQueue {
             }
         }
         problem = refusal;
+        settled = reading.filter(any -> problem.isEmpty()
+                && checkedAt.filter(at -> !at.isBefore(lookedAt)).isPresent());
     }
 
     /** Returns the refusal; empty if there was none. */
@@ -90,13 +128,13 @@ public final class TrackedQueue {
             fullScanDue = Instant.MIN;
         }
         boolean mayScan = urgent || depth == 0 || !start.isBefore(restUntil);
-        boolean due = !start.isBefore(fullScanDue) || (causesMissing && context.journal().status().available());
-        if ((due && mayScan) || !readNew(session, name, depth)) {
+        if ((isFullScanDue(start) && mayScan) || !readChanges(session, name, depth, urgent)) {
             if (!mayScan) {
                 return;
             }
             session.seek(name, "");
             rows.forgetCauses();
+            departed = 0;
             scan(session, name, depth, true);
             Instant end = context.clock().instant();
             restUntil = end.plus(Duration.between(start, end).multipliedBy(REST_FACTOR));
@@ -104,24 +142,54 @@ public final class TrackedQueue {
         checkedAt = Optional.of(context.clock().instant());
     }
 
-    /** Returns whether the index now agrees with the depth, which may have changed meanwhile. */
-    private boolean readNew(QueueSession session, String name, int depth) {
-        MessageIndex index = context.index();
-        if (depth == 0) {
+    /** Returns false if the whole queue has to be read. The depth may have changed meanwhile. */
+    private boolean readChanges(QueueSession session, String name, int depth, boolean urgent) {
+        if (depth == 0 || size() - depth > depth) {
+            departed = 0;
             return size() == 0;
         }
-        if (index.numberOf(queue.key(), last).isEmpty()) {
-            last = index.get(index.onQueue(queue.key()).length() - 1).map(row -> row.message().id()).orElse("");
-        }
-        if (!session.seek(name, last) && !last.isEmpty()) {
+        if (!seekLast(session, name, depth)) {
             return false;
         }
         scan(session, name, depth, false);
-        int size = size();
-        return size == depth || (size > depth ? session.depth(name) >= size : session.depth(name) <= size);
+        int now = size() == depth ? depth : session.depth(name);
+        if (size() < Math.min(depth, now) || (size() > Math.max(depth, now) && queue.isWrapped())) {
+            return false;
+        }
+        if (size() > now && !queue.isWrapped()) {
+            departures.find(session, name, now);
+        }
+        departed = Math.max(0, size() - Math.max(depth, now));
+        return departed == 0 || (!urgent && (long) departed * READS_FOR_EACH_DEPARTURE < depth);
+    }
+
+    /** Puts the cursor on the last known message that is still there. Gives up when reading all would cost less. */
+    private boolean seekLast(QueueSession session, String name, int depth) {
+        BitSet known = context.index().onQueue(queue.key());
+        int row = context.clock().instant().isBefore(causesDue)
+                ? context.index().numberOf(queue.key(), last).orElse(known.length() - 1)
+                : known.previousSetBit(takeCausesDue() - 1);
+        for (int left = queue.isWrapped() ? 1 : depth; row >= 0; row = known.previousSetBit(row - 1)) {
+            if (!departures.removeIfGone(row, session, name)) {
+                return true;
+            }
+            if (--left == 0) {
+                return false;
+            }
+        }
+        session.seek(name, "");
+        return true;
+    }
+
+    private int takeCausesDue() {
+        int first = withoutCause;
+        withoutCause = Integer.MAX_VALUE;
+        causesDue = Instant.MAX;
+        return first;
     }
 
     private void scan(QueueSession session, String name, int depth, boolean full) {
+        int firstNew = context.index().arrivals();
         QueueScan scan = new QueueScan(queue.key(), rows, context);
         try {
             scan.run(session, name, depth);
@@ -134,9 +202,13 @@ public final class TrackedQueue {
             scan.removeUnseen();
             causesMissing = scan.journalFailed();
             fullScanDue = now.plus(FULL_SCAN_INTERVAL);
+            takeCausesDue();
         }
-        if (scan.causeMissing() && fullScanDue.isAfter(now.plus(LATE_CAUSES))) {
+        if (scan.causeMissing() && full) {
             fullScanDue = now.plus(LATE_CAUSES);
+        } else if (scan.causeMissing() && firstNew < withoutCause) {
+            withoutCause = firstNew;
+            causesDue = now.plus(LATE_CAUSES);
         }
     }
 
@@ -165,6 +237,15 @@ public final class TrackedQueue {
 
     public int size() {
         return context.index().onQueue(queue.key()).cardinality();
+    }
+
+    /** Returns how many of its rows are of messages that have left, without its being known which. */
+    public int departed() {
+        return departed;
+    }
+
+    Instant lookedAt() {
+        return lookedAt;
     }
 
     public Optional<Instant> checkedAt() {

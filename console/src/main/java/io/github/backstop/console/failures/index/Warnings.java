@@ -35,6 +35,9 @@ final class Warnings {
         if (queues.stream().anyMatch(TrackedQueue::causesMissing)) {
             warnings.add("Some causes are missing because the journal was unavailable.");
         }
+        queues.stream().filter(queue -> queue.departed() > 0).forEach(queue -> warnings.add("Another program has taken "
+                + queue.departed() + " of the listed messages from " + queue.queue().name()
+                + ". A search or a job finds out which."));
         queues.stream().filter(queue -> queue.queue().isWrapped() && queue.size() >= PortRoute.WRAPPED_LIMIT)
                 .forEach(queue -> warnings.add("Only the first " + PortRoute.WRAPPED_LIMIT + " messages of "
                         + queue.queue().name() + " are shown, because it is behind a wrapped adapter."));

@@ -52,19 +52,21 @@ public final class IndexedFailedMessages implements FailedMessages {
     public FailureOverview overview() {
         MessageIndex index = indexer.current();
         Freshness freshness = indexer.freshness();
-        Map<Boolean, List<FailureQueue>> read = indexer.queues().stream().collect(Collectors.partitioningBy(
-                queue -> queue.checkedAt().isPresent(), Collectors.mapping(TrackedQueue::queue, Collectors.toList())));
+        Map<Boolean, List<TrackedQueue>> read = indexer.queues().stream()
+                .collect(Collectors.partitioningBy(queue -> queue.checkedAt().isPresent()));
         List<Bucket.Totals> totals = index.totals();
         Map<String, FailureOverview.PortCounts> ports = new TreeMap<>();
         List<FailureOverview.QueueCounts> queues = new ArrayList<>();
-        for (FailureQueue queue : read.get(true)) {
+        for (TrackedQueue tracked : read.get(true)) {
+            FailureQueue queue = tracked.queue();
             List<String> users = queue.users().stream().map(PortQueues::port).toList();
             users.forEach(port -> ports.computeIfAbsent(port, name -> counts(name, totals)));
             queues.add(new FailureOverview.QueueCounts(queue.queueManager(), queue.name(), queue.isDeadLetterQueue(),
-                    sum(totals, bucket -> bucket.queueKey().equals(queue.key())), users));
+                    Math.max(0, sum(totals, bucket -> bucket.queueKey().equals(queue.key())) - tracked.departed()),
+                    users));
         }
         // A zero would make a port whose backout queue has not been read look healthy.
-        read.get(false).forEach(queue -> queue.backoutUsers().forEach(user -> ports.remove(user.port())));
+        read.get(false).forEach(queue -> queue.queue().backoutUsers().forEach(user -> ports.remove(user.port())));
         return new FailureOverview(ports, queues, freshness);
     }
 
