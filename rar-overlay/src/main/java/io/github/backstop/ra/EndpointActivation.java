@@ -208,7 +208,9 @@ final class EndpointActivation implements ActiveBean {
     }
 
     private Delegate engine(String name, String application, GatedEndpointFactory gated) throws ResourceException {
-        BranchCompleter.shared().usedByPort(config.connection(), config.readAllMembers());
+        if (!gated.isLocal()) {
+            BranchCompleter.shared().usedByPort(config.connection(), config.readAllMembers());
+        }
         MessageSource source = source(name, application, threads);
         Function<MessageSource, InboundEngine> engines = from ->
                 new InboundEngine(from, gated, this::consumerType, config.localTransaction());
@@ -248,7 +250,7 @@ final class EndpointActivation implements ActiveBean {
         }
     }
 
-    private ListenerPort port() {
+    ListenerPort port() {
         return shared.port();
     }
 

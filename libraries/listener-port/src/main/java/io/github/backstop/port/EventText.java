@@ -88,7 +88,8 @@ record EventText(PortMessage message, String line) {
             case SEQUENTIAL_FAILURES -> text(port, PortMessage.STOPPED_BY_FAILURES, reason, jmx);
             case RECOVERY_EXHAUSTED ->
                 text(port, PortMessage.RECOVERY_EXHAUSTED, reason, settings.recoveryRetries(), jmx);
-            case INITIAL_STATE -> text(port, PortMessage.NOT_STARTED, jmx);
+            case INITIAL_STATE -> reason.equals(ListenerPort.HELD) ? text(port, PortMessage.STOPPED_BY_HOST)
+                    : text(port, PortMessage.NOT_STARTED, jmx);
             case NO_PLACE_FOR_MESSAGE -> text(port, PortMessage.NO_PLACE_FOR_MESSAGE, reason, jmx);
             case CONSUMER_FAILED -> text(port, PortMessage.CONSUMER_FAILED, reason, jmx);
             case MEMBER -> text(port, PortMessage.STOPPED_BY_MEMBER, reason, jmx);

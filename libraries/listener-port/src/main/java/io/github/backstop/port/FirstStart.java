@@ -119,8 +119,7 @@ final class FirstStart {
 
     private String stoppedEverywhereBy() {
         try {
-            return ServerProperties.ofThisServer().get(SHARED_JOURNAL).isEmpty() || !stoppedInDatabaseBy.isEmpty()
-                    ? stoppedInDatabaseBy
+            return !stoppedInDatabaseBy.isEmpty() ? stoppedInDatabaseBy
                     : (String) ManagementFactory.getPlatformMBeanServer().invoke(console(), "stoppedEverywhereBy",
                             new Object[] {guarded.identity.name()}, new String[] {String.class.getName()});
         } catch (JMException | JMRuntimeException noConsole) {

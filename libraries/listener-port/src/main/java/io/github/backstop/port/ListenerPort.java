@@ -43,6 +43,8 @@ public final class ListenerPort implements AutoCloseable {
     /** Beyond drainTimeout, for the delegate to close. */
     private static final Duration CLOSE_GRACE = Duration.ofSeconds(5);
 
+    static final String HELD = "its application stopped it";
+
     private final GuardedState guarded;
     private final Consumer consumer;
     private final Judgement judgement;
@@ -293,6 +295,14 @@ public final class ListenerPort implements AutoCloseable {
      */
     public CompletableFuture<PortState> stop() {
         return guarded.change(() -> stop(StoppedBy.OPERATOR, "an operator stopped it")).copy();
+    }
+
+    /**
+     * As {@link #stop()}, for an application that runs the port itself. The owner of the stop is
+     * {@link StoppedBy#INITIAL_STATE}, so it raises no alert and does not survive a restart.
+     */
+    public CompletableFuture<PortState> hold() {
+        return guarded.change(() -> stop(StoppedBy.INITIAL_STATE, HELD)).copy();
     }
 
     private CompletableFuture<PortState> stop(StoppedBy by, String reason) {

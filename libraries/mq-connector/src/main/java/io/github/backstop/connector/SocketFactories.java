@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import io.github.backstop.connector.internal.GivenSocketFactories;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyValues;
 import java.security.GeneralSecurityException;
@@ -31,7 +32,8 @@ final class SocketFactories {
     static Optional<SSLSocketFactory> of(PropertyValues values) {
         String custom = values.get(SecurityProperties.SOCKET_FACTORY);
         if (!custom.isEmpty()) {
-            return Optional.of(BY_CLASS.computeIfAbsent(custom, SocketFactories::instantiate));
+            return GivenSocketFactories.find(custom)
+                    .or(() -> Optional.of(BY_CLASS.computeIfAbsent(custom, SocketFactories::instantiate)));
         }
         KeyStoreFile keys = KeyStoreFile.keys(values);
         KeyStoreFile trusted = KeyStoreFile.trusted(values);

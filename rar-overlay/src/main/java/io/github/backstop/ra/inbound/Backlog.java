@@ -78,7 +78,7 @@ public final class Backlog implements Fetch {
                 return false;
             }
         } while (attempt.gotMessage() && !attempt.needsFinder() && continues(turn)
-                && (transacted.localBranch == null || loop.units().isLocal()));
+                && (receiving == session || loop.units().isLocal()));
         session.lastDeliverySucceeded = transacted.lastDeliverySucceeded;
         return true;
     }

@@ -82,7 +82,7 @@ public final class DeliveryLoop {
     /** {@link #close} must follow, even if this throws. */
     synchronized void open(boolean xa) throws JMSException, MQException {
         requireOpen();
-        connection.open(xa);
+        connection.open(xa, factory.isLocal());
         requireOpen();
         if (source.destination() instanceof PortTopic topic && !settings().retryFor().isZero()) {
             subscription = ManagedQueue.forRetries(this, topic);

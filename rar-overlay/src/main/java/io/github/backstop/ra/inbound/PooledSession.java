@@ -28,7 +28,7 @@ public final class PooledSession {
     MessageConsumer directConsumer; // null until the first direct receive
     PooledSession companion; // null unless this session acknowledges by itself and has met a backlog
     PooledSession localTwin; // null unless this XA session has met a backlog with localTransaction=true
-    LocalBranch localBranch; // null unless this is such a twin
+    LocalBranch localBranch; // null unless this is such a twin, or the port has no XA sessions
 
     PooledSession(Session session, CompletingXaResource resource, Lender lender, boolean local, MessageSource source) {
         this.session = session;

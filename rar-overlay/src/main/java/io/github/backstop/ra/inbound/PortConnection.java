@@ -31,7 +31,7 @@ final class PortConnection {
     private final ProviderReports reports;
     private Connection connection;
     private BranchGuard branches; // null without global transactions
-    private LendingConnection lending; // the same
+    private LendingConnection lending; // null for a bean without a transaction
 
     PortConnection(MessageSource source, ConsumerType type, ProviderReports reports) {
         this.source = source;
@@ -39,7 +39,9 @@ final class PortConnection {
         this.reports = reports;
     }
 
-    void open(boolean xa) throws JMSException {
+    /** @param local whether the bean's transactions never have a second resource, so that no session needs XA */
+    void open(boolean transacted, boolean local) throws JMSException {
+        boolean xa = transacted && !local;
         connection = source.connect(xa, reports);
         connection.setExceptionListener(reported -> {
             MqConnections.noteRefusal(connection, reported);
@@ -49,6 +51,8 @@ final class PortConnection {
             branches = new BranchGuard(source.connections().settings(), (XAConnection) connection,
                     "port " + source.port());
             branches.onBroken(failure -> reports.brokeDuringDelivery());
+        }
+        if (transacted) {
             lending = LendingConnection.of(source.port(), source.connections().settings(), connection);
         }
         connection.start();
@@ -64,6 +68,8 @@ final class PortConnection {
             XASession xa = MqConnections.session(connection, ((XAConnection) connection)::createXASession);
             CompletingXaResource resource = branches.wrap(xa.getXAResource());
             session = new PooledSession(xa, resource, new Lender(resource, xa, lending), false, source);
+        } else if (lending != null) {
+            session = localBranchSession();
         } else {
             boolean local = type.usesLocalTransactions();
             session = new PooledSession(createSession(local, source.acknowledgement()), null, null, local, source);
@@ -87,13 +93,18 @@ final class PortConnection {
     /** Returns the session that takes an XA session's backlog in local transactions, and opens it if necessary. */
     PooledSession localTwin(PooledSession session) throws JMSException {
         if (session.localTwin == null) {
-            Session transacted = createSession(true, Session.SESSION_TRANSACTED);
-            LocalBranch branch = new LocalBranch(transacted);
-            session.localTwin = new PooledSession(transacted, null, new Lender(branch, transacted, lending), false,
-                    source);
-            session.localTwin.localBranch = branch;
+            session.localTwin = localBranchSession();
         }
         return session.localTwin;
+    }
+
+    private PooledSession localBranchSession() throws JMSException {
+        Session transacted = createSession(true, Session.SESSION_TRANSACTED);
+        LocalBranch branch = new LocalBranch(transacted);
+        PooledSession session = new PooledSession(transacted, null, new Lender(branch, transacted, lending), false,
+                source);
+        session.localBranch = branch;
+        return session;
     }
 
     void discard(PooledSession session) {

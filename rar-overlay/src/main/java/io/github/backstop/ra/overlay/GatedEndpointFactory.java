@@ -30,6 +30,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     public GatedEndpointFactory(MessageEndpointFactory factory, Supplier<ListenerPort> port) {
         this.factory = Objects.requireNonNull(factory, "factory");
         this.port = port;
+        ownBranches = factory instanceof LocalEndpointFactory;
     }
 
     @Override
@@ -98,6 +99,11 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
      */
     public void runOwnBranches() {
         ownBranches = true;
+    }
+
+    /** Whether the endpoints' transactions never have a second resource. */
+    public boolean isLocal() {
+        return factory instanceof LocalEndpointFactory;
     }
 
     /** Throws if the server cannot create a bean without a container transaction, and would not say so. */

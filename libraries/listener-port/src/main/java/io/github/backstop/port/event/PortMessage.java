@@ -12,6 +12,7 @@ public enum PortMessage {
     STOPPED_BY_OPERATOR("BSTP0003I", "stopped by the operator; messages stay on the queue; start it again from the "
             + "console or JMX %s"),
     NOT_STARTED("BSTP0004I", "not started, as initialState=STOPPED; start it from the console or JMX %s"),
+    STOPPED_BY_HOST("BSTP0006I", "stopped by its application; messages stay on the queue"),
     STOPPED_BY_BEAN("BSTP0026W", "stopped: %s; start it again from the console or JMX %s"),
     CLOSED("BSTP0005I", "closed: %s"),
     STOPPING("BSTP0010I", "stopping (%s): %s; no further message is let in, %s in flight may finish"),
@@ -101,7 +102,7 @@ public enum PortMessage {
             + "leaves its queue; to avoid that, set profile=production and BOTHRESH(0), and run backstop check"),
     CRASH_NOTE_FAILED("BSTP1725W", "%s cannot be read or written: %s; a message that kills the JVM is not recognised; "
             + "let the server's user write there, or set stateDirectory"),
-    PROFILE_VALUE_LEFT_OUT("BSTP1726W", "the profile's %s is left out, because %s; failures are counted instead, so "
+    PROFILE_VALUE_LEFT_OUT("BSTP1726W", "the inherited %s is left out, because %s; failures are counted instead, so "
             + "the port needs a backout threshold to move a poison message");
 
     private final String id;

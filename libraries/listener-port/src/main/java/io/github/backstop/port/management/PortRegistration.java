@@ -57,6 +57,11 @@ public final class PortRegistration {
         port.onClose(registration::unregister);
     }
 
+    /** Returns what JMX shows of the port, for a caller that has the port itself. */
+    public static ListenerPortMXBean view(ListenerPort port) {
+        return new ManagedPort(port);
+    }
+
     private StandardEmitterMBean emitter() {
         return new StandardEmitterMBean(new ManagedPort(port), ListenerPortMXBean.class, true, broadcaster);
     }

@@ -156,19 +156,22 @@ public final class PortSettings {
     }
 
     /**
-     * Returns these settings without the profile's {@code retryFor}, or else without its {@code outageDetection}.
+     * Returns these settings without an inherited {@code retryFor}, or else without an inherited
+     * {@code outageDetection}.
      *
      * @param refusal why these settings cannot work
-     * @return empty if neither comes from the profile
+     * @return empty if neither comes from the profile, or from a host's values for all ports
      */
     public Optional<PortSettings> leavingOut(InvalidPropertyException refusal) {
         PropertyDefinition<?> next = retryFor().isZero() ? PortProperties.OUTAGE_DETECTION : PortProperties.RETRY_FOR;
-        if ((!outageDetection() && retryFor().isZero()) || source(next) != SettingSource.PROFILE) {
+        if ((!outageDetection() && retryFor().isZero())
+                || (source(next) != SettingSource.PROFILE && source(next) != SettingSource.RESOURCE_ADAPTER)) {
             return Optional.empty();
         }
         Map<String, String> more = new LinkedHashMap<>(leftOut);
         more.put(next.name(), refusal.getMessage());
-        return Optional.of(new PortSettings(given, more, DerivedDefaults.apply(given, more.keySet())));
+        PropertyValues less = given.without(next);
+        return Optional.of(new PortSettings(less, more, DerivedDefaults.apply(less, more.keySet())));
     }
 
     /** Returns whether the refused value is the profile's, and none of the port's own depends on it. */

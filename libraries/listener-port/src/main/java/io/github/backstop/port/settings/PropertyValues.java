@@ -60,6 +60,12 @@ public final class PropertyValues {
         return with(property, value, source(property));
     }
 
+    PropertyValues without(PropertyDefinition<?> property) {
+        Map<PropertyDefinition<?>, Value> changed = new LinkedHashMap<>(values);
+        changed.remove(property);
+        return new PropertyValues(table, changed);
+    }
+
     private <T> PropertyValues with(PropertyDefinition<T> property, T value, SettingSource source) {
         Map<PropertyDefinition<?>, Value> changed = new LinkedHashMap<>(values);
         changed.put(property, new Value(property.check(value), source));

@@ -13,7 +13,7 @@ public enum StoppedBy {
     SEQUENTIAL_FAILURES,
     /** The connection could not be made again ({@code recoveryRetries}, C19). */
     RECOVERY_EXHAUSTED,
-    /** {@code initialState} is STOPPED (C17). */
+    /** {@code initialState} is STOPPED (C17), or an application that runs the port itself has stopped it. */
     INITIAL_STATE,
     /** The provider's consumer gave up: neither backout queue nor dead-letter queue accepts a message (B17, B18). */
     NO_PLACE_FOR_MESSAGE,

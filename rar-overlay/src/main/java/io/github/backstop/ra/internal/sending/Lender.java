@@ -50,6 +50,10 @@ public final class Lender implements XAResource {
         });
     }
 
+    Session session() {
+        return session;
+    }
+
     LendingConnection connection() {
         return connection;
     }

@@ -4,6 +4,7 @@ package io.github.backstop.ra.internal.sending;
 import io.github.backstop.ra.config.ConnectionSettings;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
+import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,6 +68,11 @@ public final class Loan implements AutoCloseable {
     public boolean isLentBy(XAResource other) throws XAException {
         // Another pooled connection may pass the question on to us, and may be in another transaction.
         return other != null && !(other instanceof Lender) && !(other instanceof Joiner) && other.isSameRM(lender);
+    }
+
+    /** Returns the session itself. Only for a delivery without a timeout, whose branch no other thread ends. */
+    public Session session() {
+        return lender.session();
     }
 
     public boolean isOver() {

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import io.github.backstop.port.ListenerPort;
+import io.github.backstop.port.PortScheduler;
+import io.github.backstop.port.event.PortEventListener;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.PortRegistration;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.state.IllegalPortTransitionException;
+import io.github.backstop.port.state.PortState;
+import io.github.backstop.port.state.StoppedBy;
+import java.lang.ref.Reference;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** A port of a {@link PortHost}. Thread safe. */
+public final class HostedPort implements AutoCloseable {
+    private static final Set<StoppedBy> NOT_THE_HOSTS = Set.of(StoppedBy.OPERATOR, StoppedBy.MEMBER, StoppedBy.CLOSED);
+
+    private final EndpointActivation activation;
+    private final ListenerPort port;
+    private final Object socketFactory; // the port's settings only name it
+    private final PortScheduler scheduler;
+    private final AtomicBoolean opened = new AtomicBoolean();
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile boolean wanted; // by the host
+    private volatile CompletableFuture<?> lastStop = CompletableFuture.completedFuture(null);
+
+    HostedPort(EndpointActivation activation, Object socketFactory, PortScheduler scheduler) {
+        this.activation = activation;
+        this.socketFactory = socketFactory;
+        this.scheduler = scheduler;
+        port = activation.port();
+        port.listen(event -> planRestart(event.to()));
+    }
+
+    /** Returns the port's figures and an operator's actions, as JMX has them from the first start on. */
+    public ListenerPortMXBean management() {
+        return PortRegistration.view(port);
+    }
+
+    /** Adds a listener for the port's changes of state. */
+    public void listen(PortEventListener listener) {
+        port.listen(listener);
+    }
+
+    /**
+     * Starts the port in the background. It recovers if its queue manager is down. A port that an operator has stopped
+     * stays stopped, and the first start obeys {@code initialState}.
+     *
+     * @throws IllegalStateException if the port is closed
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the port logs how the start ends
+    public void start() {
+        if (closed.get()) {
+            throw new IllegalStateException("port " + activation.portName() + " is closed");
+        }
+        wanted = true;
+        if (opened.compareAndSet(false, true)) {
+            activation.open(Optional.empty());
+        } else {
+            lastStop.thenRun(() -> resume(port.state()));
+        }
+    }
+
+    /**
+     * Stops the port, which keeps its counters and stays in JMX. The stop does not survive a restart.
+     *
+     * @return completed when the deliveries in flight have finished, or {@code drainTimeout} has passed
+     */
+    public CompletableFuture<PortState> stop() {
+        wanted = false;
+        CompletableFuture<PortState> stop = port.hold();
+        lastStop = stop;
+        return stop.copy();
+    }
+
+    /** Returns whether the port delivers, or will do so without a call of {@link #start}. */
+    public boolean isRunning() {
+        PortState state = port.state();
+        return state.stoppedBy() == null ? opened.get() : port.health().isStarting() || (wanted && restarts(state));
+    }
+
+    /** A queue can be mended without the port hearing of it, so one that reconnects for ever tries here too. */
+    private boolean restarts(PortState state) {
+        return (state.stoppedBy() == StoppedBy.CONSUMER_FAILED || state.stoppedBy() == StoppedBy.NO_PLACE_FOR_MESSAGE)
+                && settings().recoveryRetries() == Integer.MAX_VALUE;
+    }
+
+    private PortSettings settings() {
+        return port.snapshot().settings();
+    }
+
+    private void planRestart(PortState state) {
+        if (state.kind() == PortState.Kind.STOPPED && wanted && restarts(state)) {
+            scheduler.schedule(settings().recoveryInterval(), () -> resume(state));
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the port logs how the start ends
+    private void resume(PortState state) {
+        StoppedBy by = state.stoppedBy();
+        if (!wanted || by == null || NOT_THE_HOSTS.contains(by) || !port.state().equals(state)) {
+            return;
+        }
+        try {
+            port.start(by);
+        } catch (IllegalPortTransitionException e) {
+            return; // somebody else is stopping or closing it
+        }
+        if (!wanted) {
+            lastStop = port.hold(); // a stop came in between, and found nothing to do
+        }
+    }
+
+    void closeGate() {
+        activation.closeGate();
+    }
+
+    /** Ends the port for good, and waits for its deliveries within {@code drainTimeout}. */
+    @Override
+    public void close() {
+        wanted = false;
+        if (closed.compareAndSet(false, true)) {
+            activation.close("its application ended");
+        }
+        Reference.reachabilityFence(socketFactory);
+    }
+}

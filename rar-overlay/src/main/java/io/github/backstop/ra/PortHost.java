@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import io.github.backstop.formats.internal.BuildVersion;
+import io.github.backstop.port.internal.platform.PlatformCheck;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.ra.config.ActivationConfig;
+import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.internal.host.FactoryProperties;
+import io.github.backstop.ra.internal.host.HostEndpoints;
+import io.github.backstop.ra.internal.host.HostMessages;
+import io.github.backstop.ra.internal.host.HostThreads;
+import io.github.backstop.ra.log.AdapterMessage;
+import jakarta.resource.ResourceException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Runs listener ports on IBM MQ in a program that is no application server. Each delivery is a local transaction. The
+ * program owns the lifecycle: there is no shutdown hook, and no thread of the ports keeps the JVM alive. Thread safe.
+ */
+public final class PortHost implements AutoCloseable {
+    private static final List<String> NEED_A_SERVER = List.of("delegateClass", "listenerPortJndi", "useJNDI",
+            "destinationLookup", "connectionFactoryLookup", "localTransaction");
+    private static final PropertyTable FOR_ALL_PORTS = AdapterProperties.LISTENER_PORT_SETTINGS
+            .without(AdapterProperties.ADAPTER_ONLY).and(AdapterProperties.ADAPTER_ONLY);
+
+    private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
+    private final Map<String, String> inherited = new HashMap<>();
+    private final List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
+    private final List<HostedPort> ports = new CopyOnWriteArrayList<>();
+    private final ServerThreads threads;
+    private boolean closed; // guarded by this
+
+    /**
+     * Creates a host without ports.
+     *
+     * @param executor   runs the deliveries, and needs a thread for each session of each port
+     * @param properties for all ports: those of a listener port, and those that only a resource adapter has, such as
+     *                   {@code stateDirectory}. A port leaves out one that cannot apply to it, and logs that.
+     * @throws InvalidPropertyException for an unknown property or an invalid value
+     */
+    public PortHost(Executor executor, Map<String, String> properties) {
+        properties.forEach((name, value) -> {
+            FOR_ALL_PORTS.get(name, value).parse(value);
+            if (AdapterProperties.ADAPTER_ONLY.find(name).isPresent()) {
+                adapter.giveAll(Map.of(name, value));
+            } else {
+                inherited.put(name, value);
+            }
+        });
+        HostThreads context = new HostThreads(executor);
+        AdapterMessage.VERSION.log(BuildVersion.text());
+        new PlatformCheck(System.getProperties()).adapterStarts(PortHost.class, context);
+        threads = new ServerThreads(context);
+    }
+
+    /**
+     * Refuses the factory and properties that {@link #create} would refuse.
+     *
+     * @throws InvalidPropertyException for a property, or a value of the factory, that the port cannot use
+     */
+    public void check(MQConnectionFactory factory, Map<String, String> properties) {
+        config(spec(factory, properties), leftOut -> { });
+    }
+
+    /**
+     * Creates a port. Nothing connects before {@link HostedPort#start}.
+     *
+     * @param factory    whose address, login, TLS and other values the port's own connections get; it is read now
+     * @param properties of an activation specification, at least {@code listenerPort} and {@code destination}; they
+     *                   override the factory's values, and a blank one removes the factory's
+     * @throws InvalidPropertyException for a property, or a value of the factory, that the port cannot use
+     */
+    public synchronized HostedPort create(MQConnectionFactory factory, Map<String, String> properties,
+                                          PortListener listener) {
+        if (closed) {
+            throw new IllegalStateException("the host is closed");
+        }
+        BackstopActivationSpec spec = spec(factory, properties);
+        List<InvalidPropertyException> leftOut = new ArrayList<>();
+        ActivationConfig config = config(spec, leftOut::add);
+        String name = config.listenerPort();
+        if (name.isBlank() || activations.stream().anyMatch(other -> other.portName().equals(name))) {
+            throw new InvalidPropertyException("listenerPort", name, "a name that no other port of this host has");
+        }
+        EndpointActivation activation;
+        try {
+            activation = new EndpointActivation(new HostEndpoints(name, listener.applicationClass(),
+                    listener::onMessage), spec, config, threads, null, activations, false);
+        } catch (ResourceException e) {
+            throw new InvalidPropertyException("destination", config.destination(), e.getMessage());
+        }
+        activations.add(activation);
+        ConfigurationWarnings.log(name, spec, config, Map.of());
+        leftOut.forEach(refusal -> HostMessages.LEFT_OUT.log(name, refusal.property(), refusal.getMessage()));
+        HostedPort port = new HostedPort(activation, factory.getSSLSocketFactory(), threads.scheduler());
+        ports.add(port);
+        activation.port().onClose(() -> ports.remove(port));
+        return port;
+    }
+
+    private ActivationConfig config(BackstopActivationSpec spec, Consumer<InvalidPropertyException> leftOut) {
+        ActivationConfig own = ActivationConfig.of(spec, adapter);
+        Map<String, String> applicable = new HashMap<>(inherited);
+        applicable.keySet().removeAll(spec.given().keySet());
+        while (true) {
+            ActivationConfig config = own.inheriting(applicable);
+            try {
+                config.portSettings(Map.of());
+                return config;
+            } catch (InvalidPropertyException refusal) {
+                if (applicable.remove(refusal.property()) == null) {
+                    throw refusal;
+                }
+                leftOut.accept(refusal);
+            }
+        }
+    }
+
+    private static BackstopActivationSpec spec(MQConnectionFactory factory, Map<String, String> properties) {
+        Map<String, String> all = new HashMap<>(FactoryProperties.of(factory));
+        all.putAll(properties);
+        all.values().removeIf(String::isBlank);
+        for (String name : NEED_A_SERVER) {
+            if (all.containsKey(name)) {
+                throw new InvalidPropertyException(name, all.get(name), "it needs an application server");
+            }
+        }
+        if (all.containsKey("password") && !all.containsKey("userName")) {
+            throw new InvalidPropertyException("password", "***", "it requires userName; for a token, use tokenFile");
+        }
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        spec.giveAll(all);
+        return spec;
+    }
+
+    /** Closes the ports that are still open, and waits for their deliveries, each within its drainTimeout. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        ports.forEach(HostedPort::closeGate);
+        ports.forEach(HostedPort::close);
+        threads.close();
+    }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.host;
+
+import io.github.backstop.ra.internal.sending.Loan;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+
+/** The port's session as a listener sees it during one delivery. */
+final class DeliverySession implements InvocationHandler {
+
+    /** What the listener itself has done with its message. Only its first commit or rollback concerns that. */
+    enum Fate { OPEN, COMMITTED, ROLLED_BACK }
+
+    private final Loan loan;
+    private volatile Fate fate = Fate.OPEN;
+
+    DeliverySession(Loan loan) {
+        this.loan = loan;
+    }
+
+    Session proxy() {
+        return proxy(Session.class, this);
+    }
+
+    Fate fate() {
+        return fate;
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (method.getDeclaringClass() == Object.class) {
+            return identity(proxy, method, arguments);
+        } else if (method.getName().equals("close")) {
+            return null; // it is the port's
+        } else if (loan.isOver()) {
+            throw new jakarta.jms.IllegalStateException("the session belongs to a delivery that has ended");
+        }
+        return switch (method.getName()) {
+            case "createProducer" -> DeliveryProducer.of(loan, (Destination) arguments[0]);
+            case "commit" -> end(Fate.COMMITTED);
+            case "rollback", "recover" -> end(Fate.ROLLED_BACK);
+            default -> call(loan.session(), method, arguments);
+        };
+    }
+
+    private Void end(Fate how) throws JMSException {
+        boolean first = fate == Fate.OPEN;
+        if (first) {
+            fate = Fate.ROLLED_BACK; // also if the commit fails
+        }
+        if (how == Fate.COMMITTED) {
+            loan.session().commit();
+        } else {
+            loan.session().rollback();
+        }
+        if (first) {
+            fate = how;
+        }
+        return null;
+    }
+
+    static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    static Object identity(Object proxy, Method method, Object[] arguments) {
+        return switch (method.getName()) {
+            case "equals" -> proxy == arguments[0];
+            case "hashCode" -> System.identityHashCode(proxy);
+            default -> proxy.getClass().getInterfaces()[0].getSimpleName() + " of a listener port";
+        };
+    }
+
+    static Object call(Object target, Method method, Object[] arguments) throws JMSException {
+        try {
+            return method.invoke(target, arguments);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof JMSException failure) {
+                throw failure;
+            } else if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) e.getCause();
+        }
+    }
+}

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.TlsQueueManager;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.Ports;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Session;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PortHostTest {
+    private static final String QUEUES = """
+            DEFINE QLOCAL(IN) BOTHRESH(3) BOQNAME(BOQ)
+            DEFINE QLOCAL(ONCE) BOTHRESH(1) BOQNAME(BOQ)
+            DEFINE QLOCAL(OUT)
+            DEFINE QLOCAL(BOQ)
+            """;
+
+    @TempDir
+    private Path directory;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<String> seen = new CopyOnWriteArrayList<>();
+    private final MQConnectionFactory factory = new MQConnectionFactory();
+    private EmbeddedQueueManager queueManager;
+    private PortHost host;
+
+    @AfterEach
+    void close() {
+        host.close();
+        assertThat(Ports.all()).isEmpty();
+        threads.shutdown();
+        queueManager.close();
+    }
+
+    private void host(Map<String, String> forAll) throws JMSException {
+        if (queueManager == null) {
+            queueManager = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).start();
+        }
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setHostName("127.0.0.1");
+        factory.setPort(queueManager.port());
+        Map<String, String> all = new HashMap<>(Map.of("maximumRetries", "-1", "stateDirectory", directory.toString()));
+        all.putAll(forAll);
+        host = new PortHost(threads, all);
+    }
+
+    private HostedPort start(Map<String, String> own, PortListener listener) {
+        Map<String, String> all = new HashMap<>(Map.of("listenerPort", "hosted", "destination", "IN"));
+        all.putAll(own);
+        HostedPort port = host.create(factory, all, listener);
+        port.start();
+        return port;
+    }
+
+    /** Replies, and then does what the message says. */
+    private void obey(Message message, Session session) throws JMSException {
+        String text = message.getBody(String.class);
+        seen.add(text);
+        session.createProducer(session.createQueue("OUT")).send(session.createTextMessage(text));
+        if (text.contains("commit")) {
+            session.commit();
+        } else if (text.contains("rollback")) {
+            session.rollback();
+        }
+        if (text.contains("throw")) {
+            throw new IllegalArgumentException(text);
+        }
+    }
+
+    private void send(String... texts) {
+        try (JMSContext context = factory.createContext()) {
+            for (String text : texts) {
+                context.createProducer().send(context.createQueue("IN"), text);
+            }
+        }
+    }
+
+    private int depth(String queue) {
+        return queueManager.queue(queue).depth();
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1)).until(condition);
+    }
+
+    @Test
+    void messageAndReplyAreOneLocalTransactionWhichTheListenerMayEnd() throws JMSException {
+        host(Map.of());
+        send("throw", "rollback", "commit and throw", "good");
+        HostedPort port = start(Map.of(), this::obey);
+
+        until(() -> depth("IN") == 0 && port.management().getCommitted() == 2);
+        assertThat(seen).containsExactly("throw", "throw", "throw", "rollback", "rollback", "rollback",
+                "commit and throw", "good");
+        assertThat(depth("BOQ")).isEqualTo(2);
+        assertThat(depth("OUT")).isEqualTo(2);
+    }
+
+    @Test
+    void aSessionIsOfNoUseAfterItsDelivery() throws JMSException {
+        host(Map.of());
+        send("good");
+        AtomicReference<Session> kept = new AtomicReference<>();
+        HostedPort port = start(Map.of(), (message, session) -> kept.set(session));
+        until(() -> port.management().getCommitted() == 1);
+        port.stop().join();
+
+        assertThatThrownBy(kept.get()::commit).hasMessageContaining("has ended");
+    }
+
+    @Test
+    void theHostsStopKeepsTheCountersAndOnlyAnOperatorsStopLasts() throws JMSException {
+        host(Map.of("profile", "production"));
+        send("one");
+        HostedPort port = start(Map.of(), this::obey);
+        until(() -> port.management().getCommitted() == 1);
+        port.stop().join();
+        assertThat(Ports.port("hosted").getState()).isEqualTo("STOPPED");
+        assertThat(port.isRunning()).isFalse();
+
+        send("two");
+        port.start();
+        until(() -> port.management().getCommitted() == 2);
+        port.stop().join();
+        port.close();
+        port.close();
+
+        HostedPort next = start(Map.of(), this::obey);
+        Ports.awaitState("hosted", "STARTED").stop("operator");
+        next.start();
+        assertThat(next.isRunning()).isFalse();
+        next.close();
+        HostedPort last = start(Map.of(), this::obey);
+        until(() -> last.management().getStoppedBy().equals("OPERATOR"));
+    }
+
+    @Test
+    void anInheritedValueThatCannotApplyIsLeftOutAndAnOwnIsRefused() throws JMSException {
+        host(Map.of("outageDetection", "true", "outagePause", "1"));
+        try (AdapterLog log = new AdapterLog("io.github.backstop")) {
+            start(Map.of("listenerPort", "topic", "destination", "news", "destinationType", "jakarta.jms.Topic"),
+                    this::obey);
+            start(Map.of("listenerPort", "once", "destination", "ONCE"), this::obey);
+            start(Map.of(), this::obey);
+
+            Map.of("topic", "false", "once", "false", "hosted", "true").forEach((name, detects) ->
+                    assertThat(Ports.awaitState(name, "STARTED").getSettings())
+                            .containsEntry("outageDetection", detects));
+            until(() -> log.lines().stream().filter(line -> line.startsWith("BSTP1726W")).count() == 2);
+            assertThat(log.lines()).anyMatch(line -> line.matches("BSTP4301W port topic.*outagePause.*"));
+        }
+        assertThatThrownBy(() -> host.check(factory, Map.of("destination", "news",
+                "destinationType", "jakarta.jms.Topic", "outageDetection", "true")))
+                .hasMessageContaining("outageDetection=true is not allowed");
+        assertThatThrownBy(() -> new PortHost(threads, Map.of("maximumRetrys", "1")))
+                .hasMessageContaining("maximumRetries");
+    }
+
+    @Test
+    void aPortThatReconnectsForEverAlsoOutlastsAFullBackoutQueue() throws JMSException {
+        host(Map.of("recoveryRetries", String.valueOf(Integer.MAX_VALUE), "recoveryInterval", "1"));
+        queueManager.mqsc("ALTER QLOCAL(BOQ) PUT(DISABLED)\nALTER QMGR DEADQ(' ')");
+        send("throw", "good");
+        HostedPort port = start(Map.of(), this::obey);
+        until(() -> port.management().getStops().containsKey("NO_PLACE_FOR_MESSAGE"));
+        assertThat(port.isRunning()).isTrue();
+
+        queueManager.mqsc("ALTER QLOCAL(BOQ) PUT(ENABLED)");
+        until(() -> depth("BOQ") == 1 && depth("IN") == 0);
+        assertThat(seen).contains("good");
+    }
+
+    @Test
+    void consumerAndMoverUseTheFactorysSocketFactoryAndLogin() throws Exception {
+        queueManager = TlsQueueManager.start(directory, QUEUES).queueManager();
+        host(Map.of());
+        char[] secret = TlsQueueManager.SECRET.toCharArray();
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(KeyStore.getInstance(directory.resolve("app.p12").toFile(), secret), secret);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(KeyStore.getInstance(directory.resolve("trust.p12").toFile(), secret));
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        factory.setChannel("TLS");
+        factory.setSSLCipherSuite("TLS_AES_128_GCM_SHA256");
+        factory.setSSLSocketFactory(tls.getSocketFactory());
+        factory.setStringProperty(WMQConstants.USERID, "app");
+        factory.setStringProperty(WMQConstants.PASSWORD, TlsQueueManager.SECRET);
+        factory.setBooleanProperty(WMQConstants.USER_AUTHENTICATION_MQCSP, true);
+        send("throw", "good");
+
+        HostedPort port = start(Map.of("backoutThreshold", "2"), this::obey);
+        until(() -> port.management().getMoved() == 1 && port.management().getCommitted() == 1);
+        assertThat(port.management().getSettingsInForce()).noneMatch(setting ->
+                setting.getValue().contains(TlsQueueManager.SECRET));
+    }
+
+    @Test
+    void ordinaryValuesOfAFactoryAreCarriedOver() throws Exception {
+        host(Map.of());
+        factory.setAppName("orders");
+        factory.setCCSID(1208);
+        factory.setTargetClientMatching(false);
+        factory.setTemporaryModel("SYSTEM.DEFAULT.MODEL.QUEUE");
+        factory.setTempQPrefix("APP.*");
+        factory.setMsgBatchSize(20);
+        factory.setPollingInterval(100);
+        factory.setMsgCompList(List.of(WMQConstants.WMQ_COMPMSG_ZLIBFAST, WMQConstants.WMQ_COMPMSG_NONE));
+        factory.setClientReconnectOptions(WMQConstants.WMQ_CLIENT_RECONNECT);
+        send("good");
+
+        HostedPort port = start(Map.of(), this::obey);
+        until(() -> port.management().getCommitted() == 1);
+        assertThat(port.management().getSettingsInForce().stream().map(one -> one.getName() + "=" + one.getValue()))
+                .contains("applicationName=orders", "CCSID=1208", "messageCompression=ZLIBFAST,NONE");
+        factory.setQueueManager("QM1");
+        factory.setCCDTURL(directory.resolve("ccdt.json").toUri().toURL());
+        HostedPort listed = start(Map.of("listenerPort", "listed"), this::obey);
+        assertThat(listed.management().getSettingsInForce()).anyMatch(one -> one.getValue().endsWith("ccdt.json"));
+    }
+
+    @Test
+    void whatCannotBeCarriedOverIsRefused() throws JMSException {
+        host(Map.of());
+        Map<String, String> properties = Map.of("destination", "IN");
+        factory.setStringProperty(WMQConstants.PASSWORD, "a.secret.token");
+        assertThatThrownBy(() -> host.check(factory, properties)).isInstanceOf(InvalidPropertyException.class)
+                .hasMessageContaining("tokenFile").hasMessageNotContaining("secret");
+
+        factory.setStringProperty(WMQConstants.USERID, "app");
+        factory.setSSLCertStores("ldap://127.0.0.1:1");
+        assertThatThrownBy(() -> host.check(factory, properties)).isInstanceOf(InvalidPropertyException.class)
+                .hasMessageContaining("CERT_STORES");
+    }
+}
