@@ -67,6 +67,17 @@ final class PutBackQueues implements PutBackWorker.Connection {
         MoverMessage.NOT_PUT_BACK.log(port, "message " + message.id(), source, why);
     }
 
+    @Override
+    public boolean pause(long millis) {
+        try {
+            Thread.sleep(millis);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private interface Call<T> {
         T run() throws MQException;
     }

@@ -124,6 +124,12 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
         round.on(this);
     }
 
+    /** Nothing else runs while a simulated thread waits. */
+    @Override
+    public boolean pause(long millis) {
+        return false;
+    }
+
     @Override
     public void refused(MessageKey message, String why) {
         // the adapter logs it

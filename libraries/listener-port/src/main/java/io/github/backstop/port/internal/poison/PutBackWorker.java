@@ -24,6 +24,9 @@ public final class PutBackWorker implements AutoCloseable {
     private static final long FORGET_OTHERS_AFTER_MILLIS = 10_000;
     private static final long SHORTEST_WAIT_MILLIS = 1_000;
     private static final long LONGEST_WAIT_MILLIS = 30_000;
+    /** Within the time that a shutdown leaves for put-backs. */
+    private static final long TRANSIT_MILLIS = 2_000;
+    private static final long TRANSIT_LOOK_MILLIS = 100;
 
     /** The input queue and its backout queues, open for one round. */
     public interface Queues {
@@ -55,6 +58,9 @@ public final class PutBackWorker implements AutoCloseable {
 
         /** Reports a refusal to the log. */
         void refused(MessageKey message, String why);
+
+        /** Lets so much time pass before another round. Returns false if it cannot. */
+        boolean pause(long millis);
     }
 
     /** The work on open queues. */
@@ -212,16 +218,26 @@ public final class PutBackWorker implements AutoCloseable {
                 now + Math.min(LONGEST_WAIT_MILLIS, Math.max(SHORTEST_WAIT_MILLIS, now - debt.seenMillis()))));
     }
 
-    /** Looks at every debt once more, since no session of this consumer can take a message first any more. */
+    /**
+     * Looks at every debt once more, since no session of this consumer can take a message first any more. A message
+     * that another server's client is just moving is on neither queue, and is waited for: the debt ends with the JVM.
+     */
     @Override
     public void close() {
         running.incrementAndGet();
         try {
-            nextLooks.clear();
-            runDue();
+            do {
+                nextLooks.clear();
+                runDue();
+            } while (owed.debts().stream().anyMatch(this::isInTransit) && connection.pause(TRANSIT_LOOK_MILLIS));
         } finally {
             owed.workers.remove(this);
             owed.workerRested();
         }
+    }
+
+    private boolean isInTransit(Debt debt) {
+        return debt.atThreshold() && debt.refusal().isEmpty()
+                && owed.millis.getAsLong() - debt.seenMillis() < TRANSIT_MILLIS;
     }
 }

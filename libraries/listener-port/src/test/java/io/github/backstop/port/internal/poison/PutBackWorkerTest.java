@@ -24,6 +24,7 @@ class PutBackWorkerTest {
     private long now;
     private int rounds;
     private boolean reachable = true;
+    private Runnable meanwhile = () -> { };
     private final List<String> refusals = new ArrayList<>();
     private final PutBacks owed = new PutBacks(new FailureCounts(), () -> now, () -> { });
     private final PutBackWorker worker = new PutBackWorker(owed, new PutBackWorker.Connection() {
@@ -39,6 +40,13 @@ class PutBackWorkerTest {
         @Override
         public void refused(MessageKey message, String why) {
             refusals.add(why);
+        }
+
+        @Override
+        public boolean pause(long millis) {
+            now += millis;
+            meanwhile.run();
+            return true;
         }
     });
 
@@ -72,6 +80,30 @@ class PutBackWorkerTest {
         worker.runDue();
 
         assertThat(queue.waiting()).containsExactly("m");
+    }
+
+    @Test
+    void aCloseWaitsForAMessageThatAnotherServerIsMoving() {
+        owed.owe(MESSAGE, Reason.OUTAGE, true);
+        meanwhile = () -> queue.backedOut.add("m");
+
+        worker.close();
+
+        assertThat(queue.waiting()).containsExactly("m");
+        assertThat(queue.backedOut).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 2000", "true, 1500, 500", "true, 2000, 0", "false, 0, 0"})
+    void aCloseWaitsOnlyBrieflyAndOnlyForAMessageAtTheThreshold(boolean atThreshold, long unseen, long waited) {
+        owed.owe(MESSAGE, Reason.OUTAGE, atThreshold);
+        now += unseen;
+        long before = now;
+
+        worker.close();
+
+        assertThat(now - before).isEqualTo(waited);
+        assertThat(owed.owes(MESSAGE)).isTrue();
     }
 
     @Test
