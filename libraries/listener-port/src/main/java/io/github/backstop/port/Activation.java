@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -35,6 +36,8 @@ public final class Activation {
     final Map<String, String> unavailableBeans;
     /** Why a wrapped adapter's broker counts as lost; null while it does not. */
     final AtomicReference<String> brokerProblem = new AtomicReference<>();
+    /** How many of its consumers wait for an exclusive queue. */
+    final AtomicInteger standingBy = new AtomicInteger();
     /** Which members of a group are not read; empty if all are. */
     volatile String memberProblem = "";
     /** Why poison stays on the queue; empty if it is moved as usual. */
@@ -83,6 +86,11 @@ public final class Activation {
     /** Shows in the port's problem why poison is not moved; empty if it is. The port is not stalled by that. */
     public void poisonWaits(String problem) {
         whole.poisonProblem = problem;
+    }
+
+    /** One of its consumers begins or ceases to wait for a queue that another consumer has to itself. */
+    public void standsBy(boolean waits) {
+        whole.standingBy.addAndGet(waits ? 1 : -1);
     }
 
     /** Returns true if the port is paused by an outage, and this life is one attempt to end it. */

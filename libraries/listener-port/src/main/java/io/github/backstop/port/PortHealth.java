@@ -85,6 +85,11 @@ public final class PortHealth {
         });
     }
 
+    /** Returns whether the port waits for a queue that another consumer has to itself. */
+    public boolean isStandby() {
+        return guarded.read(() -> consumer.current() != null && consumer.current().standingBy.get() > 0);
+    }
+
     /** Returns whether a start or an attempt to reconnect is under way. */
     public boolean isStarting() {
         return guarded.read(consumer::isStartUnderWay);

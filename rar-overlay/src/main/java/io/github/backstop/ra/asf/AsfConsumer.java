@@ -7,15 +7,19 @@ import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
 import io.github.backstop.ra.inbound.Finder;
+import io.github.backstop.ra.inbound.JmsLookup;
 import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.QueueAccess;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.Session;
+import java.time.Duration;
 import java.util.List;
 
 /** Consumes through IBM's connection consumer: the application server facilities of Jakarta Messaging. */
 public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
+    private static final Duration HOLD = Duration.ofSeconds(1);
 
     @Override
     public String name() {
@@ -42,9 +46,12 @@ public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
     }
 
     @Override
-    public List<Finder> finders(DeliveryLoop loop, QueueAccess access) throws MQException {
+    public List<Finder> finders(DeliveryLoop loop, QueueAccess access) throws JMSException, MQException {
         if (access.exclusive()) {
             requireSharing(loop, access);
+            if (loop.settings().maximumSessions() == 1) {
+                outlastOtherStarts(loop);
+            }
         }
         return List.of(new AsfFinder(loop));
     }
@@ -52,12 +59,26 @@ public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
     /** The client asks for shared input here, so DEFSOPT(EXCL) does no harm, but NOSHARE does. */
     private static void requireSharing(DeliveryLoop loop, QueueAccess access) throws MQException {
         try (DescriptorBrowser first = DescriptorBrowser.open(loop, CMQC.MQOO_INPUT_SHARED)) {
-            first.another(CMQC.MQOO_INPUT_SHARED);
-        } catch (MQException e) {
-            if (e.getReason() != CMQC.MQRC_OBJECT_IN_USE) {
-                throw e;
+            try {
+                first.another(CMQC.MQOO_INPUT_SHARED);
+            } catch (MQException e) {
+                if (e.getReason() != CMQC.MQRC_OBJECT_IN_USE) {
+                    throw e;
+                }
+                throw access.refusal("IBM's connection consumer needs two input handles, unlike nonASFTimeout",
+                        "SHARE");
             }
-            throw access.refusal("IBM's connection consumer needs two input handles, unlike nonASFTimeout", "SHARE");
+        }
+    }
+
+    /**
+     * Shared handles keep a later probe out, but not a server that has just made its own. So each holds the queue for
+     * longer than another needs to get from here to its consumer, and that one then finds the queue in use.
+     */
+    private static void outlastOtherStarts(DeliveryLoop loop) throws JMSException {
+        try (Session session = loop.connection().createSession()) {
+            loop.source().destination().consumer(session, JmsLookup.NO_MESSAGE);
+            loop.pause(HOLD);
         }
     }
 }

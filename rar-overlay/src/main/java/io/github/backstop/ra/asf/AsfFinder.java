@@ -15,11 +15,12 @@ import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 
 /** Offers the loop's sessions to IBM's connection consumer, which loads each with a reference to one message. */
-final class AsfFinder implements Finder, ServerSessionPool {
+final class AsfFinder implements Finder {
 
     private final DeliveryLoop loop;
     private final DispatchThread thread;
     private volatile ConnectionConsumer consumer; // written under this; null while there is none
+    private Sessions sessions; // guarded by this; those of the consumer
 
     AsfFinder(DeliveryLoop loop) {
         this.loop = loop;
@@ -35,7 +36,8 @@ final class AsfFinder implements Finder, ServerSessionPool {
     }
 
     private synchronized void open(PortDestination from, String selector) throws JMSException {
-        consumer = from.connectionConsumer(loop.connection(), selector, this);
+        sessions = new Sessions(this);
+        consumer = from.connectionConsumer(loop.connection(), selector, sessions);
     }
 
     private synchronized void reopen(PortDestination from, String selector) throws JMSException {
@@ -47,33 +49,51 @@ final class AsfFinder implements Finder, ServerSessionPool {
     }
 
     @Override
-    public ServerSession getServerSession() throws JMSException {
-        thread.noteCurrent();
-        PooledSession session = loop.takeSession();
-        return new ServerSession() {
-            @Override
-            public Session getSession() {
-                return session.jms();
-            }
-
-            /**
-             * The client marks the next message when this returns. If no session were free, that message would
-             * overtake one that is rolled back, or be moved while the port is stopping.
-             */
-            @Override
-            public void start() throws JMSException {
-                loop.dispatch(session, LoadedMessage::fetch);
-                loop.awaitSession();
-            }
-        };
-    }
-
-    @Override
     public synchronized void close() throws JMSException {
         ConnectionConsumer old = consumer;
         consumer = null;
         if (old != null) {
-            old.close();
+            try {
+                old.close();
+            } finally {
+                sessions.finder = null;
+            }
+        }
+    }
+
+    /** IBM's client keeps the consumer of a broken XA connection for good, so this lets go of the port at the close. */
+    private static final class Sessions implements ServerSessionPool {
+        private volatile AsfFinder finder;
+
+        Sessions(AsfFinder finder) {
+            this.finder = finder;
+        }
+
+        @Override
+        public ServerSession getServerSession() throws JMSException {
+            AsfFinder open = finder;
+            if (open == null) {
+                throw new JMSException("the listener port is stopping");
+            }
+            open.thread.noteCurrent();
+            return new Offer(open.loop, open.loop.takeSession());
+        }
+    }
+
+    private record Offer(DeliveryLoop loop, PooledSession session) implements ServerSession {
+        @Override
+        public Session getSession() {
+            return session.jms();
+        }
+
+        /**
+         * The client marks the next message when this returns. If no session were free, that message would overtake
+         * one that is rolled back, or be moved while the port is stopping.
+         */
+        @Override
+        public void start() throws JMSException {
+            loop.dispatch(session, LoadedMessage::fetch);
+            loop.awaitSession();
         }
     }
 }

@@ -135,7 +135,8 @@ public final class AdapterProperties {
 
     public static final PropertyDefinition<Integer> POOL_TIMEOUT = PropertyDefinition
             .of("poolTimeout", Integer.class, 300_000, "How long a session may be without a message before it is "
-                    + "replaced, which frees its buffers. 0 keeps sessions until the port stops.")
+                    + "closed. The last one is replaced, which frees its buffers. 0 keeps sessions until the port "
+                    + "stops.")
             .withAllowed(AllowedValues.range(0, Integer.MAX_VALUE)).withUnit("milliseconds");
 
     public static final PropertyDefinition<Integer> START_TIMEOUT = PropertyDefinition

@@ -2,9 +2,9 @@
 package io.github.backstop.ra.consumer;
 
 import com.ibm.mq.MQException;
-import com.ibm.mq.MQQueueManager;
 import io.github.backstop.port.internal.rules.QueueRules;
 import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.inbound.MessageSource;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -17,14 +17,14 @@ import io.github.backstop.ra.mq.MqFailure;
 record ClientsThreshold(MessageSource source, PortSettings settings) {
 
     /** @throws InvalidPropertyException if the port's threshold could not count */
-    void check(MQQueueManager connection) {
+    void check() {
         if (settings.backoutThreshold() < 0) {
             return;
         }
         String name = source.queue().name();
         RequeueRule queue;
         try {
-            queue = source.queue().origin().rule(connection);
+            queue = source.queue().origin().rule(source.connections());
         } catch (MQException e) {
             // so will the client's own inquiry be refused, and it gives the message to nobody (I1)
             AdapterMessage.INQUIRY_FAILED.log(source.port(), name, MqFailure.of(e).text());

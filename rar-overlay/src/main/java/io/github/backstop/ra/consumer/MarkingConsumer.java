@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.consumer;
 
+import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.policy.RedeliveryDelay;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.settings.RequeueEngine;
+import io.github.backstop.ra.asf.AsfConsumer;
 import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.QueueAccess;
+import io.github.backstop.ra.nonasf.NonAsfConsumer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,6 +28,7 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
                               LongSupplier millis) implements ConsumerType {
 
     public static final String NAME = "the port's own connection consumer";
+    private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(5);
 
     public MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolean receivesDirectly) {
         this(selectors, receivesDirectly, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -35,6 +42,24 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
     @Override
     public boolean usesLocalTransactions() {
         return true;
+    }
+
+    /**
+     * This consumer opens an exclusive queue for each get, so two servers would take turns. Unless messages are to wait
+     * or to be discarded, a session that holds the queue does the work instead. A port that waits as a whole chooses
+     * no message either, and IBM's consumer serves it on one connection fewer, if a transaction keeps every message.
+     */
+    @Override
+    public ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {
+        PortSettings settings = loop.settings();
+        new ClientsThreshold(loop.source(), settings).check();
+        if (loop.delaysMessages() || !settings.messageRetention()) {
+            return this;
+        } else if (access.exclusive()) {
+            return new NonAsfConsumer(RECEIVE_TIMEOUT, true, false);
+        }
+        boolean ordered = loop.failures().policy().waiting() == PoisonPolicy.Waiting.THE_PORT;
+        return ordered && xa && settings.engine() == RequeueEngine.AUTO ? new AsfConsumer(receivesDirectly) : this;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.github.backstop.ra.inbound.JmsLookup;
 import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.QueueAccess;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.MoveOutcome;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -30,7 +31,7 @@ import java.util.function.Supplier;
  * Marks messages that no cooperating consumer has marked, and decides whether each is delivered, waits or is moved. A
  * mark ends with MARKINT, with a rollback, or when the handle closes; the message is then found again.
  *
- * <p>It looks only while it holds a free session. A message marked earlier would overtake one that is rolled back.
+ * <p>It looks only while a session is to be had. A message marked earlier would overtake one that is rolled back.
  */
 final class MarkingFinder implements Finder {
 
@@ -47,6 +48,7 @@ final class MarkingFinder implements Finder {
     private static final int MOST_PASSED = 32;
     /** Up to this backout count a session keeps a consumer for each, because one for an id costs four round trips. */
     private static final int HIGHEST_KEPT_COUNT = 5;
+    private static final int MOST_MISSED = 1000;
     /** Before a message that could not be delivered or moved is looked at again. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -69,7 +71,8 @@ final class MarkingFinder implements Finder {
     private int passed;
     /** The loop's backouts when a retry was last sent, or -1 once a new message has had its turn. */
     private long retriedAt = -1;
-    private volatile MessageReference missedById;
+    /** Several, or two such messages would keep taking each other's place. */
+    private final Set<MessageReference> missedById = ConcurrentHashMap.newKeySet();
 
     MarkingFinder(DeliveryLoop loop, QueueAccess access, RedeliveryTimes times,
                   Supplier<Optional<List<String>>> selectors) {
@@ -85,7 +88,6 @@ final class MarkingFinder implements Finder {
         browser = DescriptorBrowser.open(loop, CMQC.MQOO_CO_OP | (access.exclusive() ? 0 : CMQC.MQOO_INPUT_SHARED));
         try {
             loop.source().queue().origin().ask(browser.connection());
-            new ClientsThreshold(loop.source(), loop.settings()).check(browser.connection());
             selecting = loop.source().selector() == null ? null
                     : new SelectingBrowser(loop, browser, selectors, this::passOver);
         } catch (JMSException | MQException | RuntimeException e) {
@@ -96,17 +98,10 @@ final class MarkingFinder implements Finder {
     }
 
     private void look() throws JMSException, MQException {
-        PooledSession session = loop.takeSession();
-        Fetch fetch = null;
-        try {
-            fetch = next();
-        } finally {
-            if (fetch == null) {
-                loop.giveBack(session);
-            }
-        }
+        loop.awaitSession();
+        Fetch fetch = next();
         if (fetch != null) {
-            loop.dispatch(session, fetch);
+            loop.dispatch(loop.takeSession(), fetch);
         }
     }
 
@@ -190,7 +185,7 @@ final class MarkingFinder implements Finder {
     }
 
     private Get way(MessageReference found, boolean justMarked) {
-        if (found.equals(missedById) || !loop.direct().isEnabled()) {
+        if (missedById.remove(found) || !loop.direct().isEnabled()) {
             return Get.BY_ID;
         } else if (found.backoutCount() == 0) {
             return justMarked ? Get.FIRST_NEW : Get.NEW_BY_ID;
@@ -299,11 +294,19 @@ final class MarkingFinder implements Finder {
                     JmsLookup.selector(message.messageId(), wanted))) {
                 Message received = consumer.receiveNoWait();
                 if (received == null && way == Get.NEW_BY_ID) {
-                    missedById = message;
+                    if (missedById.size() >= MOST_MISSED) {
+                        missedById.clear(); // most have been taken by another session
+                    }
+                    missedById.add(message);
                 } else if (received != null && way == Get.BY_ID && !received.getJMSRedelivered()) {
                     loop.direct().overlooked();
                 }
                 return received;
+            } catch (JMSException e) {
+                if (access.exclusive() && MqFailure.of(e).isQueueInUse()) {
+                    return null; // another server is at its get, and the message is found again
+                }
+                throw e;
             }
         }
 

@@ -31,6 +31,16 @@ public interface ConsumerType {
         return receivesDirectly();
     }
 
+    /** Returns the type to use, now that the queue is known. In a global transaction, all types' sessions are alike. */
+    default ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {
+        return this;
+    }
+
+    /** Returns whether every session waits for messages itself, so that all must be open. */
+    default boolean needsAllSessions() {
+        return false;
+    }
+
     /** Prepares a new session, or the replacement of one. */
     default void prepare(PooledSession session) throws JMSException { }
 

@@ -196,7 +196,7 @@ final class DeliveryAttempt {
         session.usedBuffers();
         gotMessage = true;
         redelivered = isRedelivered(message);
-        acknowledged = loop.type.isAcknowledgedOnReceipt(session, message);
+        acknowledged = loop.type().isAcknowledgedOnReceipt(session, message);
         if (acknowledged) {
             target.alreadyAcknowledged();
         } else if (itsGuard.holdsBack(message, target)) {
@@ -258,6 +258,6 @@ final class DeliveryAttempt {
     }
 
     boolean isSessionReusable() {
-        return !spoiled && !(loop.type.loadsSessions() && (!fetched || getFailure != null));
+        return !spoiled && !(loop.type().loadsSessions() && (!fetched || getFailure != null));
     }
 }

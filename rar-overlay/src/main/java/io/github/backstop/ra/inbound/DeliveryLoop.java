@@ -10,7 +10,7 @@ import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
-import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.Connection;
@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Delivers what its finders find, from one start of a port to the next stop: it owns the connection and the session
- * pool, runs each {@link DeliveryAttempt}, and replaces sessions. Thread safe.
+ * pool, and runs each {@link DeliveryAttempt}. Thread safe.
  *
  * <p>Closing does not wait for deliveries in flight. The last of them closes the connection.
  */
@@ -37,13 +37,13 @@ public final class DeliveryLoop {
         void once() throws JMSException, MQException;
     }
 
-    final ConsumerType type;
     final GatedEndpointFactory factory;
     final Activation activation;
     final ProviderReports reports;
     final Dispatcher dispatcher;
     final ConsumerLogin consumerLogin = new ConsumerLogin(this);
     private final MessageSource source;
+    private volatile ConsumerType type;
     private volatile Requeue requeue;
     private volatile SearchedQueue subscription; // null unless the port moves the publications itself
     private final PortConnection connection;
@@ -52,7 +52,7 @@ public final class DeliveryLoop {
     private final DirectReceiver direct;
     private final Backlog backlog;
     private final UnitsOfWork units;
-    private final IdleSessions idle;
+    private final SessionSupply sessions;
     private final AtomicLong backouts = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile QueueAccess access = QueueAccess.UNRESTRICTED;
@@ -76,7 +76,7 @@ public final class DeliveryLoop {
         direct = new DirectReceiver(this, connection);
         backlog = new Backlog(this, connection);
         units = new UnitsOfWork(this, localTransaction);
-        idle = new IdleSessions(this, pool, this::renew);
+        sessions = new SessionSupply(this, pool, connection);
     }
 
     /** {@link #close} must follow, even if this throws. */
@@ -90,19 +90,45 @@ public final class DeliveryLoop {
         } else {
             requeue.connectedTo(connection.jms());
         }
-        access = source.probe(connection.jms());
+        PooledSession first = connection.newSession();
+        if (!consume(first, xa)) {
+            new Standby(this).until(() -> consume(first, xa));
+        }
+    }
+
+    /** Returns false, with nothing changed, if another consumer has the queue to itself. */
+    private synchronized boolean consume(PooledSession first, boolean xa) throws JMSException, MQException {
+        requireOpen();
+        try {
+            access = source.destination().probe(first);
+        } catch (JMSException e) {
+            if (MqFailure.of(e).isQueueInUse()) {
+                return false;
+            }
+            throw e;
+        }
+        try {
+            startFinders(first, xa);
+        } catch (JMSException | MQException e) {
+            if (!MqFailure.of(e).isQueueInUse()) {
+                throw e;
+            }
+            reports.queueTaken(e);
+        }
+        return true;
+    }
+
+    private void startFinders(PooledSession first, boolean xa) throws JMSException, MQException {
+        type = type.forQueue(this, access, xa);
         heap().watch(this);
         units.decide(xa);
         List<Finder> finders = type.finders(this, access);
-        for (int i = 0; i < settings().maximumSessions(); i++) {
-            pool.add(connection.newSession());
-        }
+        sessions.start(first);
         for (Finder finder : finders) {
             requireOpen();
             finder.start();
             started.add(finder);
         }
-        idle.watch();
     }
 
     private void requireOpen() throws JMSException {
@@ -116,7 +142,7 @@ public final class DeliveryLoop {
         reports.close();
         closed.countDown();
         pool.close();
-        idle.close();
+        sessions.close();
         activation.beanLeft(source.bean());
     }
 
@@ -138,7 +164,7 @@ public final class DeliveryLoop {
         started.clear();
     }
 
-    private void closeIf(boolean last) {
+    void closeIf(boolean last) {
         if (last) {
             ClientLog.SHARED.release();
             connection.close(requeue);
@@ -147,6 +173,10 @@ public final class DeliveryLoop {
 
     public MessageSource source() {
         return source;
+    }
+
+    ConsumerType type() {
+        return type;
     }
 
     public PortSettings settings() {
@@ -211,7 +241,7 @@ public final class DeliveryLoop {
 
     /** Returns whether every session is free. */
     boolean isIdle() {
-        return pool.free() == settings().maximumSessions();
+        return sessions.isIdle();
     }
 
     public boolean isOpen() {
@@ -235,12 +265,19 @@ public final class DeliveryLoop {
 
     /** Repeats a search until the loop closes or the search fails, then cleans up. It waits on its own thread. */
     public void repeat(Search search, Runnable cleanUp) {
+        onOwnThread(() -> {
+            while (isAdmitting()) {
+                search.once();
+            }
+        }, cleanUp);
+    }
+
+    /** The connection stays open until the search has ended. */
+    void onOwnThread(Search search, Runnable cleanUp) {
         pool.retain();
         OwnThreads.start("finder", source.port(), () -> {
             try {
-                while (isAdmitting()) {
-                    search.once();
-                }
+                search.once();
             } catch (JMSException | MQException | RuntimeException | Error e) {
                 reports.sessionFailed(e);
             } finally {
@@ -287,12 +324,13 @@ public final class DeliveryLoop {
         }
 
         @Override
-        public void rejected(Throwable cause) {
+        public boolean rejected(Throwable cause) {
             if (isOpen()) { // without its sessions the port would look started and deliver nothing
                 AdapterMessage.NO_LISTENER_THREAD.log(source.port(), settings().maximumSessions(), cause);
                 reports.connectionLost(cause);
             }
             abandoned();
+            return true;
         }
 
         @Override
@@ -320,25 +358,11 @@ public final class DeliveryLoop {
 
     /** As {@link #awaitSession}. Pass the session to {@link #dispatch} or {@link #giveBack}. */
     public PooledSession takeSession() throws JMSException {
-        return pool.take();
+        return sessions.take();
     }
 
     public void giveBack(PooledSession session) {
-        if (idle.isExpired(session)) {
-            renew(session);
-        } else {
-            closeIf(pool.giveBack(session));
-        }
-    }
-
-    /** An idle session still works after a password change, unlike its replacement. */
-    private void renew(PooledSession session) {
-        if (MqConnections.tryLogin(connection()).isEmpty()) {
-            replace(session);
-        } else {
-            closeIf(pool.giveBack(session));
-            reports.reconnectForNewSecret();
-        }
+        sessions.giveBack(session);
     }
 
     /** Delivers on a thread of the server. */
@@ -360,16 +384,14 @@ public final class DeliveryLoop {
             return deliver(session, fetch);
         }
 
+        /** The session keeps its message, which a later one would otherwise overtake. */
         @Override
-        public void rejected(Throwable cause) {
+        public boolean rejected(Throwable cause) {
             if (isOpen()) {
                 AdapterMessage.NO_THREAD.log(source.port(), cause);
                 activation.noThread(cause);
             }
-            use(session, () -> {
-                fetch.finished();
-                return !type.loadsSessions();
-            });
+            return false;
         }
 
         @Override
@@ -436,30 +458,8 @@ public final class DeliveryLoop {
             if (reusable) {
                 giveBack(session);
             } else {
-                replace(session);
+                sessions.replace(session);
             }
-        }
-    }
-
-    private void replace(PooledSession session) {
-        // Closing a consumer waits for the connection consumer's thread, which may be waiting for the replacement.
-        boolean closesLast = type.loadsSessions() && session.hasDirectConsumer();
-        try {
-            if (!closesLast) {
-                connection.discard(session);
-            }
-            if (isAdmitting()) {
-                pool.add(ContextLoader.callAsAdapter(connection::newSession));
-            }
-            if (closesLast) {
-                connection.discard(session);
-            }
-        } catch (JMSException | RuntimeException e) {
-            reports.sessionNotReplaced(e);
-        } catch (Error e) {
-            reports.sessionFailed(e);
-        } finally {
-            closeIf(pool.drop());
         }
     }
 }

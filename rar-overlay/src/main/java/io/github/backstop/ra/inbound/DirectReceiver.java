@@ -33,12 +33,12 @@ public final class DirectReceiver {
 
     /** Returns whether sessions receive directly in place of the finder. */
     public boolean isEnabled() {
-        return loop.type.receivesDirectly() && isPossible();
+        return loop.type().receivesDirectly() && isPossible();
     }
 
     /** A second consumer of a topic would be a second subscriber, and one of an exclusive queue a lock. */
     boolean isPossible() {
-        return loop.type.batches() && loop.source().destination() instanceof PortQueue
+        return loop.type().batches() && loop.source().destination() instanceof PortQueue
                 && !loop.access().exclusive() && !failed.get();
     }
 

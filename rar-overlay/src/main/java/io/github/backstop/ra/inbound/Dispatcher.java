@@ -27,8 +27,8 @@ final class Dispatcher {
         /** Returns false if no delivery could begin, and the job is to run again. */
         boolean run();
 
-        /** There was no thread in time. The job does not run. */
-        void rejected(Throwable cause);
+        /** There was no thread in time. Returns false if the job is to be tried again. */
+        boolean rejected(Throwable cause);
 
         /** The loop closed while the job was parked. */
         void abandoned();
@@ -78,10 +78,11 @@ final class Dispatcher {
         };
         Consumer<Throwable> rejected = cause -> {
             ticket.served();
+            boolean done = true;
             try {
-                job.rejected(cause);
+                done = job.rejected(cause);
             } finally {
-                ended(job, true);
+                ended(job, done);
             }
         };
         if (!job.waits()) {

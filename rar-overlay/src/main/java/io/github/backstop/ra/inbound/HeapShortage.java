@@ -129,7 +129,7 @@ public final class HeapShortage {
      */
     void watch(DeliveryLoop loop) throws JMSException, MQException {
         needsConnection = false;
-        if (loop.type.loadsSessions() && loop.source().destination() instanceof PortQueue) {
+        if (loop.type().loadsSessions() && loop.source().destination() instanceof PortQueue) {
             requireRoom(loop);
             SilentConsumerCheck.start(loop);
         }

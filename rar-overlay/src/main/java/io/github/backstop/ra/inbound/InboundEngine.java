@@ -58,13 +58,13 @@ public final class InboundEngine implements Delegate {
         DeliveryLoop fresh = new DeliveryLoop(source, type, factory, activation, localTransaction);
         FutureTask<Void> opening = new FutureTask<>(() -> {
             fresh.open(xa);
-            source.checkPlaces(activation);
             return null;
         });
         consumer = type.name();
         OwnThreads.start("connect", source.port(), opening);
         try {
             TimeLimits.awaitOpen(opening, activation);
+            source.checkPlaces(activation);
             loop = fresh;
         } catch (ExecutionException e) {
             close(fresh);
@@ -87,6 +87,7 @@ public final class InboundEngine implements Delegate {
         DeliveryLoop old = loop;
         loop = null;
         if (old != null) {
+            consumer = old.type().name();
             close(old);
         }
     }
@@ -113,6 +114,7 @@ public final class InboundEngine implements Delegate {
 
     @Override
     public String consumer() {
-        return consumer;
+        DeliveryLoop open = loop;
+        return open == null ? consumer : open.type().name();
     }
 }

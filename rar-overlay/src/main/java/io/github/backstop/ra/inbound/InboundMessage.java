@@ -25,6 +25,11 @@ public enum InboundMessage {
     POISON_MOVES("BSTP2021I", "the port's login is accepted, and messages at BOTHRESH are moved again"),
     UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
             + "causes on this port were: %s; inspect the messages, and fix the sender"),
+    FEWER_SESSIONS("BSTP0374W", "a further session was refused: %s; the port delivers with %s of %s sessions and tries "
+            + "again; if the channel is full, raise its MAXINST or SHARECNV"),
+    STANDBY("BSTP0375I", "standing by, because another consumer has queue %s to itself; the port takes over when that "
+            + "one closes it; to deliver beside it, give the queue SHARE DEFSOPT(SHARED)"),
+    TOOK_OVER("BSTP0376I", "queue %s has become free, and the port delivers"),
     HEAP_SHORTAGE("BSTP1910W", "the server's heap had no room for a message of up to %s bytes; the message stays on "
             + "its queue, and is got when %s MB are free; if this repeats, raise -Xmx or lower maximumSessions"),
     NO_DIRECT_RECEIVE("BSTP1650W", "sessions cannot receive directly: %s; until its next start the port delivers at "

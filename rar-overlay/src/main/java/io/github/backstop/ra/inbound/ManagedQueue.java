@@ -66,7 +66,7 @@ public final class ManagedQueue implements AutoCloseable {
         MessageSource source = loop.source();
         SearchedQueue searched = new SearchedQueue(queue,
                 Requeue.ofSubscription(loop.activation, source.connections(), source.port(), source.bean(),
-                        topic.subscription().topic(), queue.origin(), loop.type.keepsUnmovableMessages()), null);
+                        topic.subscription().topic(), queue.origin(), loop.type().keepsUnmovableMessages()), null);
         searched.requeue().connectedTo(loop.connection());
         DescriptorBrowser.open(source, searched, OPEN).close();
         return searched;
@@ -77,7 +77,7 @@ public final class ManagedQueue implements AutoCloseable {
         if (!loop.settings().retryFor().isZero()) {
             return loop.searched().queue();
         }
-        return behind(loop.source(), loop.type.loadsSessions() ? loop.connection() : session.consumerIfOpen());
+        return behind(loop.source(), loop.type().loadsSessions() ? loop.connection() : session.consumerIfOpen());
     }
 
     /** Returns the queue behind the connection consumer's subscription, after asking for its BOTHRESH. */

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param selector          null if every message is wanted
  * @param duplicatesAllowed for deliveries without a transaction
  * @param startTimeout      how long a message may wait for a thread
- * @param poolTimeout       after which a session that has had no message gives its buffers back; zero for never
+ * @param poolTimeout       after which a session that has had no message closes; zero for never
  * @param lives             of the port's consumers
  */
 public record MessageSource(String port, String bean, MqConnections connections, PortDestination destination,
@@ -80,7 +80,7 @@ public record MessageSource(String port, String bean, MqConnections connections,
     }
 
     /** Warns of queues that will not take such messages, and learns which queue this is. */
-    public void checkPlaces(Activation activation) {
+    public void checkPlaces(Activation activation) throws InterruptedException {
         if (destination instanceof PortQueue queue) {
             new PlacesCheck(connections, port, queue.origin()).run(activation);
         }
@@ -103,11 +103,6 @@ public record MessageSource(String port, String bean, MqConnections connections,
     /** How the client acknowledges for beans without a transaction. */
     public int acknowledgement() {
         return duplicatesAllowed ? Session.DUPS_OK_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE;
-    }
-
-    /** Before there is a consumer of the connection: see {@link PortQueue#probe}. */
-    QueueAccess probe(Connection connection) throws JMSException {
-        return destination.probe(connection);
     }
 
     /**

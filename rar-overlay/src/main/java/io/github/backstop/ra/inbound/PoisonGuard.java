@@ -7,10 +7,14 @@ import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.requeue.MoveOutcome;
 import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.Message;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Messages that failed too often, in one delivery: kept from the bean, and moved once their transaction is over. */
 final class PoisonGuard {
+    /** The message comes again at once, and each time its backout count rises. */
+    private static final Duration RETRY_MOVE_AFTER = Duration.ofSeconds(1);
+
     private final Requeue requeue;
     private MessageReference current; // null until a message has been received
     private boolean heldBack;
@@ -63,7 +67,9 @@ final class PoisonGuard {
     /** Before the session asks for its next message: it would else get the one that is to be moved. */
     public void requeue(DeliveryLoop loop) {
         if (heldBack) {
-            requeue.moveHeldBack(current);
+            if (requeue.moveHeldBack(current) == MoveOutcome.FAILED) {
+                loop.pause(RETRY_MOVE_AFTER);
+            }
         } else if (current != null && failure.isPresent()
                 && requeue.afterFailure(current, failure.get()) == MoveOutcome.NOT_DUE && precedesClient(loop)) {
             requeue.moveBeforeClient(current, failure.get());
@@ -75,6 +81,6 @@ final class PoisonGuard {
 
     /** A stopping port moves nothing. With a free session, IBM's connection consumer has begun its move already. */
     private static boolean precedesClient(DeliveryLoop loop) {
-        return loop.isAdmitting() && (!loop.type.loadsSessions() || loop.settings().maximumSessions() == 1);
+        return loop.isAdmitting() && (!loop.type().loadsSessions() || loop.settings().maximumSessions() == 1);
     }
 }

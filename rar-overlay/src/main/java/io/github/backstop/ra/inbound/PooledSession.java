@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.ra.internal.ids.RandomXid;
 import io.github.backstop.ra.internal.sending.Lender;
+import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.xa.CompletingXaResource;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
@@ -10,6 +12,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 
 /** A JMS session of a delivery loop. Used by one thread at a time. */
 public final class PooledSession {
@@ -23,7 +28,7 @@ public final class PooledSession {
     private MessageConsumer consumer;
     private String selector; // of the consumer
     private boolean hasBuffers;
-    private long lastGetNanos;
+    private long lastGetNanos = System.nanoTime();
     boolean lastDeliverySucceeded;
     MessageConsumer directConsumer; // null until the first direct receive
     PooledSession companion; // null unless this session acknowledges by itself and has met a backlog
@@ -70,9 +75,13 @@ public final class PooledSession {
         lastGetNanos = System.nanoTime();
     }
 
+    boolean hasBuffers() {
+        return hasBuffers;
+    }
+
     /** A companion works only right after its session has, so the session's own time is enough. */
-    boolean hasBuffersUnusedFor(Duration time) {
-        return hasBuffers && System.nanoTime() - lastGetNanos > time.toNanos();
+    boolean isUnusedFor(Duration time) {
+        return System.nanoTime() - lastGetNanos > time.toNanos();
     }
 
     /** Returns the session that receives directly on behalf of this one. */
@@ -82,6 +91,27 @@ public final class PooledSession {
 
     boolean hasDirectConsumer() {
         return transacted().directConsumer != null || (localTwin != null && localTwin.directConsumer != null);
+    }
+
+    /** Runs a get that finds nothing. An XA session may get only in a branch, so it is given an empty one. */
+    <T> T outsideDelivery(ContextLoader.JmsCall<T> get) throws JMSException {
+        if (resource == null) {
+            return get.call();
+        }
+        Xid branch = new RandomXid();
+        try {
+            resource.start(branch, XAResource.TMNOFLAGS);
+            try {
+                return get.call();
+            } finally {
+                resource.end(branch, XAResource.TMSUCCESS);
+                resource.rollback(branch);
+            }
+        } catch (XAException e) {
+            JMSException failure = new JMSException("an empty transaction failed with XA error " + e.errorCode);
+            failure.initCause(e);
+            throw failure;
+        }
     }
 
     /** Call it after each container transaction. Returns whether the session is out of it. */

@@ -9,14 +9,17 @@ import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.xa.BranchGuard;
 import io.github.backstop.ra.xa.CompletingXaResource;
 import jakarta.jms.Connection;
+import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -29,6 +32,7 @@ final class PortConnection {
     private final MessageSource source;
     private final ConsumerType type;
     private final ProviderReports reports;
+    private final AtomicReference<ExceptionListener> listener = new AtomicReference<>();
     private Connection connection;
     private BranchGuard branches; // null without global transactions
     private LendingConnection lending; // null for a bean without a transaction
@@ -43,10 +47,11 @@ final class PortConnection {
     void open(boolean transacted, boolean local) throws JMSException {
         boolean xa = transacted && !local;
         connection = source.connect(xa, reports);
-        connection.setExceptionListener(reported -> {
+        listener.set(reported -> {
             MqConnections.noteRefusal(connection, reported);
             reports.onException(reported);
         });
+        connection.setExceptionListener(forwardingTo(listener));
         if (xa) {
             branches = new BranchGuard(source.connections().settings(), (XAConnection) connection,
                     "port " + source.port());
@@ -56,6 +61,11 @@ final class PortConnection {
             lending = LendingConnection.of(source.port(), source.connections().settings(), connection);
         }
         connection.start();
+    }
+
+    /** IBM's client keeps a broken XA connection for good, so what it is given must let go of the port. */
+    private static ExceptionListener forwardingTo(AtomicReference<ExceptionListener> target) {
+        return reported -> Optional.ofNullable(target.get()).ifPresent(open -> open.onException(reported));
     }
 
     Connection jms() {
@@ -74,7 +84,6 @@ final class PortConnection {
             boolean local = type.usesLocalTransactions();
             session = new PooledSession(createSession(local, source.acknowledgement()), null, null, local, source);
         }
-        type.prepare(session);
         return session;
     }
 
@@ -117,6 +126,7 @@ final class PortConnection {
     }
 
     void close(Requeue requeue) {
+        listener.set(null);
         whenIdle(branches == null ? Runnable::run : branches::closeWhenIdle,
                 () -> reports.closeConnection(connection, requeue));
     }

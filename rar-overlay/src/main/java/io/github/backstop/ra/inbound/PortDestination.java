@@ -24,5 +24,5 @@ public sealed interface PortDestination permits PortQueue, PortTopic {
     }
 
     /** Finds out what a consumer that opens would not tell. @throws JMSException if nothing could be got */
-    QueueAccess probe(Connection connection) throws JMSException;
+    QueueAccess probe(PooledSession session) throws JMSException;
 }

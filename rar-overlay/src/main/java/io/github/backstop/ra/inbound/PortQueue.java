@@ -45,13 +45,14 @@ public record PortQueue(String name, Queue queue, SourceQueue origin) implements
      * waits for that thread whenever another consumer of the connection closes.
      */
     @Override
-    public QueueAccess probe(Connection connection) throws JMSException {
-        try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-                Session second = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-                MessageConsumer nobody = session.createConsumer(queue, JmsLookup.NO_MESSAGE)) {
-            boolean byId = !failsWith(CMQC.MQRC_MSG_ID_ERROR, nobody::receiveNoWait);
-            boolean exclusive = failsWith(CMQC.MQRC_OBJECT_IN_USE,
-                    () -> second.createConsumer(queue, JmsLookup.NO_MESSAGE));
+    public QueueAccess probe(PooledSession session) throws JMSException {
+        try (MessageConsumer nobody = session.jms().createConsumer(queue, JmsLookup.NO_MESSAGE)) {
+            boolean byId = !failsWith(CMQC.MQRC_MSG_ID_ERROR, () -> session.outsideDelivery(nobody::receiveNoWait));
+            boolean exclusive = failsWith(CMQC.MQRC_OBJECT_IN_USE, () -> {
+                // With the same selector, the client would use the first consumer's handle.
+                session.jms().createConsumer(queue, JmsLookup.both(JmsLookup.NO_MESSAGE, "JMSPriority > 9")).close();
+                return null;
+            });
             if (!exclusive) {
                 origin.foundShared();
             }

@@ -51,7 +51,7 @@ public record PortTopic(Topic topic, SubscriptionSettings subscription) implemen
 
     /** A subscription of its own would say nothing of the port's. */
     @Override
-    public QueueAccess probe(Connection connection) {
+    public QueueAccess probe(PooledSession session) {
         return QueueAccess.UNRESTRICTED;
     }
 

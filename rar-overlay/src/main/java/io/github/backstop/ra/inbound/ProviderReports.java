@@ -9,6 +9,7 @@ import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.SecretFile;
+import io.github.backstop.ra.mq.SideConnections;
 import io.github.backstop.ra.requeue.Requeue;
 import jakarta.jms.Connection;
 import jakarta.jms.ExceptionListener;
@@ -20,6 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What goes wrong with one life of a consumer, told to its port for as long as it is meant to live. Thread-safe. */
 public final class ProviderReports implements ExceptionListener {
+    private static final String CONNECTION_EVENT = "JMSWMQ1107";
+
     private final MessageSource source;
     private final Activation activation;
     private final SecretFile secret;
@@ -69,7 +72,9 @@ public final class ProviderReports implements ExceptionListener {
             return;
         }
         MqFailure failure = MqFailure.of(exception);
-        if (failure.kind() == MqFailure.Kind.HARMLESS) {
+        // The client also reports a session that a full channel has refused, although the connection is intact.
+        boolean sessionRefused = failure.isChannelFull() && CONNECTION_EVENT.equals(exception.getErrorCode());
+        if (failure.kind() == MqFailure.Kind.HARMLESS || sessionRefused) {
             AdapterMessage.PROVIDER_ERROR.debug(source.port(), failure.text());
         } else {
             died(failure, exception);
@@ -120,6 +125,10 @@ public final class ProviderReports implements ExceptionListener {
     }
 
     private void died(MqFailure failure, Throwable thrown) {
+        if (failure.isQueueInUse()) {
+            queueTaken(thrown);
+            return;
+        }
         switch (failure.isPassing() || isLoginRefused(failure, thrown) ? MqFailure.Kind.CONNECTION_LOST
                 : failure.kind()) {
             case CONNECTION_LOST -> connectionLost(thrown);
@@ -130,13 +139,20 @@ public final class ProviderReports implements ExceptionListener {
         }
     }
 
+    /** Another consumer has opened the exclusive queue in a moment when this one had not. The port stands by. */
+    void queueTaken(Throwable thrown) {
+        reconnect(thrown, true);
+    }
+
     /** The port recovers with a new connection. */
     public void connectionLost(Throwable thrown) {
         reconnect(thrown, RefusedLogins.isRefusal(thrown) && secret.hasChanged());
     }
 
     private void reconnect(Throwable thrown, boolean atOnce) {
-        lost.set(true);
+        if (!lost.getAndSet(true) && !atOnce) {
+            SideConnections.abandon(source.connections().settings());
+        }
         source.lives().heap.connectionBroke();
         ProviderException cause = new ProviderException(source.connections().toString(), thrown);
         if (atOnce) {

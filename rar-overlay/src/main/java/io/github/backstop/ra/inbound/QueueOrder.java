@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
-import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.QueueBrowser;
 import java.time.Duration;
@@ -44,7 +42,7 @@ final class QueueOrder {
         }
         Duration pause = SHORTEST_PAUSE;
         try {
-            if (!ContextLoader.callAsAdapter(() -> hasRedeliveries(threshold.getAsInt()))) {
+            if (!hasRedeliveries(threshold.getAsInt())) {
                 clearAt = backouts;
             }
         } catch (JMSException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
@@ -57,19 +55,18 @@ final class QueueOrder {
     }
 
     /**
-     * Leaves out messages at the threshold, which the browser would move. It needs a connection of its own, because
+     * Leaves out messages at the threshold, which the browser would move. It needs another connection, because
      * closing it would wait for the port's connection consumer.
      */
     private boolean hasRedeliveries(int threshold) throws JMSException {
         String count = JmsLookup.BACKOUT_COUNT;
         String backedOut = count + " > 0" + (threshold > 0 ? " AND " + count + " < " + threshold : "");
         MessageSource source = loop.source();
-        try (Connection connection = new MqConnections(source.connections().settings().withoutClientId())
-                        .connection(MqConnections.queueManagerId(loop.connection()));
-                QueueBrowser browser = connection.createSession().createBrowser(source.queue().queue(),
-                        JmsLookup.both(backedOut, source.selector()))) {
-            connection.start();
-            return browser.getEnumeration().hasMoreElements();
-        }
+        return source.connections().side(MqConnections.queueManagerId(loop.connection())).browse(session -> {
+            try (QueueBrowser browser = session.createBrowser(source.queue().queue(),
+                    JmsLookup.both(backedOut, source.selector()))) {
+                return browser.getEnumeration().hasMoreElements();
+            }
+        });
     }
 }

@@ -19,6 +19,7 @@ final class SessionPool {
     private final Deque<PooledSession> idle = new ArrayDeque<>();
     private final BooleanSupplier gate;
     private int out = 1;
+    private int room; // for sessions that are not open
     private boolean closed;
 
     /** @param gate whether the port lets messages in */
@@ -31,11 +32,28 @@ final class SessionPool {
         notifyAll();
     }
 
-    synchronized PooledSession take() throws JMSException {
+    /** Lets so many more sessions be opened. */
+    synchronized void addRoom(int sessions) {
+        room += sessions;
+        notifyAll();
+    }
+
+    /** Returns the room that there was. */
+    synchronized int removeRoom() {
+        int removed = room;
+        room = 0;
+        return removed;
+    }
+
+    /** Returns a free session, or nothing if the caller is to open one. Either way one more is out. */
+    synchronized Optional<PooledSession> take() throws JMSException {
         awaitIdle();
         out++;
+        if (idle.isEmpty()) {
+            room--;
+        }
         // the one used last, so that the others stay cold
-        return idle.removeLast();
+        return Optional.ofNullable(idle.pollLast());
     }
 
     synchronized int free() {
@@ -53,12 +71,12 @@ final class SessionPool {
     }
 
     /**
-     * Waits until a session is free and the port lets messages in.
+     * Waits until a session is free or may be opened, and the port lets messages in.
      *
      * @throws JMSException if the pool closes instead
      */
     synchronized void awaitIdle() throws JMSException {
-        while (!closed && (idle.isEmpty() || !gate.getAsBoolean())) {
+        while (!closed && ((idle.isEmpty() && room == 0) || !gate.getAsBoolean())) {
             await();
         }
         if (closed) {

@@ -71,6 +71,9 @@ final class TrialFinder implements Finder {
         trial.deliverOnThisThread();
         for (String selector : selectors) {
             Message message = ContextLoader.callAsAdapter(() -> {
+                if (loop.access().exclusive()) { // held through the delivery, or a standby would take the next message
+                    return session.consumer(selector).receiveNoWait();
+                }
                 try (MessageConsumer consumer = queue.queue().consumer(session.jms(), selector)) {
                     return consumer.receiveNoWait();
                 }

@@ -31,7 +31,7 @@ final class UnitsOfWork {
 
     /** Call it before the first delivery. Warns of each setting that cannot take effect. */
     void decide(boolean xa) {
-        if (loop.type instanceof TrialConsumer) {
+        if (loop.type() instanceof TrialConsumer) {
             return;
         }
         String port = loop.source().port();

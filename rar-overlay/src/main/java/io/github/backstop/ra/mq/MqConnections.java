@@ -116,6 +116,11 @@ public final class MqConnections {
         return ContextLoader.callAsAdapter(() -> connector().baseConnection(wanted(queueManagerId)));
     }
 
+    /** Returns the shared connections to the queue manager with this QMID. An empty QMID accepts any. */
+    public SideConnections side(String queueManagerId) {
+        return new SideConnections(this, wanted(queueManagerId));
+    }
+
     /** Ends the pause after a refused login, for the start of a port. Ports that start together end it once. */
     public void allowLogin(String port) {
         if (member.isEmpty()) { // a group's port has done it for all members, which also open again by themselves

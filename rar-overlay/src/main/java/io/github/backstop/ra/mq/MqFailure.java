@@ -103,6 +103,16 @@ public record MqFailure(Kind kind, int reason, String text) {
                 || (kind == Kind.CONSUMER_FAILED && (isStaleHandle() || SHORTAGE.contains(reason)));
     }
 
+    /** Returns whether the channel or the queue manager has no room for one more connection. */
+    public boolean isChannelFull() {
+        return reason == MQConstants.MQRC_CHANNEL_NOT_AVAILABLE || reason == MQConstants.MQRC_MAX_CONNS_LIMIT_REACHED;
+    }
+
+    /** Returns whether another consumer has the queue to itself, or is in the way of one that wants it so. */
+    public boolean isQueueInUse() {
+        return reason == MQConstants.MQRC_OBJECT_IN_USE;
+    }
+
     /** Returns whether the queue was redefined or deleted since it was opened. Opening it again may succeed. */
     public boolean isStaleHandle() {
         return Mover.isStaleHandle(reason);

@@ -43,6 +43,11 @@ public record NonAsfConsumer(Duration timeout, boolean rollbackEnabled, boolean 
         return true;
     }
 
+    @Override
+    public boolean needsAllSessions() {
+        return true;
+    }
+
     /** Opens the consumer now: a started port has subscribed, and its selector has been accepted. */
     @Override
     public void prepare(PooledSession session) throws JMSException {

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.ra.internal.ids.RandomXid;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import java.lang.reflect.Method;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -18,29 +17,10 @@ import javax.transaction.xa.Xid;
  * broker rolls it back after a crash and nothing needs recovery. Used by one thread at a time.
  */
 final class OnePhaseEndpoint implements MessageEndpoint, MessageListener {
-    private static final int FORMAT = 0x42535450; // BSTP
-
     private final MessageEndpoint endpoint;
     private final ObservedXaResource resource;
     private Xid branch; // null outside a delivery
     private boolean failed;
-
-    private record Branch(UUID id) implements Xid {
-        @Override
-        public int getFormatId() {
-            return FORMAT;
-        }
-
-        @Override
-        public byte[] getGlobalTransactionId() {
-            return id.toString().getBytes(StandardCharsets.US_ASCII);
-        }
-
-        @Override
-        public byte[] getBranchQualifier() {
-            return new byte[] {1};
-        }
-    }
 
     /** @param endpoint the server's, created without a resource */
     OnePhaseEndpoint(MessageEndpoint endpoint, ObservedXaResource resource) {
@@ -50,7 +30,7 @@ final class OnePhaseEndpoint implements MessageEndpoint, MessageListener {
 
     @Override
     public void beforeDelivery(Method method) throws NoSuchMethodException, ResourceException {
-        Xid next = new Branch(UUID.randomUUID());
+        Xid next = new RandomXid();
         try {
             resource.start(next, XAResource.TMNOFLAGS);
         } catch (XAException e) {

@@ -23,6 +23,10 @@ final class MoveHandles implements AutoCloseable {
         mover = new Mover(manager, cursor);
     }
 
+    boolean isOn(MQQueueManager connection) {
+        return manager.equals(connection);
+    }
+
     QueueCursor cursor() {
         return cursor;
     }

@@ -17,7 +17,7 @@ import io.github.backstop.requeue.FailureDetails;
 import java.util.Optional;
 
 /**
- * Makes the move that IBM's client would make at its next get, on the port's kept connection. The client connects twice
+ * Makes the move that IBM's client would make at its next get, on a shared connection. The client connects twice
  * and opens its queues for each move. The move remains the client's in every other respect: it is not counted or
  * logged, and whatever is unusual or goes wrong here is left to the client. Thread safe.
  */
@@ -50,7 +50,7 @@ final class MoveShortcut {
             return rule.isPoison(failed.deliveryCount()) && isCurrent(rule)
                     && connection.move(handles -> find(handles.cursor(), failed, rule) && route(handles, rule));
         } catch (MQException | RuntimeException e) {
-            return giveUp(MqFailure.of(e).text());
+            return !MqFailure.of(e).isChannelFull() && giveUp(MqFailure.of(e).text());
         }
     }
 

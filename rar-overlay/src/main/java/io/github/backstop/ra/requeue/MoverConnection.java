@@ -8,21 +8,22 @@ import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.mq.SideConnections;
 import java.time.Duration;
 
-/** The connection on which a port moves messages: opened on first use, and again after a break. */
+/** A port's moves, one at a time, each on a shared connection. */
 final class MoverConnection implements AutoCloseable {
+
     /** How long the handles of a move stay open for the next one. */
     private static final Duration LINGER = Duration.ofSeconds(1);
 
     private final String port;
     private final MqConnections connections;
     private final SourceQueue source;
-    // guarded by this, as is the use of the connection
-    private MQQueueManager connection;
+    // guarded by this
+    private SideConnections joined; // null until the consumer has connected
     private MoveHandles handles;
     private long lastMoveNanos;
     private PortScheduler.Timer release = () -> { };
@@ -34,18 +35,22 @@ final class MoverConnection implements AutoCloseable {
         this.source = source;
     }
 
-    interface Call<T> {
-        T on(MQQueueManager manager) throws MQException;
-    }
-
     interface Move<T> {
         T with(MoveHandles handles) throws MQException;
     }
 
-    /** As {@link #call}, with the handles of the last move if that was a moment ago. */
+    /** Call it once the consumer's queue manager is known. */
+    synchronized void open() {
+        if (joined == null && !closed) {
+            joined = source.side(connections);
+            joined.join();
+        }
+    }
+
+    /** As {@link #call}, with the handles of the last move if that was a moment ago and on the same connection. */
     synchronized <T> T move(Move<T> move) throws MQException {
         return call(manager -> {
-            if (handles != null) {
+            if (handles != null && handles.isOn(manager)) {
                 try {
                     return moveAndKeep(move);
                 } catch (MQException e) {
@@ -54,6 +59,7 @@ final class MoverConnection implements AutoCloseable {
                     }
                 }
             }
+            closeHandles();
             handles = new MoveHandles(manager, QueueCursor.open(manager, source.name(), QueueCursor.INPUT));
             planRelease();
             return moveAndKeep(move);
@@ -83,71 +89,38 @@ final class MoverConnection implements AutoCloseable {
         if (handles != null && System.nanoTime() - lastMoveNanos < LINGER.toNanos()) {
             planRelease();
         } else {
+            closeHandles();
+        }
+    }
+
+    /** Another port may be using their connection by now. That is safe, as closing a queue commits nothing. */
+    private void closeHandles() {
+        release.cancel();
+        MoveHandles old = handles;
+        handles = null;
+        if (old != null) {
             ContextLoader.callAsAdapter(() -> {
-                closeHandles();
+                old.close();
+                old.cursor().close();
                 return null;
             });
         }
     }
 
-    private void closeHandles() {
-        release.cancel();
-        if (handles != null) {
-            handles.close();
-            handles.cursor().close();
-            handles = null;
+    synchronized <T> T call(SideConnections.Call<MQQueueManager, T, MQException> call) throws MQException {
+        if (closed) {
+            throw new MQException(CMQC.MQCC_FAILED, CMQC.MQRC_CONNECTION_STOPPING, this);
         }
-    }
-
-    /** Once more on a new connection if this one was broken, as an idle one may be after a failover. */
-    synchronized <T> T call(Call<T> call) throws MQException {
-        return ContextLoader.callAsAdapter(() -> {
-            boolean fresh = connection == null;
-            try {
-                return call.on(connected());
-            } catch (MQException e) {
-                if (MqFailure.of(e).kind() != MqFailure.Kind.CONNECTION_LOST) {
-                    throw e;
-                }
-                disconnect();
-                if (fresh) {
-                    throw e;
-                }
-                return call.on(connected());
-            }
-        });
-    }
-
-    private MQQueueManager connected() throws MQException {
-        if (connection == null) {
-            if (closed) {
-                throw new MQException(CMQC.MQCC_FAILED, CMQC.MQRC_CONNECTION_STOPPING, this);
-            }
-            connection = source.connect(connections);
-        }
-        return connection;
-    }
-
-    private void disconnect() {
-        MQQueueManager old = connection;
-        connection = null;
-        handles = null; // they end with the connection
-        release.cancel();
-        if (old != null) {
-            try {
-                old.disconnect();
-            } catch (MQException e) {
-                AdapterMessage.PROVIDER_ERROR.debug(port, MqFailure.of(e).text());
-            }
-        }
+        return source.side(connections).call(call);
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        ContextLoader.callAsAdapter(() -> {
-            disconnect();
-            return null;
-        });
+        closeHandles();
+        if (joined != null) {
+            joined.leave();
+            joined = null;
+        }
     }
 }

@@ -11,6 +11,8 @@ enum MoverMessage {
             + "application that sent it"),
     LIMIT_UNREACHABLE("BSTP0401W", "port %s: %s is %s, but z/OS stops counting backouts at 255, so a failing message "
             + "may be delivered for ever; set it to 255 or less"),
+    CHECK_IS_SLOW("BSTP0402W", "port %s: the check of where failed messages of queue %s go has no answer yet; the port "
+            + "delivers, and the check goes on; if this repeats, look at the network and the channel's limit"),
     RECLAIMED("BSTP1710W", "port %s: message %s was fetched back from backout queue %s to queue %s, because its "
             + "failures may belong to an outage or a shutdown"),
     CANNOT_RECLAIM("BSTP1711W", "port %s: outageDetection cannot read the backout queue (%s), so a message that is "

@@ -13,12 +13,15 @@ import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Looks, when a port starts, whether the queues that take messages which fail too often will do so: whoever moves them,
@@ -29,6 +32,7 @@ public final class PlacesCheck {
     private static final int OUTPUT = CMQC.MQOO_OUTPUT | CMQC.MQOO_PASS_ALL_CONTEXT | CMQC.MQOO_FAIL_IF_QUIESCING;
     private static final int INQUIRE = CMQC.MQOO_INQUIRE | CMQC.MQOO_FAIL_IF_QUIESCING;
     private static final int HIGHEST_COUNT_ON_ZOS = 255;
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final int[] SELECTORS = {CMQC.MQIA_INHIBIT_PUT, CMQC.MQIA_CURRENT_Q_DEPTH, CMQC.MQIA_MAX_Q_DEPTH,
         CMQC.MQIA_MAX_MSG_LENGTH};
 
@@ -43,34 +47,41 @@ public final class PlacesCheck {
         this.source = source;
     }
 
-    /** Makes a connection of its own for a moment, unless nothing is to be asked. */
-    public void run(Activation activation) {
+    /** Waits only a moment for the answer, and never fails: advice must not cost a consumer that works. */
+    public void run(Activation activation) throws InterruptedException {
         PortSettings settings = activation.settings();
         boolean neverMoves = settings.backoutThreshold() == 0;
         if (neverMoves && source.isKnown() && settings.maximumRetries() <= HIGHEST_COUNT_ON_ZOS) {
             return;
         }
-        ContextLoader.callAsAdapter(() -> {
+        CountDownLatch done = new CountDownLatch(1);
+        OwnThreads.start("check", port, () -> {
             try {
-                MQQueueManager manager = source.connect(connections);
-                try {
-                    if (!source.isKnown()) {
-                        source.ask(manager);
-                    }
-                    checkLimit(manager, "maximumRetries", settings.maximumRetries());
-                    if (!neverMoves) {
-                        RequeueRule queue = source.rule(manager);
-                        activation.queueThreshold(queue.threshold());
-                        check(manager, settings, RequeueRule.of(settings, queue));
-                    }
-                } finally {
-                    manager.disconnect();
-                }
-            } catch (MQException e) {
+                source.side(connections).call(manager -> ask(manager, activation, neverMoves));
+            } catch (MQException | RuntimeException e) {
                 notChecked(neverMoves, MqFailure.of(e).text());
+            } finally {
+                done.countDown();
             }
-            return null;
         });
+        long patience = Math.min(PATIENCE.toMillis(), settings.connectTimeout().toMillis() / 2);
+        if (!done.await(patience, TimeUnit.MILLISECONDS)) {
+            MoverMessage.CHECK_IS_SLOW.log(port, source.baseName());
+        }
+    }
+
+    private Void ask(MQQueueManager manager, Activation activation, boolean neverMoves) throws MQException {
+        PortSettings settings = activation.settings();
+        if (!source.isKnown()) {
+            source.ask(manager);
+        }
+        checkLimit(manager, "maximumRetries", settings.maximumRetries());
+        if (!neverMoves) {
+            RequeueRule queue = source.rule(manager);
+            activation.queueThreshold(queue.threshold());
+            check(manager, settings, RequeueRule.of(settings, queue));
+        }
+        return null;
     }
 
     private void notChecked(boolean neverMoves, String why) {

@@ -35,8 +35,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The port's engine: decides by the port's rule and moves on a connection of its own, which it makes when it first
- * needs it and makes again after a break (A39). What it learnt of the queue holds for the activation (A15, A16).
+ * The port's engine: decides by the port's rule and moves on a shared connection, outside the delivery's unit of
+ * work (A39). What it learnt of the queue holds for the activation (A15, A16).
  *
  * <p>The trap: with several sessions another one may have got the message before the mover sees it. Then it is not
  * there for the mover, and {@link #holdsBack} keeps it from the bean in that session.
@@ -70,6 +70,7 @@ final class PortRequeue implements Requeue {
 
     private volatile RequeueRule rule;
     private volatile String inquiryFailure = "";
+    private volatile boolean inquiryFoundChannelFull;
     private volatile String lastMovedId;
 
     PortRequeue(Activation activation, MqConnections connections, Origin origin, Clock clock) {
@@ -88,6 +89,7 @@ final class PortRequeue implements Requeue {
     @Override
     public void connectedTo(String queueManagerId) throws MQException {
         origin.queue().consumedAt(queueManagerId);
+        connection.open();
         if (origin.isSubscription()) {
             return;
         } else if (settings.outageDetection()) {
@@ -238,6 +240,9 @@ final class PortRequeue implements Requeue {
     }
 
     private MoveOutcome noBackoutQueue(MessageReference message, String what) {
+        if (inquiryFoundChannelFull) {
+            return MoveOutcome.FAILED;
+        }
         activation.consumerFailed("message " + message + ", which " + what + ", cannot be moved, as queue "
                 + origin.queue() + " could not be asked for its backout queue");
         return MoveOutcome.FAILED;
@@ -251,6 +256,7 @@ final class PortRequeue implements Requeue {
                         ? connection.call(manager -> QueueInquiry.rule(manager, origin.queue().name()))
                         : NO_RULE);
             } catch (MQException e) {
+                inquiryFoundChannelFull = MqFailure.of(e).isChannelFull();
                 notInquired(MqFailure.of(e).text());
             }
         }
@@ -334,12 +340,15 @@ final class PortRequeue implements Requeue {
     private void failed(String messageId, MQException e) {
         MqFailure failure = MqFailure.of(e);
         AdapterMessage.NOT_MOVED.log(origin.port(), messageId, failure.text());
-        if (failure.isPassing()) {
+        if (failure.isChannelFull()) {
+            return; // The message is found again. A port that reconnected might lose its own place on the channel.
+        } else if (failure.isQueueInUse()) {
+            activation.connectionOutdated(e); // a standby has taken over, and the move is now its work
+        } else if (failure.isPassing()) {
             activation.connectionLost(e);
         } else {
             // it would come again and again, held back each time
-            activation.consumerFailed("message " + messageId + " cannot be moved: " + failure.text()
-                    + origin.queue().remedy(failure.reason()));
+            activation.consumerFailed("message " + messageId + " cannot be moved: " + failure.text());
         }
     }
 

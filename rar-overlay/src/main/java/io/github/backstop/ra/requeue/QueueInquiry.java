@@ -110,7 +110,7 @@ public final class QueueInquiry {
                 ? Optional.of(shareCommand(base)) : Optional.empty();
     }
 
-    static String shareCommand(String queue) {
+    private static String shareCommand(String queue) {
         return "ALTER QLOCAL('" + queue + "') SHARE DEFSOPT(SHARED)";
     }
 

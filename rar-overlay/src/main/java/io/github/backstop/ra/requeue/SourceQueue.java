@@ -3,13 +3,12 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.mq.SideConnections;
 
 /**
  * The queue that a port gets from, whatever the port calls it and as whomever it connects: what the queue manager has
@@ -62,20 +61,10 @@ public final class SourceQueue {
         rule = null;
     }
 
-    /** Returns the queue's BOTHRESH and BOQNAME as of this start. Only the first caller makes a connection. */
+    /** Returns the queue's BOTHRESH and BOQNAME as of this start. Only the first caller asks. */
     public RequeueRule rule(MqConnections connections) throws MQException {
         RequeueRule known = rule;
-        if (known != null) {
-            return known;
-        }
-        return ContextLoader.callAsAdapter(() -> {
-            MQQueueManager manager = connect(connections);
-            try {
-                return rule(manager);
-            } finally {
-                manager.disconnect();
-            }
-        });
+        return known != null ? known : side(connections).call(this::rule);
     }
 
     /** As {@link #rule(MqConnections)}, for a caller that has a connection. */
@@ -129,6 +118,11 @@ public final class SourceQueue {
         return connections.baseConnection(consumedAt);
     }
 
+    /** As {@link #connect}, for short work that can share a connection. */
+    public SideConnections side(MqConnections connections) {
+        return connections.side(consumedAt);
+    }
+
     /** As configured. */
     String name() {
         return queue;
@@ -137,12 +131,6 @@ public final class SourceQueue {
     /** As configured; may be blank. */
     String queueManager() {
         return queueManager;
-    }
-
-    /** What to add to the report of a failed move; may be empty. */
-    String remedy(int reason) {
-        return reason != CMQC.MQRC_OBJECT_IN_USE ? ""
-                : "; a consumer has the queue open exclusively: " + QueueInquiry.shareCommand(baseName());
     }
 
     @Override

@@ -116,12 +116,11 @@ class IndirectLoginTest extends RefusingSite {
         }
         assertRefused(2, 2);
 
-        int moved = site.depth("BOQ");
         changePassword("secret");
         ports.get(0).stop();
         soon().until(() -> ports.get(0).getState().equals("STOPPED"));
         ports.get(0).start();
-        soon().until(() -> site.depth("BOQ") == moved + NAMES.size());
+        soon().until(() -> site.depth("BOQ") == NAMES.size() * (sessions.equals("1") ? 1 : 2));
     }
 
     @Test

@@ -100,13 +100,15 @@ class OneSocketCutTest {
             TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
             site.start("port", bean, spec -> spec.setNonASFTimeout("600000"));
             Recorder recorder = site.queueManager().recorder();
-            await().atMost(PATIENCE).until(() -> !recorder.calls(Verb.XA_START).isEmpty() && isWaitingInReceive());
-            int session = recorder.calls(Verb.XA_START).get(0).connection();
+            await().atMost(PATIENCE).until(() -> !site.calls(Verb.XA_START).isEmpty() && isWaitingInReceive());
+            int session = site.calls(Verb.XA_START).get(0).connection();
+            long begun = site.calls(Verb.XA_START).get(0).sequence();
 
             wire.cut(0);
 
             List<RecordedCall> endings = await().atMost(PATIENCE).until(() -> recorder.calls(
-                    call -> call.connection() == session && (call.verb() == Verb.XA_END || cancelsGet(call))),
+                    call -> call.connection() == session && call.sequence() > begun
+                            && (call.verb() == Verb.XA_END || cancelsGet(call))),
                     calls -> !calls.isEmpty());
             assertThat(endings.get(0)).matches(OneSocketCutTest::cancelsGet);
             site.send("after");

@@ -154,7 +154,7 @@ class PoisonMessageTest {
     }
 
     private long verbs(Verb verb) {
-        return site.queueManager().recorder().calls(verb).size();
+        return site.calls(verb).size();
     }
 
     @Test

@@ -154,6 +154,6 @@ abstract class ReplyingSite {
     }
 
     List<RecordedCall> calls(Verb verb) {
-        return site.queueManager().recorder().calls().stream().filter(call -> call.verb() == verb).toList();
+        return site.calls(verb);
     }
 }

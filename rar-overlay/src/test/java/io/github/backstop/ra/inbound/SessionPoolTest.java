@@ -47,7 +47,7 @@ class SessionPoolTest {
         Set<PooledSession> out = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
         Future<?> client = threads.submit(() -> {
             for (int i = 0; i < rounds; i++) {
-                PooledSession session = pool.take();
+                PooledSession session = pool.take().orElseThrow();
                 assertThat(out.add(session)).as("handed out twice").isTrue();
                 threads.execute(() -> {
                     out.remove(session);
@@ -92,8 +92,8 @@ class SessionPoolTest {
             SessionPool each = new SessionPool(() -> true);
             each.add(session());
             each.add(session());
-            PooledSession one = each.take();
-            PooledSession two = each.take();
+            PooledSession one = each.take().orElseThrow();
+            PooledSession two = each.take().orElseThrow();
             each.close();
             Future<Boolean> first = threads.submit(() -> each.giveBack(one));
             Future<Boolean> second = threads.submit(() -> each.giveBack(two));

@@ -7,10 +7,13 @@ import io.github.backstop.formats.MessageDescriptor;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
+import io.github.backstop.qmgr.record.RecordedCall;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
-import io.github.backstop.ra.server.PendingBranches;
+import io.github.backstop.ra.internal.ids.RandomXid;
 import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.PendingBranches;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
@@ -71,6 +74,13 @@ final class Site implements AutoCloseable {
 
     EmbeddedQueueManager queueManager() {
         return queueManager;
+    }
+
+    /** Returns the recorded calls, without those of the empty branch in which a start probes its queue. */
+    List<RecordedCall> calls(Verb verb) {
+        int probe = new RandomXid().getFormatId();
+        return queueManager.recorder().calls(call -> call.verb() == verb
+                && (call.xid() == null || call.xid().formatId() != probe));
     }
 
     TestServer server() {
@@ -197,9 +207,13 @@ final class Site implements AutoCloseable {
     }
 
     void send(String... bodies) throws JMSException {
+        sendTo("Q1", bodies);
+    }
+
+    void sendTo(String queue, String... bodies) throws JMSException {
         try (Connection connection = connect()) {
             Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
-            MessageProducer producer = session.createProducer(session.createQueue("Q1"));
+            MessageProducer producer = session.createProducer(session.createQueue(queue));
             for (String body : bodies) {
                 producer.send(session.createTextMessage(body));
             }

@@ -53,7 +53,7 @@ class TransactionTest {
             await().until(() -> site.depth("OUT") == 1 && site.depth("Q1") == 0);
             assertThat(bean.seen()).hasSize(2);
             assertThat(site.queueManager().recorder().calls(Verb.XA_PREPARE)).as("two phases").hasSize(2);
-            assertThat(site.queueManager().recorder().calls(Verb.XA_ROLLBACK)).hasSize(2);
+            assertThat(site.calls(Verb.XA_ROLLBACK)).hasSize(2);
         }
     }
 

@@ -19,6 +19,8 @@ import java.util.function.UnaryOperator;
 public final class Wire implements AutoCloseable {
     private final ServerSocket listener;
     private final AtomicLong roundTrips = new AtomicLong();
+    private final AtomicLong accepted = new AtomicLong();
+    private volatile long heldFrom = Long.MAX_VALUE;
     private volatile int target;
     private final AtomicLong transfersLeft = new AtomicLong();
     private volatile Runnable atCut;
@@ -73,6 +75,16 @@ public final class Wire implements AutoCloseable {
         return clients.size();
     }
 
+    /** Counts all connections so far. */
+    public long accepted() {
+        return accepted.get();
+    }
+
+    /** Leaves this connection and all later ones without an answer. The first is 0. */
+    public void holdFrom(long connection) {
+        heldFrom = connection;
+    }
+
     /** Counts how often the queue manager has begun to answer, on any connection. */
     public long roundTrips() {
         return roundTrips.get();
@@ -99,6 +111,9 @@ public final class Wire implements AutoCloseable {
                 }
                 open.add(client);
                 clients.add(client);
+                if (accepted.getAndIncrement() >= heldFrom) {
+                    continue;
+                }
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
                 open.add(server);
                 client.setTcpNoDelay(true);

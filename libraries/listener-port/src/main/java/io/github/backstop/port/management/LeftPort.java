@@ -76,7 +76,8 @@ public final class LeftPort {
         shown.putAll(Map.of("getState", PortState.Kind.STOPPED.name(), "getStateSince", Instant.now().toString(),
                 "getStoppedBy", STOPPED_BY, "getReason", reason, "getAdvice", advice, "getActiveSessions", 0,
                 "getProblem", "", "isStalled", false, "getStalledBy", "", "isStarting", false));
-        shown.putAll(Map.of("isPaused", false, "getPausedSince", "", "getPauseCause", "", "getNextAttempt", ""));
+        shown.putAll(Map.of("isPaused", false, "getPausedSince", "", "getPauseCause", "", "getNextAttempt", "",
+                "isStandby", false));
         PortIdentity other = new PortIdentity(identity.name() + " of " + beans, beans, identity.destination());
         try {
             return register(server, identity.objectName(), shown);

@@ -53,6 +53,11 @@ public interface ListenerPortMXBean {
         return "";
     }
 
+    /** Whether the port is started, and takes over when another consumer closes its exclusive queue. */
+    default boolean isStandby() {
+        return false;
+    }
+
     /** Whether the port is waiting for an outage to end (outageDetection). Its state is RECOVERING then. */
     default boolean isPaused() {
         return false;

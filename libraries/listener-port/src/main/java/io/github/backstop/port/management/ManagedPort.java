@@ -78,6 +78,11 @@ final class ManagedPort implements ListenerPortMXBean {
     }
 
     @Override
+    public boolean isStandby() {
+        return port.health().isStandby();
+    }
+
+    @Override
     public boolean isPaused() {
         return port.outages().status().isPresent();
     }

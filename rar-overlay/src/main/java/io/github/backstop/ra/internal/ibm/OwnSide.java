@@ -46,8 +46,8 @@ public final class OwnSide {
             } else {
                 requeue.connectedTo(own.queueManagerId());
                 activation.queueThreshold(own.origin().rule(own.connections).threshold());
-                new PlacesCheck(own.connections, own.port, own.origin()).run(activation);
                 read(occupied);
+                new PlacesCheck(own.connections, own.port, own.origin()).run(activation);
             }
         } catch (MQException e) {
             throw own.failure(e);

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.port.Activation;
+import io.github.backstop.port.internal.poison.Trial;
+import jakarta.jms.JMSException;
+import java.time.Duration;
+
+/**
+ * Waits for an exclusive queue that another consumer has open, usually the same port on another server. That is how
+ * IBM MQ keeps the order across servers, so the port counts as started.
+ */
+final class Standby {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** One attempt to become the queue's consumer. */
+    interface Takeover {
+        boolean succeeds() throws JMSException, MQException;
+    }
+
+    private final DeliveryLoop loop;
+
+    Standby(DeliveryLoop loop) {
+        this.loop = loop;
+    }
+
+    /** Returns at once, and goes on trying until the loop closes. */
+    void until(Takeover takeover) {
+        Activation activation = loop.activation;
+        if (loop.type() instanceof TrialConsumer) {
+            // The outage is now the other server's to wait out.
+            activation.beginTrial().ifPresent(trial -> trial.giveUp(Trial.Result.NO_EVIDENCE));
+            activation.trialEnded();
+            return;
+        }
+        activation.standsBy(true);
+        InboundMessage.STANDBY.log(loop.source().port(), loop.source().queue().name());
+        loop.onOwnThread(() -> {
+            do {
+                loop.pause(INTERVAL);
+            } while (loop.isOpen() && !takeover.succeeds());
+            if (loop.isOpen() && !loop.reports.isLost()) {
+                InboundMessage.TOOK_OVER.log(loop.source().port(), loop.source().queue().name());
+            }
+        }, () -> activation.standsBy(false));
+    }
+}

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static io.github.backstop.ra.inbound.Consumers.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.Wire;
+import jakarta.jms.JMSException;
+import jakarta.resource.ResourceException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What many ports cost the channel. With SHARECNV(1), each connection of IBM's client is a socket at the proxy. */
+@Tag("slow")
+class EstateTest {
+
+    private final Site site = new Site("""
+            DEFINE CHANNEL(APP) CHLTYPE(SVRCONN) SHARECNV(1)
+            DEFINE QLOCAL(BOQ)
+            DEFINE QLOCAL(Q1) BOQNAME(BOQ)""");
+    private final Wire wire = new Wire(site.queueManager().port());
+    private final List<ListenerPortMXBean> ports = new ArrayList<>();
+
+    @BeforeEach
+    void connectThroughTheProxy() {
+        site.adapter().setPort(String.valueOf(wire.port()));
+        site.adapter().setChannel("APP");
+        site.adapter().setQueueWatchInterval("0");
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+        wire.close();
+    }
+
+    private static TestBean bean(String name) {
+        return TestBean.transacted(name, (message, transaction) -> {
+            if (message.getBody(String.class).equals("bad")) {
+                throw new IllegalArgumentException("bad");
+            }
+        });
+    }
+
+    private static void production(BackstopActivationSpec spec) {
+        spec.setProfile("production");
+        spec.setPoisonExceptions(IllegalArgumentException.class.getName());
+    }
+
+    private void startPorts(int count, String attributes, Consumer<BackstopActivationSpec> values)
+            throws ResourceException {
+        for (int i = 0; i < count; i++) {
+            String queue = "IN." + i;
+            site.queueManager().mqsc("DEFINE QLOCAL(" + queue + ") BOQNAME(BOQ) " + attributes);
+            ports.add(start("port" + i, bean("bean" + i), values.andThen(spec -> spec.setQueueName(queue))));
+        }
+    }
+
+    private ListenerPortMXBean start(String name, TestBean bean, Consumer<BackstopActivationSpec> values)
+            throws ResourceException {
+        ListenerPortMXBean port = site.start(name, bean, values);
+        soon().until(() -> !port.isStarting());
+        return port;
+    }
+
+    private void sendPoisonAndGoodToEach() throws JMSException {
+        for (int i = 0; i < ports.size(); i++) {
+            site.sendTo("IN." + i, "bad", "good");
+        }
+        soon().until(() -> site.depth("BOQ") == ports.size()
+                && ports.stream().allMatch(port -> port.getCommitted() == 1));
+    }
+
+    /** Leaves out the test's own sender, which uses another channel. */
+    private long logins() {
+        return wire.accepted();
+    }
+
+    @Test
+    void portsWithOneSessionHaveTwoConnectionsEachAndShareOneForTheirMoves() throws Exception {
+        startPorts(12, "", EstateTest::production);
+
+        sendPoisonAndGoodToEach();
+
+        soon().until(wire::connections, open -> open <= 2 * ports.size() + 3);
+    }
+
+    @Test
+    void poisonOnEveryPortOfANearlyFullChannelStopsNone() throws Exception {
+        site.queueManager().mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) MAXINST(19)");
+        startPorts(8, "BOTHRESH(3)", spec -> spec.setMaximumRetries("5"));
+
+        sendPoisonAndGoodToEach();
+
+        assertThat(ports).extracting(ListenerPortMXBean::getState).containsOnly("STARTED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "4"})
+    void aFullChannelDelaysAMoveAndKeepsThePortStarted(String sessions) throws Exception {
+        ListenerPortMXBean port = start("port", bean("bean"), spec -> {
+            production(spec);
+            spec.setMaximumSessions(sessions);
+        });
+        int own = sessions.equals("1") ? 2 : 3;
+        site.queueManager().mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) MAXINST(" + own + ")");
+        soon().until(wire::connections, open -> open == own);
+        try (AdapterLog log = new AdapterLog()) {
+            site.send("bad", "good");
+            soon().until(() -> log.lines().stream().anyMatch(line -> line.matches("BSTP015[12]W.*2537.*")));
+        }
+        assertThat(port.getState()).isEqualTo("STARTED");
+        assertThat(site.depth("BOQ")).isZero();
+
+        site.queueManager().mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) MAXINST(100)");
+
+        soon().until(() -> site.depth("BOQ") == 1 && port.getCommitted() == 1);
+    }
+
+    @Test
+    void aPortWithTenSessionsOpensThemUnderLoadAndClosesThemWhenIdle() throws Exception {
+        CountDownLatch together = new CountDownLatch(10);
+        ListenerPortMXBean port = start("port", TestBean.transacted("bean", (message, transaction) -> {
+            together.countDown();
+            soon().until(() -> together.getCount() == 0);
+        }), spec -> {
+            production(spec);
+            spec.setMaximumSessions("10");
+            spec.setPoolTimeout("500");
+        });
+        assertThat(logins()).as("connection, session, finder and the shared one").isEqualTo(4);
+
+        site.send(Collections.nCopies(10, "good").toArray(String[]::new));
+
+        soon().until(() -> port.getCommitted() == 10);
+        soon().until(wire::connections, open -> open == 3);
+    }
+
+    @Test
+    void aPortThatIsRefusedFurtherSessionsDeliversWithThoseItHas() throws Exception {
+        site.queueManager().mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) MAXINST(3)");
+        try (AdapterLog log = new AdapterLog("io.github.backstop")) {
+            TestBean bean = TestBean.transacted("bean", (message, transaction) ->
+                    soon().until(() -> log.lines().stream().anyMatch(line -> line.startsWith("BSTP0374W"))));
+            ListenerPortMXBean port = start("port", bean, spec -> spec.setMaximumSessions("10"));
+
+            site.send("a", "b", "c", "d");
+
+            soon().until(() -> port.getCommitted() == 4);
+            assertThat(log.lines()).noneMatch(line -> line.startsWith("BSTP0013W"));
+            assertThat(bean.transactions()).hasSize(4);
+        }
+    }
+
+    @Test
+    void aStartLogsInThreeTimesAndAFurtherPortTwice() throws Exception {
+        startPorts(1, "", EstateTest::production);
+        assertThat(logins()).isEqualTo(3);
+
+        site.queueManager().mqsc("DEFINE QLOCAL(Q2)");
+        start("second", bean("second"), spec -> spec.setQueueName("Q2"));
+        long before = logins();
+        start("third", bean("third"), EstateTest::production);
+
+        assertThat(logins() - before).isEqualTo(2);
+    }
+
+    @Test
+    void steadyRunningWithFailuresNeedsNoLogin() throws Exception {
+        startPorts(2, "BOTHRESH(3)", spec -> spec.setMaximumRetries("5"));
+        ListenerPortMXBean delaying = start("delaying", bean("delaying"), spec -> {
+            spec.setMaximumRetries("-1");
+            spec.setRedeliveryDelay("3600000");
+        });
+        String[] backlog = IntStream.range(0, 201).mapToObj(i -> i == 100 ? "bad" : "good").toArray(String[]::new);
+        site.sendTo("IN.0", backlog);
+        soon().until(() -> ports.get(0).getCommitted() == 200);
+        long before = logins();
+
+        site.sendTo("IN.0", backlog);
+        site.send(backlog);
+
+        soon().until(() -> ports.get(0).getCommitted() == 400 && delaying.getCommitted() == 200);
+        assertThat(logins() - before).as("at most the one connection and session that check the order").isIn(0L, 2L);
+        assertThat(wire.accepted() - wire.connections()).as("closed connections").isZero();
+    }
+
+    @Test
+    void aCheckWithoutAnAnswerCostsAWarningAndNotTheConsumer() throws Exception {
+        wire.holdFrom(2);
+        try (AdapterLog log = new AdapterLog()) {
+            ListenerPortMXBean port = start("port", bean("bean"), spec -> spec.setConnectTimeout("6"));
+            site.send("good");
+
+            soon().until(() -> port.getCommitted() == 1);
+            assertThat(port.getState()).isEqualTo("STARTED");
+            assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP0402W"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "4"})
+    void aCutLeavesNothingOfThePortsConsumerInMemory(String sessions) throws Exception {
+        ListenerPortMXBean port = start("port", bean("bean"), spec -> {
+            production(spec);
+            spec.setMaximumSessions(sessions);
+        });
+        long before = LiveObjects.of(DeliveryLoop.class);
+
+        for (int cut = 1; cut <= 3; cut++) {
+            long committed = cut;
+            site.send("good");
+            soon().until(() -> port.getCommitted() == committed);
+            wire.cut();
+        }
+        site.send("good");
+        soon().until(() -> port.getCommitted() == 4);
+
+        soon().until(() -> LiveObjects.of(DeliveryLoop.class), live -> live <= before);
+    }
+}
