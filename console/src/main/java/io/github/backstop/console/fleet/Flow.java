@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,9 +31,10 @@ public final class Flow {
      * @param progressedAt when this server last saw the commits change
      * @param waitingSince when messages were first seen waiting after that
      * @param runningSince when deliveries were first seen running after the last one ended
+     * @param input        the latest poll
      */
     private record Track(long commits, long ended, Instant progressedAt, Optional<Instant> waitingSince,
-            Optional<Instant> runningSince) {
+            Optional<Instant> runningSince, Optional<QueueSignal> input) {
     }
 
     private final Ports ports;
@@ -87,17 +89,25 @@ public final class Flow {
         PortView view = port.view();
         long ended = view.committed() + view.rolledBack();
         Track last = tracks.getOrDefault(view.name(),
-                new Track(commits, ended, now, Optional.empty(), Optional.empty()));
+                new Track(commits, ended, now, Optional.empty(), Optional.empty(), port.input()));
         // The sum falls when a server goes, which is no progress.
-        boolean progressed = commits > last.commits() || (commits < last.commits() && ended < last.ended());
+        boolean progressed = commits > last.commits() || (commits < last.commits() && ended < last.ended())
+                || (view.standby() && hasMoved(last.input(), port.input()));
         Instant progressedAt = progressed ? now : last.progressedAt();
         Optional<Instant> waiting = port.input().filter(queue -> queue.depth() > 0).map(QueueSignal::sampledAt)
                 .filter(sampled -> sampled.isAfter(progressedAt))
                 .map(sampled -> last.waitingSince().filter(any -> !progressed).orElse(sampled))
-                .filter(any -> !ports.hasSelector(view.name())); // the depth includes messages that are not for it
+                // The depth includes messages that a selector leaves out, but a standby may be kept from its own.
+                .filter(any -> view.standby() || !ports.hasSelector(view.name()));
         Optional<Instant> running = Optional.of(last.runningSince().filter(any -> ended == last.ended()).orElse(now))
                 .filter(any -> view.activeSessions() > 0);
-        return new Track(commits, ended, progressedAt, waiting, running);
+        return new Track(commits, ended, progressedAt, waiting, running, port.input());
+    }
+
+    /** A standby may not know the commits of whoever has the queue, but it sees messages leave. */
+    private static boolean hasMoved(Optional<QueueSignal> before, Optional<QueueSignal> now) {
+        return before.isPresent() && now.isPresent() && (now.get().depth() < before.get().depth()
+                || !Objects.equals(now.get().oldest(), before.get().oldest()));
     }
 
     /** Only a poll counts as evidence: an old depth may long have been consumed. */

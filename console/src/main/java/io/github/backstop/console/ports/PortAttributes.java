@@ -21,7 +21,7 @@ final class PortAttributes {
         "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
         "Stops", "Dispositions", "QueueDepths", "WatchedQueues", "Cluster", "Problem", "Stalled", "StalledBy",
         "Starting", "Paused", "PausedSince", "PauseCause", "NextAttempt", "Outages", "FailuresByCause",
-        "ProcessingTimes", "ProcessingMicros", "WaitingCauses"};
+        "ProcessingTimes", "ProcessingMicros", "WaitingCauses", "Standby"};
 
     private final Map<String, Object> values = new HashMap<>();
 
@@ -38,7 +38,7 @@ final class PortAttributes {
                 text("LastFailedMessageId"), number("LastFailedDeliveryCount"), text("LastFailure"),
                 text("LastFailureTime"), new MoverView(text("Engine"), text("EngineReason"), text("Consumer"),
                 number("Moved"), text("LastMovedMessageId"), text("LastMove")), text("Cluster"), settings(),
-                text("Problem"), flag("Stalled"), text("StalledBy"), flag("Starting"),
+                text("Problem"), flag("Stalled"), text("StalledBy"), flag("Standby"), flag("Starting"),
                 new PauseView(flag("Paused"), text("PausedSince"), text("PauseCause"), text("NextAttempt"),
                         number("Outages")),
                 new DeliveryFigures(counts("FailuresByCause"), counts("ProcessingTimes"), number("ProcessingMicros")),

@@ -9,7 +9,7 @@ public final class PortStory {
 
     public static String state(PortView port) {
         return switch (port.state()) {
-            case "STARTED" -> port.stalled() ? "Stalled" : "Started";
+            case "STARTED" -> port.stalled() ? "Stalled" : port.standby() ? "Standby" : "Started";
             case "STOPPING" -> "Stopping";
             case "STOPPED" -> port.isStarting() ? "Starting" : "Stopped";
             case "RECOVERING" -> port.waitsAtMessage() ? "Retrying" : port.isPaused() ? "Paused" : "Recovering";

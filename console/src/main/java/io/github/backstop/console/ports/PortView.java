@@ -32,6 +32,7 @@ public record PortView(
         String problem,
         boolean stalled,
         String stalledBy,
+        boolean standby,
         boolean connecting,
         PauseView pause,
         DeliveryFigures figures,

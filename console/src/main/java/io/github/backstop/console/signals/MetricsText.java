@@ -93,6 +93,8 @@ final class MetricsText {
         each("stopped_by", port -> Readiness.isStopped(port.view()) ? Map.of(port.view().stoppedBy(), 1L) : Map.of());
         metrics.gauge("backstop_port_stalled", "", "1 if the port is started but cannot deliver.");
         each(port -> port.stalled() ? 1 : 0);
+        metrics.gauge("backstop_port_standby", "", "1 while another consumer has the port's exclusive queue.");
+        each(port -> port.standby() ? 1 : 0);
     }
 
     private void pauses() {

@@ -38,6 +38,8 @@ class FlowTest {
 
         long getActiveSessions();
 
+        boolean isStandby();
+
         List<Poll> getWatchedQueues();
 
         List<Setting> getSettingsInForce();
@@ -46,6 +48,7 @@ class FlowTest {
     private static final class Counters implements CountersMXBean {
         long committed;
         long active;
+        boolean standby;
         String selector = "";
         List<Poll> polls = List.of();
 
@@ -62,6 +65,11 @@ class FlowTest {
         @Override
         public long getActiveSessions() {
             return active;
+        }
+
+        @Override
+        public boolean isStandby() {
+            return standby;
         }
 
         @Override
@@ -104,6 +112,17 @@ class FlowTest {
 
         port.committed++;
         assertThat(at(3648)).isEmpty();
+    }
+
+    @Test
+    void aStandbyIsStalledOnlyIfMessagesDoNotLeaveTheQueue() {
+        port.standby = true;
+        port.selector = "kind = 'order'";
+        polledAt(10, 145);
+        assertThat(polledAt(70, 144)).isEmpty();
+
+        polledAt(80, 144);
+        assertThat(polledAt(125, 150)).isEqualTo("150 messages wait, with no commit for 45 s");
     }
 
     @Test

@@ -49,6 +49,9 @@ final class PortText {
                     toSeconds(ports.get(i).getOrDefault("pausedSince", EMPTY)));
             addDetail(lines, "cause", ports.get(i).get("pauseCause"));
             addDetail(lines, "next attempt", toSeconds(ports.get(i).getOrDefault("nextAttempt", EMPTY)));
+            if ("true".equals(ports.get(i).get("standby"))) {
+                addDetail(lines, "standby", "another consumer has the queue to itself");
+            }
             addDetail(lines, "waiting for a retry", ports.get(i).get("waitingCount"));
             addDetail(lines, "problem", ports.get(i).get("problem"));
             addDetail(lines, "failed deliveries", ports.get(i).get("rolledBack"));

@@ -58,7 +58,9 @@ public record Port(
         List<PortMember> members,
         @Schema(description = "Messages that have failed on this server and wait for a retry (retryFor).")
         long waitingCount,
-        @Schema(description = "The same by the class of the exception, or none.") Map<String, Long> waitingCauses) {
+        @Schema(description = "The same by the class of the exception, or none.") Map<String, Long> waitingCauses,
+        @Schema(description = "Whether it is started, and takes over when another consumer closes its exclusive queue.")
+        boolean standby) {
 
     /** @param stall why its messages do not flow, which the port itself may not know; usually empty */
     public static Port of(PortSignals signals, String stall) {
@@ -75,6 +77,6 @@ public record Port(
                 port.connecting(), port.isPaused(), port.pause().since(), port.pause().cause(),
                 port.pause().nextAttempt(), port.pause().outages(),
                 signals.members().stream().map(member -> PortMember.of(member, signals)).toList(),
-                port.waiting().total(), port.waiting().causes());
+                port.waiting().total(), port.waiting().causes(), port.standby());
     }
 }
