@@ -131,6 +131,7 @@ class BrokenPortTest extends Incident {
             release.join();
             return new IllegalStateException("late");
         };
+        adapter.setQueueWatchInterval("1"); // the last event comes from a regular poll
         activate("ORDERS", spec -> spec.setMaximumRetries("-1"));
         sender.put("ORDERS", 4, i -> Sender.text("order"));
 
