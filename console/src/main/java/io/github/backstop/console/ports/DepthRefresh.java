@@ -5,6 +5,7 @@ import java.util.Set;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.management.RuntimeMBeanException;
 
 /** Asks ports for current queue depths on behalf of a page, which must not hang on a silent network. */
 final class DepthRefresh {
@@ -23,7 +24,7 @@ final class DepthRefresh {
     static void refresh(MBeanServer server, ObjectName port, long maxAge, long wait) {
         try {
             server.invoke(port, "refreshWatchedQueues", new Object[] {maxAge, wait}, new String[] {"long", "long"});
-        } catch (JMException undeployedOrOlderAdapter) {
+        } catch (JMException | RuntimeMBeanException withoutAdapterOrOlder) {
             // the depths of its last scheduled poll will do
         }
     }

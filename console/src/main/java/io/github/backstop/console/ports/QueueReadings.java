@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.management.RuntimeMBeanException;
 import javax.management.openmbean.CompositeData;
 
 /** What the adapter's queue watch has read for the ports of this server. */
@@ -27,7 +28,7 @@ public record QueueReadings(Map<String, List<QueueSignal>> byPort) {
                 byPort.put(ObjectName.unquote(port.getKeyProperty("name")),
                         Stream.of((CompositeData[]) server.getAttribute(port, "WatchedQueues")).map(QueueSignal::of)
                                 .filter(queue -> queue.sampledAt() != null).toList());
-            } catch (JMException undeployedOrOlderAdapter) {
+            } catch (JMException | RuntimeMBeanException withoutAdapterOrOlder) {
                 // its queues count as not watched
             }
         }
