@@ -56,6 +56,7 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,8 @@ import java.util.function.Function;
 
 /** A message-driven bean with its listener port, from activation to deactivation. */
 final class EndpointActivation implements ActiveBean {
+    private static final Duration HOSTED_RECEIVE = Duration.ofSeconds(5);
+
     private final MessageEndpointFactory factory;
     private final BackstopActivationSpec spec;
     private final ActivationConfig config;
@@ -208,7 +211,7 @@ final class EndpointActivation implements ActiveBean {
     }
 
     private Delegate engine(String name, String application, GatedEndpointFactory gated) throws ResourceException {
-        if (!gated.isLocal()) {
+        if (!config.isHosted()) {
             BranchCompleter.shared().usedByPort(config.connection(), config.readAllMembers());
         }
         MessageSource source = source(name, application, threads);
@@ -219,12 +222,12 @@ final class EndpointActivation implements ActiveBean {
     }
 
     private ConsumerType consumerType(PortSettings settings) {
-        if (config.nonAsfTimeout().isPresent()) {
-            return new NonAsfConsumer(config.nonAsfTimeout().get(), config.nonAsfRollbackEnabled(),
+        boolean marks = config.subscription().isEmpty() && EngineChoice.of(settings).consuming();
+        if (config.nonAsfTimeout().isPresent() || (config.isHosted() && !marks)) {
+            return new NonAsfConsumer(config.nonAsfTimeout().orElse(HOSTED_RECEIVE), config.nonAsfRollbackEnabled(),
                     config.subscription().filter(subscription -> !subscription.durable()).isPresent());
         }
-        return config.subscription().isEmpty() && EngineChoice.of(settings).consuming()
-                ? new MarkingConsumer(sameQueue::selectors, config.directReceive())
+        return marks ? new MarkingConsumer(sameQueue::selectors, config.directReceive())
                 : new AsfConsumer(config.directReceive());
     }
 

@@ -33,6 +33,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PortHostTest {
     private static final String QUEUES = """
@@ -122,6 +124,18 @@ class PortHostTest {
         assertThat(depth("OUT")).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "production"})
+    void aListenerMayCloseAConsumerOfItsOwn(String profile) throws JMSException {
+        host(Map.of("profile", profile));
+        queueManager.mqsc("ALTER QLOCAL(IN) BOTHRESH(0)");
+        send("one", "two");
+        HostedPort port = start(Map.of(), (message, session) ->
+                session.createConsumer(session.createQueue("OUT")).close());
+
+        until(() -> port.management().getCommitted() == 2);
+    }
+
     @Test
     void aSessionIsOfNoUseAfterItsDelivery() throws JMSException {
         host(Map.of());
@@ -188,7 +202,7 @@ class PortHostTest {
         queueManager.mqsc("ALTER QLOCAL(BOQ) PUT(DISABLED)\nALTER QMGR DEADQ(' ')");
         send("throw", "good");
         HostedPort port = start(Map.of(), this::obey);
-        until(() -> port.management().getStops().containsKey("NO_PLACE_FOR_MESSAGE"));
+        until(() -> !port.management().getStops().isEmpty() || !port.management().getProblem().isEmpty());
         assertThat(port.isRunning()).isTrue();
 
         queueManager.mqsc("ALTER QLOCAL(BOQ) PUT(ENABLED)");

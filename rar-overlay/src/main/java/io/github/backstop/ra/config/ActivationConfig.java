@@ -43,12 +43,12 @@ public final class ActivationConfig {
     private final PropertyValues values;
     private final Map<String, String> given;
     private final PropertyValues adapterOnly;
-    private final Map<String, String> inherited;
+    private final Map<String, String> inherited; // null in an application server
     private final SubscriptionSettings subscription; // null on a queue, and behind a wrapped adapter
 
     private ActivationConfig(PropertyValues values, Map<String, String> given, PropertyValues adapterOnly,
                              boolean destinationKnown, Map<String, String> inherited) {
-        this.inherited = Map.copyOf(inherited);
+        this.inherited = inherited;
         this.values = values;
         this.given = given;
         this.adapterOnly = adapterOnly;
@@ -75,7 +75,7 @@ public final class ActivationConfig {
         found.forEach((name, value) -> values.set(name, value, SettingSource.ADMIN_OBJECT));
         PropertyValues all = values.build();
         boolean resolved = found.containsKey(DESTINATION.name()) || !DestinationRules.needsLookup(all);
-        ActivationConfig config = new ActivationConfig(all, given, adapterOnly(adapter), resolved, Map.of());
+        ActivationConfig config = new ActivationConfig(all, given, adapterOnly(adapter), resolved, null);
         if (resolved && config.subscription == null) {
             DestinationRules.checkQueue(all, config.delegate().isPresent());
         }
@@ -90,7 +90,15 @@ public final class ActivationConfig {
 
     /** Returns this with a host's values of {@link PortProperties} for all its ports. The port's own win. */
     public ActivationConfig inheriting(Map<String, String> portValues) {
-        return new ActivationConfig(values, given, adapterOnly, true, portValues);
+        return new ActivationConfig(values, given, adapterOnly, true, Map.copyOf(portValues));
+    }
+
+    /**
+     * Whether the listener is given the port's session. Its close of a consumer there would wait for IBM's connection
+     * consumer, which waits for the session, so such a port never uses that.
+     */
+    public boolean isHosted() {
+        return inherited != null;
     }
 
     /** Values for all ports that have none of their own. */
@@ -273,7 +281,9 @@ public final class ActivationConfig {
             settings.set(PortProperties.PROFILE, adapterOnly.get(PortProperties.PROFILE),
                     SettingSource.RESOURCE_ADAPTER);
         }
-        inherited.forEach((name, value) -> settings.set(name, value, SettingSource.RESOURCE_ADAPTER));
+        if (isHosted()) {
+            inherited.forEach((name, value) -> settings.set(name, value, SettingSource.RESOURCE_ADAPTER));
+        }
         overrides.forEach((name, value) -> {
             if (AdapterProperties.PORT_BINDING.find(name).isEmpty()) {
                 settings.set(name, value, SettingSource.ADMIN_OBJECT);

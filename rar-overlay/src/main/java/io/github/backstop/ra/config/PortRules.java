@@ -28,7 +28,7 @@ record PortRules(ActivationConfig config) {
         checkRetention(settings);
         new StartRules(new PortKind(source(), config.nonAsfTimeout().isPresent())).check(settings);
         if (config.subscription().filter(subscription -> !subscription.shared()).isPresent()
-                && config.nonAsfTimeout().isPresent() && settings.maximumSessions() > 1) {
+                && (config.nonAsfTimeout().isPresent() || config.isHosted()) && settings.maximumSessions() > 1) {
             throw StartRules.refused(settings, PortProperties.MAXIMUM_SESSIONS, "1 with " + StartRules.TOPIC + " and "
                     + AdapterProperties.NON_ASF_TIMEOUT.name() + ", as each session would have a subscription of its "
                     + "own, unless " + AdapterProperties.SHARED_SUBSCRIPTION.name() + "=true");

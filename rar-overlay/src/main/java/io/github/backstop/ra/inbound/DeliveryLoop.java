@@ -119,7 +119,7 @@ public final class DeliveryLoop {
     }
 
     private void startFinders(PooledSession first, boolean xa) throws JMSException, MQException {
-        type = type.forQueue(this, access, xa);
+        type = type.forQueue(this, access, xa && !factory.isLocal());
         heap().watch(this);
         units.decide(xa);
         List<Finder> finders = type.finders(this, access);
