@@ -33,6 +33,7 @@
     <module>libraries/jms-requeue</module>
     <module>libraries/postgresql</module>
     <module>rar-overlay</module>
+    <module>libraries/spring-boot-starter</module>
     <module>tools/migration</module>
     <module>tools/rar-builder</module>
     <module>ejb-module</module>
@@ -95,6 +96,8 @@
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.0</arquillian-payara.version>
     <spring.version>6.2.11</spring.version>
+    <spring-boot3.version>3.5.16</spring-boot3.version>
+    <spring-boot4.version>4.2.0</spring-boot4.version>
     <wildfly.version>38.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.6</openliberty.version>
     <payara.version>6.2025.9</payara.version>

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.PortHost;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.listener.MessageListenerContainer;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/** The ports of one application context, with their host and its threads. Thread safe. */
+final class ListenerPorts implements ApplicationContextAware, ApplicationListener<ContextRefreshedEvent>,
+        DisposableBean {
+    private final StarterProperties properties;
+    private final List<PortContainer> containers = new CopyOnWriteArrayList<>();
+    private final List<ObjLongConsumer<String>> timers = new CopyOnWriteArrayList<>();
+    // no daemons: without a web server, only they keep the JVM alive, as the threads of Spring's container do
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(1, Integer.MAX_VALUE, 1, TimeUnit.MINUTES,
+            new SynchronousQueue<>(), new CustomizableThreadFactory("listener-port-"));
+    // guarded by this
+    private final Map<PortContainer, String> names = new HashMap<>();
+    private PortHost host; // null until a listener starts
+    private volatile ApplicationContext context;
+
+    ListenerPorts(StarterProperties properties) {
+        this.properties = properties;
+    }
+
+    StarterProperties properties() {
+        return properties;
+    }
+
+    PortContainer add(PortContainer container) {
+        containers.add(container);
+        return container;
+    }
+
+    synchronized PortHost host() {
+        if (host == null) {
+            host = new PortHost(threads, properties.forAllPorts());
+            threads.prestartCoreThread();
+        }
+        return host;
+    }
+
+    void execute(Runnable task) {
+        threads.execute(task);
+    }
+
+    /** Names all listeners that are known by now, so that no name depends on the order in which they start. */
+    synchronized String nameOf(PortContainer container) {
+        List<PortContainer> all = new ArrayList<>(containers);
+        for (PortContainer unnamed : all) {
+            if (!names.containsKey(unnamed)) {
+                ListenerName wish = unnamed.listenerName();
+                boolean alone = all.stream().filter(one -> one.listenerName().port().equals(wish.port())).count() == 1;
+                String name = alone ? wish.port() : wish.qualified();
+                for (int number = 2; names.containsValue(name); number++) {
+                    name = wish.qualified() + "-" + number;
+                }
+                names.put(unnamed, name);
+            }
+        }
+        return names.get(container);
+    }
+
+    /** Returns the ports by name. A listener has one from its first start on. */
+    List<ListenerPortMXBean> list() {
+        return containers.stream().flatMap(container -> container.management().stream())
+                .sorted(Comparator.comparing(ListenerPortMXBean::getName)).toList();
+    }
+
+    /** @param timer gets the port's name and the nanoseconds of each delivery */
+    void timeWith(ObjLongConsumer<String> timer) {
+        timers.add(timer);
+    }
+
+    void delivered(String port, long nanos) {
+        timers.forEach(timer -> timer.accept(port, nanos));
+    }
+
+    @Override
+    public void setApplicationContext(ApplicationContext own) {
+        context = own;
+    }
+
+    /** Names the listeners and the properties that would otherwise be passed over in silence. */
+    @Override
+    public void onApplicationEvent(ContextRefreshedEvent event) {
+        if (!event.getApplicationContext().equals(context)) {
+            return;
+        }
+        for (String bean : context.getBeanNamesForType(MessageListenerContainer.class, true, false)) {
+            SpringMessages.STAYS_ON_SPRING.log("bean " + bean, "it is a container of its own, and no @JmsListener");
+        }
+        context.getBeansOfType(JmsListenerEndpointRegistry.class, false, false).forEach((bean, registry) -> {
+            if (!(registry instanceof PortRegistry)) {
+                registry.getListenerContainerIds().forEach(id -> SpringMessages.STAYS_ON_SPRING.log("listener " + id,
+                        "it is in the application's own registry, " + bean));
+            }
+        });
+        properties.logUnknown(containers.stream().map(this::nameOf).toList());
+    }
+
+    @Override
+    public void destroy() {
+        PortHost ending;
+        synchronized (this) {
+            ending = host;
+        }
+        if (ending != null) {
+            ending.close(); // waits for listeners, which may ask for this lock
+        }
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import org.springframework.jms.connection.JmsResourceHolder;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Spring's part of one delivery. It ends before the port commits the session, so a database commits first.
+ *
+ * @param factory the key under which a JmsTemplate finds the session
+ * @param joins   whether a JmsTemplate sends in the delivery's transaction; on an untransacted container it never did
+ * @param manager of the container, or null
+ */
+record ListenerTransaction(ConnectionFactory factory, boolean joins, PlatformTransactionManager manager,
+                           TransactionDefinition definition) {
+
+    /** The call of the listener. */
+    interface Call {
+        void run() throws JMSException;
+    }
+
+    /** Returns false if the transaction was marked for rollback, so that the message must come again. */
+    boolean run(Session session, Call call) throws JMSException {
+        if (!joins) {
+            managed(call);
+            return true;
+        }
+        TransactionSynchronizationManager.bindResource(factory, new JmsResourceHolder(session));
+        try {
+            return managed(call);
+        } finally {
+            TransactionSynchronizationManager.unbindResourceIfPossible(factory);
+        }
+    }
+
+    private boolean managed(Call call) throws JMSException {
+        if (manager == null) {
+            call.run();
+            return true;
+        }
+        TransactionStatus status = manager.getTransaction(definition);
+        try {
+            call.run();
+        } catch (JMSException | RuntimeException | Error failure) {
+            try {
+                manager.rollback(status);
+            } catch (RuntimeException also) {
+                failure.addSuppressed(also);
+            }
+            throw failure;
+        }
+        boolean commits = !status.isRollbackOnly();
+        manager.commit(status);
+        return commits;
+    }
+}

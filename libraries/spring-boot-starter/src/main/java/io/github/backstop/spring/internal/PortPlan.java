@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import com.ibm.mq.jakarta.jms.MQDestination;
+import com.ibm.mq.jakarta.jms.MQTopic;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.ResourceTransactionManager;
+
+/**
+ * The port that a container's present values and the application's properties ask for. Equal plans give equal ports.
+ *
+ * @param factoryValues as they were when the plan was made
+ * @param properties    by the adapter's names; they contain secrets
+ */
+record PortPlan(MQConnectionFactory factory, Map<String, Object> factoryValues, Map<String, String> properties) {
+
+    /** @throws InvalidPropertyException for a property of the application that the port cannot use */
+    static PortPlan of(PortContainer container, String name, ListenerPorts ports) throws StaysOnSpringException {
+        Map<String, String> given = ports.properties().forAllConsumers();
+        given.putAll(ports.properties().forPort(name));
+        if ("false".equalsIgnoreCase(given.remove(StarterProperties.ENABLED.name()))) {
+            throw new StaysOnSpringException("backstop.ports." + name + ".enabled is false");
+        }
+        requireOrdinary(container);
+        FactoryChain chain = FactoryChain.of(container.getConnectionFactory());
+        Map<String, String> properties = read(container, chain);
+        properties.put("listenerPort", name);
+        Map<String, String> inherited = ports.properties().forAllPorts();
+        try {
+            ports.host().check(chain.factory(), properties);
+        } catch (InvalidPropertyException e) {
+            if (inherited.containsKey(e.property()) || StarterProperties.OF_A_PORT.find(e.property()).isPresent()) {
+                throw e;
+            }
+            throw new StaysOnSpringException(e.getMessage());
+        }
+        properties.putAll(given);
+        inherited.putAll(properties);
+        if (container.dropsFailedMessages() && mayDelay(inherited)) {
+            // Spring's container went on after a bad message, so one must not block a queue without BOTHRESH now.
+            properties.putAll(Map.of("redeliveryDelay", "1000", "redeliveryDelayMultiplier", "2",
+                    "maximumRedeliveryDelay", "60000"));
+        }
+        return new PortPlan(chain.factory(), new HashMap<>(chain.factory()), properties);
+    }
+
+    private static void requireOrdinary(PortContainer container) throws StaysOnSpringException {
+        PlatformTransactionManager manager = container.manager();
+        if (manager != null && !(manager instanceof ResourceTransactionManager)) {
+            throw new StaysOnSpringException("its transaction manager is a " + manager.getClass().getName()
+                    + ", and a port takes part in no JTA or chained transaction");
+        } else if (!container.isAcknowledgeAfterListener() || !container.isExposeListenerSession()) {
+            throw new StaysOnSpringException("acknowledgeAfterListener or exposeListenerSession is false");
+        } else if (container.isPubSubNoLocal()) {
+            throw new StaysOnSpringException("pubSubNoLocal needs the application's own connection");
+        }
+    }
+
+    private static Map<String, String> read(PortContainer container, FactoryChain chain)
+            throws StaysOnSpringException {
+        MQDestination destination = Destinations.resolve(container);
+        boolean topic = destination instanceof MQTopic;
+        Map<String, String> properties = new HashMap<>(chain.login());
+        properties.put("destination", destination.toString());
+        properties.put("destinationType", topic ? "jakarta.jms.Topic" : "jakarta.jms.Queue");
+        properties.put("messageSelector", Objects.toString(container.getMessageSelector(), ""));
+        properties.put("clientId", ""); // only one connection may have it, and only a named subscription needs it
+        if (container.getMaxConcurrentConsumers() > 1 && (!topic || container.isSubscriptionShared())) {
+            properties.put("maximumSessions", String.valueOf(container.getMaxConcurrentConsumers()));
+        }
+        if (topic && (container.isSubscriptionDurable() || container.isSubscriptionShared())) {
+            String clientId = Objects.toString(container.getClientId(), chain.clientId());
+            if (chain.shared() && !clientId.isEmpty()) {
+                throw new StaysOnSpringException("its subscription's client id belongs to a connection that the "
+                        + "application shares");
+            }
+            properties.put("clientId", clientId);
+            properties.put("subscriptionName", Objects.toString(container.getSubscriptionName(), ""));
+            properties.put("subscriptionDurability", container.isSubscriptionDurable() ? "Durable" : "NonDurable");
+            properties.put("sharedSubscription", String.valueOf(container.isSubscriptionShared()));
+        }
+        return properties;
+    }
+
+    /** Whether a delay is possible, and the application has not said itself what becomes of a failed message. */
+    private static boolean mayDelay(Map<String, String> values) {
+        return values.get("destinationType").endsWith("Queue")
+                && values.getOrDefault("profile", "NONE").equalsIgnoreCase("NONE")
+                && Stream.of("retryFor", "redeliveryDelay", "redeliveryDelayMultiplier", "maximumRedeliveryDelay",
+                        "engine").noneMatch(values::containsKey);
+    }
+
+    /** Whether publications are lost until the port has started. */
+    boolean missesPublications() {
+        return properties.get("destinationType").endsWith("Topic")
+                && !"Durable".equals(properties.get("subscriptionDurability"));
+    }
+
+    @Override
+    public String toString() {
+        return "the plan of port " + properties.get("listenerPort");
+    }
+}

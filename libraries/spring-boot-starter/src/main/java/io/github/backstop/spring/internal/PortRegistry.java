@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import org.springframework.jms.config.JmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerEndpoint;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.jms.listener.MessageListenerContainer;
+
+/** Lets each factory make its container, and registers a {@link PortContainer} with the same values in its place. */
+final class PortRegistry extends JmsListenerEndpointRegistry {
+    private final ListenerPorts ports;
+
+    PortRegistry(ListenerPorts ports) {
+        this.ports = ports;
+    }
+
+    @Override
+    protected MessageListenerContainer createListenerContainer(JmsListenerEndpoint endpoint,
+            JmsListenerContainerFactory<?> factory) {
+        return super.createListenerContainer(endpoint, same -> {
+            MessageListenerContainer made = factory.createListenerContainer(endpoint);
+            ListenerName name = ListenerName.of(endpoint, made);
+            if (made.getClass() == DefaultMessageListenerContainer.class) {
+                return ports.add(new PortContainer((DefaultMessageListenerContainer) made, name, ports));
+            }
+            SpringMessages.STAYS_ON_SPRING.log(name, "its container is a " + made.getClass().getName());
+            return made;
+        });
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import io.github.backstop.port.settings.PropertyDefinition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Writes Boot's configuration metadata from the property tables. The build runs it. */
+public final class PropertyMetadata {
+
+    private PropertyMetadata() { }
+
+    /** @param arguments the file to write */
+    public static void main(String[] arguments) throws IOException {
+        List<String> entries = new ArrayList<>();
+        StarterProperties.OF_A_CONSUMER.and(StarterProperties.OF_A_PORT).and(StarterProperties.OF_THE_HOST)
+                .forEach(property -> entries.add(entry(property)));
+        entries.add(entry("backstop.ports", "java.util.Map<java.lang.String,java.lang.Object>", "Values for one "
+                + "port, as backstop.ports.NAME.PROPERTY. NAME is the listener's id, or else its destination.", ""));
+        entries.add(entry(StarterProperties.HEALTH_DOWN, "java.util.List<java.lang.String>",
+                "The causes for which a port makes the application's health DOWN, or NONE.",
+                String.join(",", PortsHealth.DEFAULT)));
+        Path file = Path.of(arguments[0]);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "{\"properties\": [\n" + String.join(",\n", entries) + "\n]}\n");
+    }
+
+    private static String entry(PropertyDefinition<?> property) {
+        boolean time = property.unit().endsWith("seconds");
+        String usual = StarterProperties.DEFAULTS.getOrDefault(property.name(),
+                Objects.toString(property.defaultValue(), ""));
+        return entry("backstop." + StarterProperties.spelled(property.name()),
+                time ? "java.time.Duration" : property.type().getName(),
+                (property.meaning() + (time ? " A plain number is in " + property.unit() + ". " : " ")
+                        + property.interaction()).strip(), usual);
+    }
+
+    private static String entry(String name, String type, String description, String usual) {
+        return "  {\"name\": " + quoted(name) + ", \"type\": " + quoted(type) + ", \"description\": "
+                + quoted(description) + (usual.isEmpty() ? "" : ", \"defaultValue\": " + quoted(usual)) + "}";
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import io.github.backstop.port.internal.log.LogMessage;
+
+/** The starter's log lines. The ids are stable. */
+final class SpringMessages {
+    private static final System.Logger LOG = System.getLogger("io.github.backstop.spring");
+
+    static final LogMessage STAYS_ON_SPRING = new LogMessage(LOG, "BSTP4310W",
+            "%s stays on Spring's container and has no listener port, because %s");
+    static final LogMessage NOT_TRANSACTED = new LogMessage(LOG, "BSTP4311I",
+            "port %s: its container factory is not transacted, but the port is: a message whose listener throws is "
+                    + "delivered again until it is backed out, even if the listener has acknowledged it");
+    static final LogMessage NO_EFFECT = new LogMessage(LOG, "BSTP4312W", "%s has no effect: %s");
+
+    private SpringMessages() { }
+}

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.settings.Profile;
+import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.port.settings.Spelling;
+import io.github.backstop.ra.config.AdapterProperties;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertiesPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ClassUtils;
+
+/** Reads port properties in Boot's spelling: {@code backstop.x} for all, {@code backstop.ports.NAME.x} for one. */
+final class StarterProperties {
+    static final PropertyDefinition<Boolean> ENABLED = PropertyDefinition.of("enabled", Boolean.class, true,
+            "Whether listeners get ports. With false, they stay on Spring's container.");
+
+    /** Without those that need a server's transactions, a wrapped adapter or a console in the same JVM. */
+    static final PropertyTable OF_A_PORT = AdapterProperties.LISTENER_PORT_SETTINGS.without(PropertyTable.of(
+            PortProperties.MAXIMUM_MESSAGES, PortProperties.DEAD_LETTER_QUEUE, PortProperties.DISCARD_MESSAGE,
+            PortProperties.DEAD_LETTER_RULES, PortProperties.DEAD_LETTER_INTERVAL));
+    static final PropertyTable OF_A_CONSUMER = PropertyTable.of(ENABLED, AdapterProperties.DIRECT_RECEIVE,
+            AdapterProperties.READ_ALL_MEMBERS, AdapterProperties.POOL_TIMEOUT);
+    static final PropertyTable OF_THE_HOST = PropertyTable.of(AdapterProperties.STATE_DIRECTORY,
+            AdapterProperties.QUEUE_WATCH_INTERVAL, AdapterProperties.QUEUE_WATCH_DEPTH,
+            AdapterProperties.QUEUE_WATCH_AGE);
+
+    /** WebSphere's defaults would stop a listener that Spring's container keeps running. */
+    static final Map<String, String> DEFAULTS = Map.of(PortProperties.MAXIMUM_RETRIES.name(), "-1",
+            PortProperties.OUTAGE_DETECTION.name(), "true", PortProperties.RECOVERY_INTERVAL.name(), "5",
+            PortProperties.RECOVERY_RETRIES.name(), String.valueOf(Integer.MAX_VALUE));
+
+    static final String HEALTH_DOWN = "backstop.health.down";
+    private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("backstop");
+    private static final ConfigurationPropertyName PORTS = ROOT.append("ports");
+    private static final ConfigurationPropertyName JOURNAL = ROOT.append("journal");
+    private static final boolean HAS_FLEET = ClassUtils.isPresent(
+            "io.github.backstop.spring.fleet.internal.FleetMembership", StarterProperties.class.getClassLoader());
+    private static final List<String> SYSTEM_ONLY = List.of("privacy", "flow");
+
+    private final Environment environment;
+    private final Binder binder;
+
+    StarterProperties(Environment environment) {
+        this.environment = environment;
+        binder = Binder.get(environment);
+    }
+
+    static String spelled(String name) {
+        return name.replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns what the ports inherit, by the adapter's names. */
+    Map<String, String> forAllPorts() {
+        Map<String, String> values = read(List.of(ROOT), OF_A_PORT.and(OF_THE_HOST));
+        if (PortProperties.PROFILE.parse(values.getOrDefault(PortProperties.PROFILE.name(), "NONE")) == Profile.NONE) {
+            DEFAULTS.forEach(values::putIfAbsent);
+        }
+        return values;
+    }
+
+    /** Returns what is set for all consumers. Unlike {@link #forAllPorts}, none of it is ever left out. */
+    Map<String, String> forAllConsumers() {
+        return read(List.of(ROOT), OF_A_CONSUMER);
+    }
+
+    /** Returns what is set for this port alone. */
+    Map<String, String> forPort(String port) {
+        return read(List.of(ConfigurationPropertyName.adapt(PORTS + "." + port, '.'),
+                ConfigurationPropertyName.adapt(PORTS + "[" + port + "]", '.')), OF_A_PORT.and(OF_A_CONSUMER));
+    }
+
+    Optional<List<String>> healthDown() {
+        return Optional.ofNullable(binder.bind(HEALTH_DOWN, Bindable.listOf(String.class)).orElse(null));
+    }
+
+    private Map<String, String> read(List<ConfigurationPropertyName> prefixes, PropertyTable table) {
+        Map<String, String> values = new HashMap<>();
+        for (ConfigurationPropertyName prefix : prefixes) {
+            for (PropertyDefinition<?> property : table) {
+                ConfigurationPropertyName name = prefix.append(spelled(property.name()));
+                text(name, property).filter(text -> !text.isBlank())
+                        .ifPresent(text -> values.put(property.name(), checked(name, property, text)));
+            }
+        }
+        return values;
+    }
+
+    private Optional<String> text(ConfigurationPropertyName name, PropertyDefinition<?> property) {
+        return Optional.ofNullable(property.name().endsWith("Exceptions")
+                ? binder.bind(name, Bindable.listOf(String.class)).map(list -> String.join(",", list)).orElse(null)
+                : binder.bind(name, Bindable.of(String.class)).orElse(null));
+    }
+
+    private static String checked(ConfigurationPropertyName name, PropertyDefinition<?> property, String text) {
+        String value = inUnit(text.strip(), property.unit());
+        try {
+            property.parse(value);
+            return value;
+        } catch (InvalidPropertyException e) {
+            throw new InvalidPropertyException(name.toString(), text, e.allowed());
+        }
+    }
+
+    /** Turns 15m into 900. What is no whole number of the unit is left for the property to refuse. */
+    private static String inUnit(String text, String unit) {
+        if (!unit.endsWith("seconds") || !text.matches("\\d{1,9}(ms|s|m|h|d)")) {
+            return text;
+        }
+        Duration time = DurationStyle.SIMPLE.parse(text);
+        long millis = unit.equals("seconds") ? 1000 : 1;
+        return time.toMillis() % millis == 0 ? String.valueOf(time.toMillis() / millis) : text;
+    }
+
+    /** Warns of each property under {@code backstop} that nothing reads. */
+    void logUnknown(List<String> ports) {
+        List<String> forAll = OF_A_PORT.and(OF_A_CONSUMER).and(OF_THE_HOST).names().stream()
+                .map(StarterProperties::spelled).toList();
+        Set<String> known = new HashSet<>(Set.of(letters(HEALTH_DOWN)));
+        forAll.forEach(name -> known.add(letters(ROOT + name)));
+        ports.forEach(port -> OF_A_PORT.and(OF_A_CONSUMER).names()
+                .forEach(name -> known.add(letters(PORTS + port + name))));
+        for (ConfigurationPropertyName name : given()) {
+            if (!known.contains(letters(name.toString().replaceFirst("\\[\\d+]$", "")))) {
+                SpringMessages.NO_EFFECT.log(name, (PORTS.isAncestorOf(name) ? "the ports are " + ports
+                        : JOURNAL.isAncestorOf(name) ? "it needs the dependency backstop-spring-boot-fleet"
+                        : "the starter reads no such property")
+                        + Spelling.hint(name.getLastElement(ConfigurationPropertyName.Form.DASHED), forAll));
+            }
+        }
+    }
+
+    private Set<ConfigurationPropertyName> given() {
+        Set<ConfigurationPropertyName> names = new TreeSet<>();
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source instanceof IterableConfigurationPropertySource listed) {
+                names.addAll(listed.stream().filter(name -> isOurs(name, source.getUnderlyingSource()))
+                        .collect(Collectors.toSet()));
+            }
+        }
+        return names;
+    }
+
+    /** The environment also has the command's variables, and Kubernetes' for a service named backstop. */
+    private static boolean isOurs(ConfigurationPropertyName name, Object source) {
+        if (source instanceof SystemEnvironmentPropertySource) {
+            return PORTS.isAncestorOf(name);
+        }
+        Stream<String> others = source instanceof PropertiesPropertySource ? SYSTEM_ONLY.stream() : Stream.empty();
+        return ROOT.isAncestorOf(name) && !(HAS_FLEET && JOURNAL.isAncestorOf(name))
+                && others.noneMatch(section -> ROOT.append(section).isAncestorOf(name));
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import static io.github.backstop.spring.internal.Site.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.ra.server.Ports;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.core.JmsTemplate;
+
+/** A whole Boot application, with Boot's container factory over a caching connection factory, as IBM's starter has. */
+class BootTest {
+    private static Site site;
+    private static ConfigurableApplicationContext application;
+
+    @EnableAutoConfiguration
+    @Import(Listeners.class)
+    static class Application {
+        @Bean
+        CachingConnectionFactory connections(@Value("${mq.port}") int port) {
+            return new CachingConnectionFactory(Site.factory(port));
+        }
+    }
+
+    record Listeners(JmsTemplate jms) {
+        @JmsListener(destination = "ORDERS")
+        @JmsListener(destination = "STRICT")
+        public void confirm(String text) {
+            jms.convertAndSend("ORDERS.OUT", text);
+            Integer.parseInt(text);
+        }
+    }
+
+    @BeforeAll
+    static void start() {
+        System.setProperty("org.springframework.boot.logging.LoggingSystem", "none");
+        site = Site.with("ORDERS", "STRICT");
+        application = SpringApplication.run(Application.class, "--mq.port=" + site.queueManager.port(),
+                "--spring.jmx.enabled=true", "--management.endpoints.jmx.exposure.include=*",
+                "--management.endpoint.health.show-details=always", "--backstop.ports.strict.maximum-retries=2",
+                "--management.endpoint.listenerports.access=unrestricted", "--backstop.queue-watch-interval=1",
+                "--backstop.state-directory=" + Site.stateDirectory());
+        List.of("ORDERS", "STRICT").forEach(port -> Ports.awaitState(port, "STARTED"));
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        site.close();
+    }
+
+    private static Object call(String endpoint, String operation, String... arguments) throws JMException {
+        return ManagementFactory.getPlatformMBeanServer().invoke(
+                new ObjectName("org.springframework.boot:type=Endpoint,name=" + endpoint), operation, arguments,
+                Arrays.stream(arguments).map(any -> String.class.getName()).toArray(String[]::new));
+    }
+
+    private static Map<?, ?> health() throws JMException {
+        return (Map<?, ?>) call("Health", "health");
+    }
+
+    private static String ofPorts() throws JMException {
+        return ((Map<?, ?>) health().get("components")).get("listenerPorts").toString();
+    }
+
+    @Test
+    void aTemplateDoesNotJoinAndTheMetricsHaveTheShippedNames() throws JMSException, IOException {
+        site.send("ORDERS", "poison", "1");
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).as("as on Spring's container")
+                .filteredOn("poison"::equals).hasSize(3);
+
+        PrometheusMeterRegistry meters = application.getBean(PrometheusMeterRegistry.class);
+        List<String> expected = List.of("backstop_port_commits_total{port=\"ORDERS\"} 1",
+                "backstop_port_failures_total{exception=\"java.lang.NumberFormatException\",port=\"ORDERS\"} 3",
+                "backstop_port_state{backstop_port_state=\"started\",port=\"ORDERS\"} 1",
+                "backstop_port_processing_seconds_bucket{port=\"ORDERS\",le=\"300.0\"} 4",
+                "backstop_distinct_queue_depth_messages{place=\"backout\",port=\"ORDERS\",queue=\"ORDERS.BOQ\","
+                        + "queue_manager=\"QM1\"} 1");
+        until(() -> meters.scrape().contains(expected.get(4)) && meters.scrape().contains(expected.get(0)));
+        assertThat(meters.scrape()).contains(expected);
+        String manual = Files.readString(Path.of("../../docs/signals.md"));
+        assertThat(Pattern.compile("(?m)^backstop_\\w+").matcher(meters.scrape()).results()
+                .map(name -> "`" + name.group().replaceFirst("_(bucket|count|sum|max)$", "") + "`"))
+                .allMatch(manual::contains);
+    }
+
+    @Test
+    void aStoppedPortIsNeverUpAndOnlyPoisonTakesTheApplicationDown() throws JMException {
+        assertThat(ofPorts()).contains("status=UP");
+        assertThat(call("Listenerports", "act", "ORDERS", "stop").toString()).contains("state=STOPPED");
+        assertThat(ofPorts()).contains("status=DEGRADED", "ORDERS=OPERATOR");
+        assertThat(health().get("status")).isEqualTo("UP");
+        assertThat(call("Listenerports", "act", "ORDERS", "start").toString()).contains("state=STARTED");
+
+        site.send("STRICT", "bad");
+        Ports.awaitState("STRICT", "STOPPED");
+        assertThat(health().get("status")).isEqualTo("DOWN");
+        assertThat(call("Listenerports", "ports").toString()).contains("stoppedBy=POISON");
+        Ports.port("STRICT").handleMessage("move", "", Ports.port("STRICT").getLastFailedMessageId(), "test");
+        call("Listenerports", "act", "STRICT", "start");
+        assertThat(PortsEndpoint.class.getAnnotation(Endpoint.class).defaultAccess()).isEqualTo(Access.READ_ONLY);
+    }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import static io.github.backstop.spring.internal.Site.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.Wire;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.web.client.RestTemplate;
+
+/** What the dependency alone changes. */
+class FailuresTest {
+    private final Site site = Site.with("ORDERS");
+
+    static class Untransacted extends Simple {
+        @Override
+        void configure(DefaultJmsListenerContainerFactory factory) {
+            factory.setSessionTransacted(false);
+        }
+    }
+
+    static class Watching extends Simple {
+        final List<JMSException> reported = new CopyOnWriteArrayList<>();
+
+        @Override
+        void configure(DefaultJmsListenerContainerFactory factory) {
+            factory.setExceptionListener(reported::add);
+        }
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    private Simple application() {
+        return site.application.getBean(Simple.class);
+    }
+
+    @Test
+    void anOutageOfAServiceBacksOutOnlyPoison() throws IOException, JMSException {
+        AtomicInteger status = new AtomicInteger(503);
+        HttpServer service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        service.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status.get(), -1);
+            exchange.close();
+        });
+        service.start();
+        try {
+            site.start(Map.of("backstop.outage-pause", "1", "backstop.outage-pause-limit", "1"), Simple.class);
+            RestTemplate client = new RestTemplate();
+            application().work = text -> client.delete("http://127.0.0.1:" + service.getAddress().getPort());
+            site.send("ORDERS", IntStream.range(0, 104).mapToObj(n -> n % 26 == 5 ? "poison" : "" + n)
+                    .toArray(String[]::new));
+            until(() -> Ports.port("orders").isPaused() && application().seen.size() > 3);
+            status.set(204);
+
+            assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).hasSize(100).doesNotHaveDuplicates();
+            assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).isEqualTo(Collections.nCopies(4, "poison"));
+        } finally {
+            service.stop(0);
+        }
+    }
+
+    @Test
+    void thePortReconnectsMoreOftenThanWebSpheresWould() throws JMSException {
+        try (Wire wire = new Wire(site.queueManager.port())) {
+            wire.refuse(true);
+            site.start(Site.factory(wire.port()), Map.of(), Watching.class);
+            for (int attempts = 1; attempts < 8; attempts++) {
+                int reports = attempts;
+                until(() -> site.application.getBean(Watching.class).reported.size() >= reports);
+                assertThat(site.container("orders").isRunning()).isTrue();
+                wire.refuse(attempts < 7);
+                Ports.port("orders").start(); // tries at once
+            }
+            site.send("ORDERS", "1");
+            assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
+            assertThat(Ports.port("orders").getSettings()).containsEntry("recoveryInterval", "5");
+            site.application.close();
+        }
+    }
+
+    @Test
+    void withoutBothreshPoisonStopsThePortOnlyAtALimit() {
+        site.queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
+        site.send("ORDERS", "poison");
+        site.start(Map.of(), Simple.class);
+        until(() -> application().seen.size() > 5);
+        assertThat(Ports.port("orders").getState()).isEqualTo("STARTED");
+        site.application.close();
+
+        site.start(Map.of("backstop.maximum-retries", "3"), Simple.class);
+        until(() -> Ports.port("orders").getStoppedBy().equals("POISON"));
+        assertThat(site.container("orders").isRunning()).isFalse();
+    }
+
+    @Test
+    void anUntransactedListenersFailureIsKeptAndHoldsNobodyUp() throws JMSException {
+        site.start(Map.of(), Untransacted.class);
+        site.send("ORDERS", "poison", "1");
+
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).containsExactly("poison");
+        assertThat(application().seen).containsExactly("poison", "1", "poison", "poison");
+        assertThat(site.logged("BSTP4311I")).hasSize(1);
+    }
+
+    @Test
+    void theDestinationIsResolvedAtEachStart() throws JMSException {
+        site.start(Map.of(), Simple.class);
+        site.registry().stop();
+        site.container("orders").setDestinationResolver((session, name, topic) ->
+                session.createQueue(name.equals("ORDERS") ? "ORDERS.BOQ" : name));
+        site.registry().start();
+
+        site.send("ORDERS.BOQ", "2");
+        assertThat(site.onceEmpty("ORDERS.BOQ", "ORDERS.OUT")).containsExactly("2");
+    }
+
+    @Test
+    void aShutdownWaitsForTheDeliveryAndIsNoOperatorsStop() throws JMSException {
+        Map<String, String> production = Map.of("backstop.profile", "production",
+                "backstop.state-directory", Site.stateDirectory());
+        site.start(production, Simple.class);
+        assertThat(Thread.getAllStackTraces().keySet()).as("a thread that keeps the JVM alive")
+                .anyMatch(thread -> thread.getName().startsWith("listener-port-") && !thread.isDaemon());
+        Semaphore finish = new Semaphore(0);
+        application().work = text -> finish.acquireUninterruptibly();
+        site.send("ORDERS", "1", "2");
+        until(finish::hasQueuedThreads);
+
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(site.application::close);
+        Ports.awaitState("orders", "STOPPING");
+        assertThat(closed).isNotDone();
+        finish.release();
+        closed.join();
+        assertThat(site.depth("ORDERS.OUT")).isEqualTo(1);
+        until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith("listener-port-")));
+
+        site.start(production, Simple.class);
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1", "2");
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.backstop.ra.server.Ports;
+import jakarta.jms.ConnectionFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.json.JSONArray;
+import org.json.JSONObject;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+
+class PropertiesTest {
+
+    static class WithATopic extends Simple {
+        @Bean
+        DefaultJmsListenerContainerFactory topics(ConnectionFactory connections) {
+            return Site.containers(connections, factory -> factory.setPubSubDomain(true));
+        }
+
+        @JmsListener(destination = "shop/news", containerFactory = "topics")
+        public void news(String text) {
+            seen.add(text);
+        }
+    }
+
+    @Test
+    void aValueForAllIsLeftOutWhereItCannotApplyAndAPortsOwnWins() {
+        try (Site site = Site.with("ORDERS")) {
+            site.start(Map.of("backstop.outage-detection", "true", "backstop.outage-pause", "2",
+                    "backstop.maximum-retries", "7", "backstop.ports.orders.maximumRetries", "9",
+                    "backstop.maximum-retrys", "1", "backstop.ports.order.retry-for", "60"), WithATopic.class);
+
+            assertThat(Ports.port("shop-news").getState()).as("subscribed before the start ends").isEqualTo("STARTED");
+            assertThat(Ports.port("shop-news").getSettings()).containsEntry("outageDetection", "false")
+                    .containsEntry("maximumRetries", "7");
+            assertThat(Ports.awaitState("orders", "STARTED").getSettings()).containsEntry("outagePause", "2")
+                    .containsEntry("maximumRetries", "9");
+            assertThat(site.logged("BSTP4301W")).singleElement().asString().contains("shop-news", "outagePause");
+            assertThat(site.logged("BSTP4312W")).satisfiesExactly(
+                    line -> assertThat(line).contains("backstop.maximum-retrys", "maximum-retries"),
+                    line -> assertThat(line).contains("backstop.ports.order.retry-for", "orders"));
+        }
+    }
+
+    @Test
+    void theProductionProfileAddsTheRest() {
+        try (Site site = Site.with("ORDERS")) {
+            site.start(Map.of("backstop.profile", "production"), WithATopic.class);
+            assertThat(Ports.awaitState("orders", "STARTED").getSettings()).containsEntry("retryFor", "900")
+                    .containsEntry("stateRetention", "OPERATOR").containsEntry("recoveryInterval", "5");
+        }
+    }
+
+    @Test
+    void anInvalidValueOrAPortsOwnThatCannotApplyFailsTheStart() {
+        try (Site site = Site.with("ORDERS")) {
+            assertThatThrownBy(() -> site.start(Map.of("backstop.retry-for", "soon"), Simple.class))
+                    .hasStackTraceContaining("backstop.retry-for=soon is not allowed");
+            assertThatThrownBy(() -> site.start(Map.of("backstop.ports.shop-news.retry-for", "60"), WithATopic.class))
+                    .hasStackTraceContaining("retryFor=60 is not allowed");
+            assertThat(Ports.all()).isEmpty();
+        }
+    }
+
+    @Test
+    void namesAndValuesHaveBootsSpellings() {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new MapPropertySource("file", Map.of("backstop.retry-for", "15m",
+                "backstop.maximum-retries", "1", "backstop.poison-exceptions[0]", "a.B",
+                "backstop.poison-exceptions[1]", "a.C", "backstop.ports[DEV.QUEUE.1].redelivery-delay", "2s",
+                "backstop.ports.DEV.QUEUE.1.pool-timeout", "500", "backstop.ports.A_B.description", "x")));
+        environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment",
+                Map.of("BACKSTOP_MAXIMUM_RETRIES", "2", "BACKSTOP_PORTS_DEV_QUEUE_1_KEEPORDER", "false",
+                        "BACKSTOP_PASSWORD_FILE", "/the/command/reads/this")));
+        StarterProperties properties = new StarterProperties(environment);
+
+        assertThat(properties.forAllPorts()).containsEntry("retryFor", "900").containsEntry("maximumRetries", "2")
+                .containsEntry("poisonExceptions", "a.B,a.C").doesNotContainKey("passwordFile");
+        assertThat(properties.forPort("DEV.QUEUE.1"))
+                .isEqualTo(Map.of("redeliveryDelay", "2000", "poolTimeout", "500", "keepOrder", "false"));
+        assertThat(properties.forPort("A_B")).isEqualTo(Map.of("description", "x"));
+    }
+
+    @Test
+    void theMetadataHasTheStartersOwnDefaults() throws IOException {
+        JSONArray listed = new JSONObject(Files.readString(
+                Path.of("target/classes/META-INF/spring-configuration-metadata.json"))).getJSONArray("properties");
+        assertThat(listed).map(JSONObject.class::cast).map(one -> one.get("name") + "=" + one.optString("defaultValue"))
+                .contains("backstop.maximum-retries=-1", "backstop.outage-detection=true", "backstop.retry-for=0");
+    }
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import static org.awaitility.Awaitility.await;
+
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.ra.server.AdapterLog;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.QueueBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.jms.annotation.EnableJms;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+
+/** A queue manager, and one application at a time. The application has the starter and no other auto-configuration. */
+final class Site implements AutoCloseable {
+    final AdapterLog log = new AdapterLog("io.github.backstop");
+    final EmbeddedQueueManager queueManager;
+    AnnotationConfigApplicationContext application;
+
+    @EnableJms
+    static class Listening { }
+
+    Site(EmbeddedQueueManager.Builder builder) {
+        queueManager = builder.start();
+    }
+
+    /** Each queue has BOTHRESH(3), a backout queue NAME.BOQ and a queue NAME.OUT. */
+    static String queues(String... names) {
+        return Stream.of(names).map("""
+                DEFINE QLOCAL(%1$s) BOTHRESH(3) BOQNAME(%1$s.BOQ)
+                DEFINE QLOCAL(%1$s.BOQ)
+                DEFINE QLOCAL(%1$s.OUT)
+                """::formatted).collect(Collectors.joining());
+    }
+
+    static Site with(String... queues) {
+        return new Site(EmbeddedQueueManager.named("QM1").mqsc(queues(queues)));
+    }
+
+    static MQConnectionFactory factory(int port) {
+        try {
+            MQConnectionFactory factory = new MQConnectionFactory();
+            factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+            factory.setConnectionNameList("127.0.0.1(" + port + ")");
+            return factory;
+        } catch (JMSException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    static DefaultJmsListenerContainerFactory containers(ConnectionFactory connections,
+            Consumer<DefaultJmsListenerContainerFactory> values) {
+        DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
+        factory.setConnectionFactory(connections);
+        factory.setSessionTransacted(true);
+        factory.setReceiveTimeout(200L); // Spring's container ends a stop only after it
+        values.accept(factory);
+        return factory;
+    }
+
+    static String stateDirectory() {
+        return Path.of("target", "state", UUID.randomUUID().toString()).toAbsolutePath().toString();
+    }
+
+    void start(Map<String, String> properties, Class<?> beans) {
+        start(factory(queueManager.port()), properties, beans);
+    }
+
+    void start(ConnectionFactory connections, Map<String, String> properties, Class<?> beans) {
+        Map<String, Object> all = new HashMap<>(Map.of("backstop.state-directory", stateDirectory()));
+        all.putAll(properties);
+        application = new AnnotationConfigApplicationContext();
+        application.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", all));
+        application.registerBean("connections", ConnectionFactory.class, () -> connections);
+        application.register(Listening.class, beans, BackstopAutoConfiguration.class);
+        application.refresh();
+    }
+
+    JmsListenerEndpointRegistry registry() {
+        return application.getBean(JmsListenerEndpointRegistry.class);
+    }
+
+    DefaultMessageListenerContainer container(String id) {
+        return (DefaultMessageListenerContainer) registry().getListenerContainer(id);
+    }
+
+    JMSContext client() {
+        return factory(queueManager.port()).createContext();
+    }
+
+    void send(String queue, String... texts) {
+        try (JMSContext context = factory(queueManager.port()).createContext(JMSContext.SESSION_TRANSACTED)) {
+            Stream.of(texts).forEach(text -> context.createProducer().send(context.createQueue(queue), text));
+            context.commit();
+        }
+    }
+
+    /** Includes messages whose put or get is not committed. */
+    int depth(String queue) {
+        return queueManager.queue(queue).depth();
+    }
+
+    /** Waits until the queue is empty, and returns what the other one then holds. */
+    List<String> onceEmpty(String queue, String other) throws JMSException {
+        until(() -> queueManager.queue(queue).browse().isEmpty());
+        try (JMSContext context = client(); QueueBrowser browser = context.createBrowser(context.createQueue(other))) {
+            List<String> texts = new ArrayList<>();
+            for (Enumeration<?> all = browser.getEnumeration(); all.hasMoreElements();) {
+                texts.add(((Message) all.nextElement()).getBody(String.class));
+            }
+            return texts;
+        }
+    }
+
+    List<String> logged(String id) {
+        return log.lines().stream().filter(line -> line.startsWith(id)).toList();
+    }
+
+    static void until(Callable<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofSeconds(Long.getLong("patience", 60)))
+                .until(condition);
+    }
+
+    @Override
+    public void close() {
+        if (application != null) {
+            application.close();
+        }
+        queueManager.close();
+        log.close();
+    }
+}
