@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench;
 
+import io.github.backstop.bench.estate.EstateScaling;
+import io.github.backstop.bench.estate.Soak;
 import io.github.backstop.bench.failures.FailedMessageScaling;
 import io.github.backstop.bench.fleet.FleetScaling;
 import io.github.backstop.bench.mdb.BeanThroughput;
@@ -43,7 +45,9 @@ public final class Bench {
             Map.entry("9", Durability::new),
             Map.entry("10", InputScaling::new),
             Map.entry("11", FailedMessageScaling::new),
-            Map.entry("12", FleetScaling::new)));
+            Map.entry("12", FleetScaling::new),
+            Map.entry("13", EstateScaling::new),
+            Map.entry("14", Soak::new)));
 
     private Bench() {
     }

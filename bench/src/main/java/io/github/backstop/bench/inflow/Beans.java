@@ -73,6 +73,7 @@ final class Beans implements MessageEndpointFactory {
         private final MessageListener bean;
         private final XAResource resource;
         private Xid branch;
+        private boolean failed;
 
         private Endpoint(MessageListener bean, XAResource resource) {
             this.bean = bean;
@@ -94,7 +95,9 @@ final class Beans implements MessageEndpointFactory {
 
         @Override
         public void onMessage(Message message) {
+            failed = true;
             bean.onMessage(message);
+            failed = false;
         }
 
         @Override
@@ -104,7 +107,11 @@ final class Beans implements MessageEndpointFactory {
             }
             try {
                 resource.end(branch, XAResource.TMSUCCESS);
-                resource.commit(branch, true);
+                if (failed) {
+                    resource.rollback(branch);
+                } else {
+                    resource.commit(branch, true);
+                }
             } catch (XAException e) {
                 throw new ResourceException("not ended: " + e.errorCode, e);
             }

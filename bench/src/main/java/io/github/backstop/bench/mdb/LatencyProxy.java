@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /** A loopback TCP proxy that delays bytes without limiting their rate. */
-final class LatencyProxy implements AutoCloseable {
+public final class LatencyProxy implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -28,20 +28,20 @@ final class LatencyProxy implements AutoCloseable {
     private final AtomicLong roundTrips = new AtomicLong();
     private volatile long oneWayNanos;
 
-    LatencyProxy(int target) throws IOException {
+    public LatencyProxy(int target) throws IOException {
         threads.execute(() -> accept(target));
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
     }
 
-    int connections() {
+    public int connections() {
         return sockets.size() / 2;
     }
 
     /** Counts each time that a socket turns from asking to answering, so conversations that overlap count once. */
-    long roundTrips() {
+    public long roundTrips() {
         return roundTrips.get();
     }
 

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.bench.estate;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.bench.report.Reach;
+import io.github.backstop.bench.report.Sample;
+import io.github.backstop.bench.report.Section;
+import io.github.backstop.bench.report.Table;
+import io.github.backstop.bench.suite.Benchmark;
+import io.github.backstop.bench.suite.Setting;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Benchmark 14: a million messages with poison, cuts, pauses and redeployments, in which nothing may accumulate. */
+public final class Soak implements Benchmark {
+    private static final int PORTS = 4;
+    private static final int POISON_EVERY = 100;
+    /** For each port: enough to pause it, and one of them is poison. */
+    private static final int IN_OUTAGE = 50;
+    private static final int WATCH_SECONDS = 5;
+
+    /** @param allowed the ratio of the last quarter's median to the second's */
+    private record Gauge(String title, Request request, double allowed, List<Double> readings) {
+        Gauge(String title, Request request, double allowed) {
+            this(title, request, allowed, new ArrayList<>());
+        }
+
+        double quarter(int number) {
+            return Sample.of(readings.subList((number - 1) * readings.size() / 4, number * readings.size() / 4))
+                    .median();
+        }
+    }
+
+    private final List<Gauge> gauges = List.of(new Gauge("live heap, MB", Request.HEAP, 1.1),
+            new Gauge("live objects of Backstop's classes", Request.OWN_OBJECTS, 1.1),
+            new Gauge("threads", Request.THREADS, 1.1), new Gauge("journal file, MB", Request.JOURNAL_SIZE, 1.25));
+
+    @Override
+    public Section run(Setting setting) throws IOException {
+        boolean smoke = setting.form().name().equals("smoke");
+        int rounds = smoke ? 8 : 40;
+        int perRound = smoke ? 1000 : 25_000;
+        try (Estate estate = new Estate(setting.logs().resolve("soak.log"), false)) {
+            estate.defineQueues(PORTS);
+            deploy(estate);
+            for (int round = 1; round <= rounds; round++) {
+                round(estate, round, perRound / PORTS);
+                StringBuilder progress = new StringBuilder("  " + round * perRound + " messages");
+                for (Gauge gauge : gauges) {
+                    double value = estate.ask(gauge.request());
+                    gauge.readings().add(value);
+                    setting.report().raw("14 " + gauge.title(), "Backstop", round, "reading", value);
+                    progress.append("; ").append(gauge.title()).append(": ").append(Sample.number(value));
+                }
+                System.out.println(progress);
+            }
+        } catch (MQException e) {
+            throw new IOException(e);
+        }
+        return report(rounds, perRound);
+    }
+
+    /** Two ports keep the order, and two have four sessions. */
+    private static void deploy(Estate estate) throws IOException {
+        estate.ask(Request.DEPLOY, 0, PORTS / 2, 1, WATCH_SECONDS, 1);
+        estate.ask(Request.DEPLOY, PORTS / 2, PORTS / 2, 4, WATCH_SECONDS, 1);
+    }
+
+    /** Only every second round redeploys, so that a leak within a port's life shows too. */
+    private static void round(Estate estate, int round, int forEachPort) throws IOException, MQException {
+        int poison = putOnEach(estate, forEachPort - IN_OUTAGE);
+        estate.cut();
+        if (round % 2 == 0) {
+            estate.ask(round % 4 == 0 ? Request.RESTART_ADAPTER : Request.UNDEPLOY);
+            deploy(estate);
+        }
+        estate.awaitDelivery(0, PORTS, poison);
+        estate.discardMessages();
+
+        estate.ask(Request.BEGIN_OUTAGE);
+        poison = putOnEach(estate, IN_OUTAGE);
+        estate.ask(Request.AWAIT_PAUSE);
+        estate.ask(Request.END_OUTAGE);
+        estate.awaitDelivery(0, PORTS, poison);
+        estate.ask(Request.INDEX);
+        estate.discardMessages();
+    }
+
+    private static int putOnEach(Estate estate, int count) throws IOException, MQException {
+        int poison = 0;
+        for (int port = 0; port < PORTS; port++) {
+            poison += estate.put(Estate.input(port), count, i -> i % POISON_EVERY == IN_OUTAGE - 1);
+        }
+        return poison;
+    }
+
+    private Section report(int rounds, int perRound) {
+        Section section = new Section("14. Soak").say(rounds + " rounds of " + perRound + " messages, 1 % of them "
+                + "poison. Each round has a cut and a pause, and every second one a redeployment. The journal keeps "
+                + Estate.JOURNAL_ENTRIES + " entries of each kind. Each figure is the median of a quarter of the run.");
+        Table table = new Table("figure", "first", "second", "third", "last");
+        for (Gauge gauge : gauges) {
+            table.row(Stream.concat(Stream.of(gauge.title()), Stream.of(1, 2, 3, 4)
+                    .map(quarter -> Sample.number(gauge.quarter(quarter)))).toList());
+            section.reach(Reach.atMost(gauge.allowed(), gauge.title() + ": last quarter / second quarter",
+                    Sample.of(List.of(gauge.quarter(4) / gauge.quarter(2))), true));
+        }
+        return section.table(table);
+    }
+}
