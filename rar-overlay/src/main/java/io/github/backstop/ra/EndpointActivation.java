@@ -289,7 +289,7 @@ final class EndpointActivation implements ActiveBean {
         startWatch.run();
         PortSurroundings surroundings = new PortSurroundings(factory, config, portName(), ibm);
         new PortCheck(port(), config, () -> surroundings.answers(port().snapshot().settings(), group),
-                threads.workManager()).register();
+                () -> surroundings.transacted().orElse(true), threads.workManager()).register();
         if (config.delegate().isEmpty()) {
             PortDeadLetters.register(port(), config.connection(), origin, group);
             QueueAccess.register(port(), new MqConnections(config.connection()), origin,

@@ -70,12 +70,17 @@ record PortSurroundings(MessageEndpointFactory factory, ActivationConfig config,
         put(known, SituationProperties.NON_ASF_TIMEOUT,
                 config.nonAsfTimeout().map(timeout -> (int) timeout.toMillis()).orElse(0));
         put(known, SituationProperties.NON_ASF_ROLLBACK_ENABLED, config.nonAsfRollbackEnabled());
-        try {
-            put(known, SituationProperties.TRANSACTED, factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE));
-        } catch (NoSuchMethodException e) {
-            // a bean without onMessage: the server is going to say so
-        }
+        transacted().ifPresent(value -> put(known, SituationProperties.TRANSACTED, value));
         return known;
+    }
+
+    /** Empty for a bean without onMessage, which the server is going to report. */
+    Optional<Boolean> transacted() {
+        try {
+            return Optional.of(factory.isDeliveryTransacted(GatedEndpoint.ON_MESSAGE));
+        } catch (NoSuchMethodException e) {
+            return Optional.empty();
+        }
     }
 
     private static void put(Map<String, String> known, PropertyDefinition<?> property, Object value) {

@@ -7,6 +7,10 @@ import io.github.backstop.console.fleet.FleetServer;
 import io.github.backstop.console.fleet.FleetView;
 import io.github.backstop.console.fleet.ServerPort;
 import io.github.backstop.console.jmx.NoSuchPortException;
+import io.github.backstop.console.ports.Ports;
+import io.github.backstop.port.internal.check.ChannelLimits;
+import io.github.backstop.port.internal.check.ChannelNeed;
+import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.Rule;
 import io.github.backstop.port.internal.check.ServerFindings;
@@ -16,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +29,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** One run of the check: asks each port on each server, and merges what they have in common. */
 public final class Check {
@@ -36,8 +44,11 @@ public final class Check {
     private final Fleet fleet;
     private final boolean wholeFleet;
     private final Map<Finding, Set<String>> found = new LinkedHashMap<>();
+    private final long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
 
     private record Target(String port, FleetServer server) { }
+
+    private record User(Target target, ChannelUse use) { }
 
     private Check(Fleet fleet, boolean wholeFleet) {
         this.fleet = fleet;
@@ -87,36 +98,61 @@ public final class Check {
             return thread;
         });
         try {
-            List<Future<List<Finding>>> answers = targets.stream().map(target -> threads.submit(() ->
-                    fleet.portsOn(target.server()).check(target.port()))).toList();
-            long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-            for (int i = 0; i < targets.size(); i++) {
-                Target target = targets.get(i);
-                await(answers.get(i), target.port(), deadline).forEach(finding -> add(finding, target.server().name()));
-            }
-            // An interrupt could harm a connection that IBM's client shares with the port.
-            answers.forEach(answer -> answer.cancel(false));
+            askEach(threads, targets, Ports::check, (target, why) -> List.of(Rule.NO_ANSWER.of("port " + target.port(),
+                    "it was not checked: " + why, "remove that cause, and check again")))
+                    .forEach((target, findings) -> findings.forEach(finding -> add(finding, target.server().name())));
+            checkChannels(threads, targets);
         } finally {
             threads.shutdown();
         }
     }
 
-    private static List<Finding> await(Future<List<Finding>> answer, String port, long deadline) {
-        String why;
+    /** Asks one port for each channel's limits, because a refusal is written to the queue manager's error log. */
+    private void checkChannels(ExecutorService threads, List<Target> targets) {
+        Map<String, List<User>> channels = new LinkedHashMap<>();
+        askEach(threads, targets, Ports::channelUse, (target, why) -> {
+            add(Finding.unchecked("channels", "the connections of ports that did not answer, or have an older adapter",
+                    "run backstop doctor with their input queues"), target.server().name());
+            return Optional.<ChannelUse>empty();
+        }).forEach((target, use) -> use.ifPresent(known ->
+                channels.computeIfAbsent(known.channel(), any -> new ArrayList<>()).add(new User(target, known))));
+        Map<Target, ChannelLimits> limits = askEach(threads,
+                channels.values().stream().map(users -> users.get(0).target()).toList(), Ports::channelLimits,
+                (target, why) -> ChannelLimits.unread("", "port " + target.port() + " could not be asked: " + why));
+        channels.forEach((channel, users) -> {
+            Map<String, List<ChannelUse>> servers = users.stream().collect(Collectors.groupingBy(
+                    user -> user.target().server().name(), Collectors.mapping(User::use, Collectors.toList())));
+            new ChannelNeed(servers.values()).compare(channel, limits.get(users.get(0).target()))
+                    .forEach(finding -> servers.keySet().forEach(server -> add(finding, server)));
+        });
+    }
+
+    /** @param otherwise is told why a port gave no answer */
+    private <T> Map<Target, T> askEach(ExecutorService threads, List<Target> targets,
+            BiFunction<Ports, String, T> question, BiFunction<Target, String, T> otherwise) {
+        Map<Target, Future<T>> asked = new LinkedHashMap<>();
+        targets.forEach(target -> asked.put(target,
+                threads.submit(() -> question.apply(fleet.portsOn(target.server()), target.port()))));
+        Map<Target, T> answers = new LinkedHashMap<>();
+        asked.forEach((target, answer) -> answers.put(target, await(answer, why -> otherwise.apply(target, why))));
+        // An interrupt could harm a connection that IBM's client shares with the port.
+        asked.values().forEach(answer -> answer.cancel(false));
+        return answers;
+    }
+
+    private <T> T await(Future<T> answer, Function<String, T> otherwise) {
         try {
             return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            why = e.getCause() instanceof NoSuchPortException
+            return otherwise.apply(e.getCause() instanceof NoSuchPortException
                     ? "it has ended, or belongs to the interceptor or to an older adapter"
-                    : Objects.toString(e.getCause().getMessage(), e.getCause().toString());
+                    : Objects.toString(e.getCause().getMessage(), e.getCause().toString()));
         } catch (TimeoutException e) {
-            why = "no answer within " + TIME_LIMIT.toSeconds() + " s";
+            return otherwise.apply("no answer within " + TIME_LIMIT.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            why = "the check was interrupted";
+            return otherwise.apply("the check was interrupted");
         }
-        return List.of(Rule.NO_ANSWER.of("port " + port, "it was not checked: " + why,
-                "remove that cause, and check again"));
     }
 
     private void add(Finding finding, String server) {

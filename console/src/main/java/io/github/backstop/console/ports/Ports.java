@@ -6,6 +6,8 @@ import io.github.backstop.console.jmx.NoSuchPortException;
 import io.github.backstop.console.jmx.PortCall;
 import io.github.backstop.console.jmx.PortRefusedException;
 import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.port.internal.check.ChannelLimits;
+import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.Finding;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -170,6 +172,21 @@ public final class Ports {
     public List<Finding> check(String portName) {
         return Arrays.stream((String[][]) PortCall.on("Check", portName,
                 name -> server.invoke(name, "check", new Object[0], new String[0]))).map(Finding::ofRow).toList();
+    }
+
+    /** Empty if the port connects through no channel of its own. */
+    public Optional<ChannelUse> channelUse(String portName) {
+        return Optional.of(checkRow(portName, "channelUse")).filter(row -> row.length > 0).map(ChannelUse::ofRow);
+    }
+
+    /** Waits for the queue manager. */
+    public ChannelLimits channelLimits(String portName) {
+        return ChannelLimits.ofRow(checkRow(portName, "channelLimits"));
+    }
+
+    private String[] checkRow(String portName, String operation) {
+        return (String[]) PortCall.on("Check", portName,
+                name -> server.invoke(name, operation, new Object[0], new String[0]));
     }
 
     public WaitingList waiting(String portName) {

@@ -4,6 +4,7 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.check.Check;
 import io.github.backstop.console.check.CheckReport;
 import io.github.backstop.console.check.CheckReport.CheckFinding;
@@ -15,6 +16,7 @@ import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.Ports;
 import jakarta.resource.ResourceException;
 import java.util.List;
@@ -69,6 +71,37 @@ class CheckTest extends Incident {
 
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(1)");
         assertThat(check().passed()).isFalse();
+    }
+
+    @Test
+    void thePortsOfAChannelAreAddedUpAndTheRemedyMakesThemFit() throws Exception {
+        queueManager.mqsc("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1) MAXINST(20)");
+        startedPort("ORDERS", 5);
+        assertThat(rules()).doesNotContain("CHANNEL_TOO_SMALL");
+        activate("REFUNDS", spec -> {
+            spec.setMaximumSessions("10");
+            spec.setEngine("BACKSTOP");
+            spec.setInitialState("STOPPED");
+        });
+
+        String remedy = "ALTER CHANNEL('SYSTEM.DEF.SVRCONN') CHLTYPE(SVRCONN) MAXINST(23)";
+        assertThat(check().text()).containsOnlyOnce("WARNING CHANNEL_TOO_SMALL, channel SYSTEM.DEF.SVRCONN at ")
+                .contains("2 ports need up to 23 channel instances", "has MAXINST(20)", remedy);
+
+        queueManager.mqsc(remedy);
+        assertThat(rules()).doesNotContain("CHANNEL_TOO_SMALL");
+    }
+
+    @Test
+    void aChannelThatMayNotBeDisplayedIsListedWithTheNeedAndFailsNothing() throws Exception {
+        productionPort();
+        queueManager.faults().fail(Verb.MQOPEN, "SYSTEM.ADMIN.COMMAND.QUEUE", CMQC.MQRC_NOT_AUTHORIZED);
+
+        CheckReport report = check();
+
+        assertThat(report.passed()).as(report.text()).isTrue();
+        assertThat(report.text()).contains("may not display the channel", "1 port needs up to 1",
+                "DISPLAY CHANNEL('SYSTEM.DEF.SVRCONN') MAXINST MAXINSTC SHARECNV");
     }
 
     @Test

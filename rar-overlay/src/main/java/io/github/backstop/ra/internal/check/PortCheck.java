@@ -6,6 +6,8 @@ import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.explain.Situation;
+import io.github.backstop.port.internal.check.ChannelUse;
+import io.github.backstop.port.internal.check.ChannelUse.Consumer;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.PortFindings;
 import io.github.backstop.port.internal.check.PortValues;
@@ -15,12 +17,14 @@ import io.github.backstop.port.internal.platform.ServerSetup;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.consumer.MarkingConsumer;
 import io.github.backstop.ra.internal.state.StateDirectory;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -31,10 +35,11 @@ import javax.management.StandardMBean;
  * Gathers the facts about one port and its server, and has the rules judge them. Changes nothing.
  *
  * @param surroundings asks the port's queue managers, one answer for each
+ * @param transacted   whether the bean has a container transaction
  * @param context      an object of the server's own classes
  */
 public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<List<Answer>> surroundings,
-        Object context) implements CheckMXBean {
+        BooleanSupplier transacted, Object context) implements CheckMXBean {
 
     /**
      * What is known of the bean and of its queues on one queue manager.
@@ -82,6 +87,34 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         found.addAll(ServerFindings.storage(config.stateDirectory()
                 .orElseGet(() -> StateDirectory.ofServer(System.getProperties())), System.getProperties()));
         return found.stream().map(Finding::toRow).toArray(String[][]::new);
+    }
+
+    @Override
+    public String[] channelUse() {
+        if (config.delegate().isPresent() || !ChannelInquiry.usesChannel(config.connection().properties())) {
+            return new String[0];
+        }
+        ConnectionSettings connection = config.connection();
+        PortSettings settings = port.snapshot().settings();
+        String channel = connection.ccdtUrl().isBlank()
+                ? "channel " + connection.channel() + " at " + connection.address() : connection.toString();
+        return new ChannelUse(channel, connection.userName(),
+                ChannelUse.connections(settings, consumer(settings), transacted.getAsBoolean()),
+                ChannelInquiry.sharesSockets(connection.properties())).toRow();
+    }
+
+    private Consumer consumer(PortSettings settings) {
+        if (config.nonAsfTimeout().isPresent()) {
+            return Consumer.NON_ASF;
+        } else if (port.consumer().isEmpty() && config.subscription().isEmpty()) {
+            return Consumer.expected(settings, transacted.getAsBoolean());
+        }
+        return port.consumer().equals(MarkingConsumer.NAME) ? Consumer.BACKSTOP : Consumer.IBM;
+    }
+
+    @Override
+    public String[] channelLimits() {
+        return ChannelInquiry.limits(config.connection().withoutClientId()).toRow();
     }
 
     private String subject() {

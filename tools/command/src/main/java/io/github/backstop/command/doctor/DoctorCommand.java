@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
 
 /** Checks a queue manager as the port's user, with the adapter's own connector. */
 @Command(name = "doctor", mixinStandardHelpOptions = true, description = {"Check a queue manager before go-live.",
-    "Connect as the port will. Each finding comes with its MQSC. No message is put or got without --scratch."})
+    "Connect as the port will. Each finding comes with its MQSC. It uses no message of yours, and puts test "
+        + "messages only with --scratch."})
 public final class DoctorCommand implements Callable<Integer> {
     private final List<Finding> findings = new ArrayList<>();
 
@@ -75,8 +76,8 @@ public final class DoctorCommand implements Callable<Integer> {
                 ConnectionChecks.addresses(addresses).forEach(this::report);
                 support.describe(addresses);
                 report(ConnectionChecks.tls(properties, mqsc));
-                checkOtherMembers(connector, addresses, manager, mqsc);
-                AuthorityChecks authorities = check(manager, mqsc);
+                checkOtherMembers(connector, addresses, manager, properties, mqsc);
+                AuthorityChecks authorities = check(manager, properties, mqsc);
                 if (scratch.isRequested()) {
                     support.describe(manager);
                     acceptance.checkQueues(manager, properties, authorities);
@@ -135,7 +136,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** Each member of a group has queues and authorities of its own. The findings of the first one follow. */
     private void checkOtherMembers(MqConnector connector, List<AddressStatus> addresses, MQQueueManager first,
-            Mqsc mqsc) throws MQException {
+            Map<String, String> properties, Mqsc mqsc) throws MQException {
         Set<String> others = addresses.stream().filter(address -> address.failure().isEmpty())
                 .map(AddressStatus::queueManagerId).collect(Collectors.toCollection(TreeSet::new));
         if (others.size() < 2) {
@@ -147,7 +148,7 @@ public final class DoctorCommand implements Callable<Integer> {
             report(Finding.ok("member", id));
             MQQueueManager member = connector.baseConnection(id);
             try {
-                check(member, mqsc);
+                check(member, properties, mqsc);
             } finally {
                 member.disconnect();
             }
@@ -155,7 +156,9 @@ public final class DoctorCommand implements Callable<Integer> {
         report(Finding.ok("member", firstId));
     }
 
-    private AuthorityChecks check(MQQueueManager manager, Mqsc mqsc) throws MQException {
+    private AuthorityChecks check(MQQueueManager manager, Map<String, String> properties, Mqsc mqsc)
+            throws MQException {
+        ChannelChecks.of(manager, properties, ports, queues.size()).forEach(this::report);
         AuthorityChecks authorities = new AuthorityChecks(manager, mqsc.grantee(), features, this::report);
         new QueueChecks(manager, mqsc, authorities, this::report)
                 .run(queues, new PortChecks(manager, ports.values(), authorities, this::report));

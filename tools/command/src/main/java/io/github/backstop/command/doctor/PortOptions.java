@@ -13,6 +13,8 @@ import picocli.CommandLine.Option;
 /** The options that describe the ports which will read the queues. */
 final class PortOptions {
 
+    private static final int MOST_SERVERS = 10_000;
+
     @Option(names = "--setting", paramLabel = "NAME=VALUE",
             description = "A property of those ports, such as profile=production. Default: none, as on WebSphere.")
     private List<String> settings = new ArrayList<>();
@@ -20,13 +22,22 @@ final class PortOptions {
     @Option(names = "--maximum-retries", paramLabel = "N", description = "The same as --setting maximumRetries=N.")
     private Integer maximumRetries;
 
+    @Option(names = "--servers", paramLabel = "N", description = "How many servers run those ports. Default: 1.")
+    private Integer servers;
+
     void validate(boolean hasInputQueue) {
         if (maximumRetries != null && (!hasInputQueue || maximumRetries < -1)) {
             throw new IllegalArgumentException("--maximum-retries needs a QUEUE, and -1 or more");
         } else if (!settings.isEmpty() && !hasInputQueue) {
             throw new IllegalArgumentException("--setting needs a QUEUE");
+        } else if (servers != null && (!hasInputQueue || servers < 1 || servers > MOST_SERVERS)) {
+            throw new IllegalArgumentException("--servers needs a QUEUE, and a number from 1 to " + MOST_SERVERS);
         }
         Situation.of(values()); // refuses unknown names and bad values
+    }
+
+    int servers() {
+        return servers == null ? 1 : servers;
     }
 
     Map<String, String> values() {

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  */
 public record Finding(Severity severity, String rule, String subject, String text, String remedy) {
 
-    private static final Pattern MQSC =
-            Pattern.compile("(?:ALTER|DEFINE) (?:QMGR|QLOCAL\\('[^']*'\\))(?: [A-Z]+\\([^)]*\\))+");
+    private static final Pattern MQSC = Pattern.compile(
+            "(?:ALTER|DEFINE) (?:QMGR|(?:QLOCAL|CHANNEL)\\('[^']*'\\))(?: [A-Z]+\\([^)]*\\))+");
 
     /** The worst comes first. */
     public enum Severity {

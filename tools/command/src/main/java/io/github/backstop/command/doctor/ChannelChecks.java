@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command.doctor;
+
+import com.ibm.mq.MQQueueManager;
+import io.github.backstop.port.explain.Situation;
+import io.github.backstop.port.explain.SituationProperties;
+import io.github.backstop.port.internal.check.ChannelLimits;
+import io.github.backstop.port.internal.check.ChannelNeed;
+import io.github.backstop.port.internal.check.ChannelUse;
+import io.github.backstop.port.internal.check.ChannelUse.Consumer;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.internal.check.ChannelInquiry;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** Compares the channel's limits with the need of one port for each queue, whose bean has a container transaction. */
+final class ChannelChecks {
+
+    private ChannelChecks() {
+    }
+
+    static List<Finding> of(MQQueueManager manager, Map<String, String> connection, PortOptions ports, int queues) {
+        if (queues == 0 || !ChannelInquiry.usesChannel(connection)) {
+            return List.of();
+        }
+        PortSettings settings = Situation.of(ports.values()).settings();
+        Consumer consumer = ports.values().getOrDefault(SituationProperties.NON_ASF_TIMEOUT.name(), "0").strip()
+                .equals("0") ? Consumer.expected(settings, true) : Consumer.NON_ASF;
+        ChannelUse use = new ChannelUse("", "", ChannelUse.connections(settings, consumer, true),
+                ChannelInquiry.sharesSockets(connection));
+        ChannelNeed need = new ChannelNeed(Collections.nCopies(ports.servers(), Collections.nCopies(queues, use)));
+        ChannelLimits limits = ChannelInquiry.limits(manager, connection);
+        String subject = ("channel " + limits.name()).strip();
+        List<Finding> found = need.compare(subject, limits).stream().map(one ->
+                new Finding(Finding.Status.WARNING, subject, one.text() + "; " + one.remedy(), one.mqsc())).toList();
+        return found.isEmpty() ? List.of(Finding.ok(subject, need.describe(limits) + ", within MAXINST("
+                + limits.maxInst() + ") and MAXINSTC(" + limits.maxInstC() + ")")) : found;
+    }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChannelDoctorTest {
+    private final EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc("""
+            DEFINE QLOCAL(A) BOQNAME(BOQ)
+            DEFINE QLOCAL(B) BOQNAME(BOQ)
+            DEFINE QLOCAL(BOQ)
+            DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
+            """).start();
+
+    @AfterEach
+    void close() {
+        mq.close();
+    }
+
+    private CommandRun doctor(String options) {
+        return CommandRun.on(mq, "doctor A B --channel APP --setting profile=production " + options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SHARECNV(1) MAXINST(12)                | --servers 1                                  | MAXINST(13)
+            SHARECNV(0) MAXINSTC(12)               | --servers 3                                  | MAXINSTC(13)
+            SHARECNV(1) MAXINST(38) MAXINSTC(13)   | --servers 3                                  | MAXINST(39)
+            SHARECNV(1) MAXINST(9) MAXINSTC(9)     | --setting maximumSessions=10    | MAXINST(33) MAXINSTC(33)
+            SHARECNV(10) MAXINST(3)                | --setting maximumSessions=10                 | MAXINST(4)
+            SHARECNV(10) MAXINST(12)               | --property shareConvAllowed=NO               | MAXINST(13)
+            """)
+    void thePrintedCommandMakesThePortsFit(String limits, String options, String raised) {
+        mq.mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) " + limits);
+
+        CommandRun first = doctor(options);
+
+        assertThat(first.out()).contains("WARNING channel APP");
+        assertThat(first.out().lines().map(String::strip)).contains("ALTER CHANNEL('APP') CHLTYPE(SVRCONN) " + raised);
+        mq.mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) " + raised);
+        assertThat(doctor(options).out()).contains("OK      channel APP");
+    }
+
+    @Test
+    void aNeedAboveTheDefaultOfMaxChannelsIsNamed() {
+        mq.mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) SHARECNV(1)");
+
+        assertThat(doctor("--servers 8").out()).contains("WARNING channel APP: MaxChannels", "room for 104");
+    }
+
+    @Test
+    void refusesANumberOfServersThatCannotBe() {
+        assertThat(doctor("--servers 0").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void statesTheNeedUntilTheUserHasTheAuthoritiesOfTheManual(@TempDir Path directory) throws IOException {
+        String password = Files.writeString(directory.resolve("password"), "secret").toString();
+        try (EmbeddedQueueManager secured = EmbeddedQueueManager.named("QM2").user("app", "secret").mqsc("""
+                DEFINE QLOCAL(A)
+                DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
+                SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
+                """).start()) {
+            String[] doctor = {"doctor", "A", "--channel=APP", "--user=app", "--password-file", password,
+                "--address=127.0.0.1(" + secured.port() + ")"};
+            for (String grant : new String[] {"PROFILE(SYSTEM.ADMIN.COMMAND.QUEUE) OBJTYPE(QUEUE) AUTHADD(PUT,INQ)",
+                "PROFILE(SYSTEM.DEFAULT.MODEL.QUEUE) OBJTYPE(QUEUE) AUTHADD(GET,DSP)", "OBJTYPE(QMGR) AUTHADD(DSP)",
+                "PROFILE(APP) OBJTYPE(CHANNEL) AUTHADD(DSP)"}) {
+                assertThat(CommandRun.of(doctor).out()).as("before " + grant)
+                        .contains("may not display the channel", "1 port needs up to 11 connections");
+                secured.mqsc("SET AUTHREC " + grant + " PRINCIPAL('app')");
+            }
+
+            assertThat(CommandRun.of(doctor).out()).contains("OK      channel APP");
+        }
+    }
+}
