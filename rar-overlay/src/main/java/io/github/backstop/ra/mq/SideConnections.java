@@ -3,11 +3,17 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The connections for work beside deliveries, such as moves and inquiries. All ports with the same settings and queue
@@ -19,6 +25,15 @@ public final class SideConnections {
 
     private static final SidePool<MQQueueManager> BASE = new SidePool<>(4, SideConnections::disconnect);
     private static final SidePool<Browsing> JMS = new SidePool<>(1, browsing -> close(browsing.connection()));
+    private static final int ANSWER_SECONDS = 5;
+
+    /**
+     * A connection for a series of calls that leave no unit of work.
+     *
+     * @param loggedIn whether it had to be opened
+     * @param giveBack call it once; it may wait for the network
+     */
+    public record Loan(MQQueueManager manager, boolean loggedIn, Runnable giveBack) { }
 
     /** Work on a connection. It may be run again if the connection was broken. */
     public interface Call<C, T, E extends Exception> {
@@ -37,6 +52,37 @@ public final class SideConnections {
     public <T> T call(Call<MQQueueManager, T, MQException> call) throws MQException {
         return ContextLoader.<T, MQException>callAsAdapter(() ->
                 run(BASE, () -> connections.baseConnection(key.queueManagerId()), call));
+    }
+
+    /**
+     * Lends a connection that has just answered. A failover or a firewall can silence the kept connections together
+     * with a port's own, and the queue watch must then still see that the port's messages wait.
+     */
+    public Loan lend() throws MQException {
+        while (true) {
+            SidePool<MQQueueManager>.Lease lease = BASE.borrow(key,
+                    () -> connections.baseConnection(key.queueManagerId()));
+            if (!lease.isReused() || answers(lease.connection())) {
+                return new Loan(lease.connection(), !lease.isReused(), lease::giveBack);
+            }
+            abandon(key.settings());
+            OwnThreads.start("close", "side", lease::discard);
+        }
+    }
+
+    private static boolean answers(MQQueueManager manager) {
+        FutureTask<String> asking = new FutureTask<>(
+                () -> manager.getAttributeString(CMQC.MQCA_Q_MGR_NAME, CMQC.MQ_Q_MGR_NAME_LENGTH));
+        OwnThreads.start("ask", "side", asking);
+        try {
+            asking.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException brokenOrSilent) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** Runs a call that needs a JMS session, which it may only use for browsing. */

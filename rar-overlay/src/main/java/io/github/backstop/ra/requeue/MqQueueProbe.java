@@ -17,6 +17,7 @@ import io.github.backstop.ra.internal.watch.ProbeNotes.Head;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.mq.SideConnections.Loan;
 import io.github.backstop.ra.watch.QueuePoll;
 import io.github.backstop.ra.watch.QueuePoll.Request;
 import io.github.backstop.ra.watch.QueueProbe;
@@ -36,8 +37,10 @@ public final class MqQueueProbe implements QueueProbe {
     private static final int WAITING_MESSAGES_BROWSED = 10;
     /** For so long after those were browsed, only the first message is read. It ends before the next regular poll. */
     private static final Duration BROWSE_LASTS = Duration.ofSeconds(50);
-    /** Round trips to connect, to ask for the queue manager's attributes, and to disconnect. */
-    private static final int LINK_CALLS = 20;
+    /** Round trips to connect and to disconnect. */
+    private static final int LOGIN_CALLS = 17;
+    /** For the queue manager's attributes. */
+    private static final int LINK_CALLS = 4;
     /** An open takes IBM's classes for Java two round trips. */
     private static final int OPEN_AND_CLOSE = 3;
 
@@ -76,10 +79,10 @@ public final class MqQueueProbe implements QueueProbe {
     }
 
     private Link connect(QueuePoll poll, String wanted) {
-        MQQueueManager manager = ask(poll, MQQueueManager.class, wanted, "connecting",
-                () -> connections.baseConnection(wanted));
-        poll.onClose(() -> disconnect(manager));
-        notes(poll).spent(LINK_CALLS);
+        Loan loan = ask(poll, Loan.class, wanted, "connecting", () -> connections.side(wanted).lend());
+        poll.onClose(loan.giveBack());
+        notes(poll).spent(LINK_CALLS + (loan.loggedIn() ? LOGIN_CALLS : 0));
+        MQQueueManager manager = loan.manager();
         return ask(poll, Link.class, wanted, "the queue manager's name",
                 () -> new Link(manager, QueueInquiry.queueManagerName(manager), QueueInquiry.identifier(manager)));
     }
@@ -174,13 +177,5 @@ public final class MqQueueProbe implements QueueProbe {
             return "; give the port's user +inq on its queues and on the queue manager";
         }
         return MqFailure.of(failure).kind() == MqFailure.Kind.CONNECTION_LOST ? "; restore the connection" : "";
-    }
-
-    private static void disconnect(MQQueueManager manager) {
-        try {
-            manager.disconnect();
-        } catch (MQException alreadyBroken) {
-            // the request that met the broken connection has reported it
-        }
     }
 }

@@ -28,6 +28,7 @@ public final class Wire implements AutoCloseable {
     private volatile boolean silent;
     private volatile UnaryOperator<byte[]> rewrite = UnaryOperator.identity();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
     private final List<Socket> clients = new CopyOnWriteArrayList<>();
 
     /** @param target TCP port on the loopback address */
@@ -95,6 +96,11 @@ public final class Wire implements AutoCloseable {
         silent = value;
     }
 
+    /** Swallows all bytes of the connections that are open now, as a firewall does that has lost its state. */
+    public void silenceOpenConnections() {
+        silenced.addAll(open);
+    }
+
     /** Replaces a text in passing bytes with another of the same length. */
     public void replace(String text, String replacement) {
         rewrite = bytes -> new String(bytes, StandardCharsets.ISO_8859_1).replace(text, replacement)
@@ -136,7 +142,7 @@ public final class Wire implements AutoCloseable {
                     cut();
                     return;
                 }
-                if (!silent) {
+                if (!silent && !silenced.contains(from)) {
                     passing.run();
                     to.getOutputStream().write(rewrite.apply(buffer), 0, read);
                 }
