@@ -73,7 +73,7 @@ public final class MessageChannels implements MessageChannelControl, AutoCloseab
                         : message.triggerData().strip().equals(channel.name()))
                 .findFirst().ifPresent(channel -> {
                     SenderChannel sender = sender(channel.name());
-                    run(sender, sender::trigger);
+                    sender.later(sender::trigger);
                 });
     }
 
@@ -130,15 +130,7 @@ public final class MessageChannels implements MessageChannelControl, AutoCloseab
 
     private void startSender(String channel) {
         SenderChannel sender = sender(channel);
-        run(sender, sender::start);
-    }
-
-    private static void run(SenderChannel sender, Runnable task) {
-        try {
-            sender.thread().execute(task);
-        } catch (RejectedExecutionException closing) {
-            // The queue manager is being closed.
-        }
+        sender.later(sender::start);
     }
 
     @Override
@@ -150,7 +142,7 @@ public final class MessageChannels implements MessageChannelControl, AutoCloseab
             states.keep(stop.name(), stop.inactive() ? Wanted.NOTHING : Wanted.STOPPED);
             SenderChannel sender = sender(stop.name());
             boolean active = sender.status().state() != State.INACTIVE && sender.status().state() != State.STOPPED;
-            run(sender, () -> sender.stop(stop));
+            sender.later(() -> sender.stop(stop));
             return active;
         }
         if (!stop.inactive()) {
@@ -187,8 +179,10 @@ public final class MessageChannels implements MessageChannelControl, AutoCloseab
         if (inDoubt(channel) != null) {
             throw CommandFailure.CHANNEL_IN_DOUBT.of(channel);
         }
-        sender.adjust(agent -> Progress.reset(agent, channel, sequence - 1L),
-                () -> sender.status().sequence(sequence - 1L));
+        sender.adjust(agent -> {
+            Progress.reset(agent, channel, sequence - 1L);
+            return 0;
+        }, () -> sender.status().sequence(sequence - 1L));
     }
 
     @Override
@@ -210,13 +204,8 @@ public final class MessageChannels implements MessageChannelControl, AutoCloseab
         if (xid == null) {
             throw CommandFailure.CHANNEL_NOT_IN_DOUBT.of(channel);
         }
-        sender.adjust(agent -> {
-            if (commit) {
-                agent.calls().xaCommit(xid, false);
-            } else {
-                agent.calls().xaRollback(xid);
-            }
-        }, () -> sender.status().inDoubt(inDoubt(channel) != null));
+        sender.adjust(agent -> commit ? agent.calls().xaCommit(xid, false) : agent.calls().xaRollback(xid),
+                () -> sender.status().inDoubt(inDoubt(channel) != null));
     }
 
     /** Of a sender; null when it was not started. */
@@ -258,7 +247,7 @@ public final class MessageChannels implements MessageChannelControl, AutoCloseab
         } catch (RejectedExecutionException closing) {
             // Its thread has ended before.
         }
-        senders.values().forEach(sender -> run(sender, sender::close));
+        senders.values().forEach(sender -> sender.later(sender::close));
         receivers.running().forEach(ReceivingEnd::dismiss);
         long end = System.nanoTime() + LONGEST_END;
         while (System.nanoTime() < end && (!receivers.running().isEmpty()

@@ -4,6 +4,7 @@ package io.github.backstop.qmgr.channel;
 import io.github.backstop.qmgr.call.MqiException;
 import io.github.backstop.qmgr.channel.AgentStatus.State;
 import io.github.backstop.qmgr.command.ChannelStop;
+import io.github.backstop.qmgr.command.CommandException;
 import io.github.backstop.qmgr.command.CommandFailure;
 import io.github.backstop.qmgr.mqi.AgentConnection;
 import io.github.backstop.qmgr.mqi.QueueManager;
@@ -14,12 +15,14 @@ import io.github.backstop.qmgr.queue.ObjectType;
 import io.github.backstop.qmgr.security.ChannelTls;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * A sender channel through its links: starts, is tried again as SHORTRTY and LONGRTY say, and stops. Confined to its
@@ -70,40 +73,58 @@ final class SenderChannel {
         return status;
     }
 
-    ScheduledExecutorService thread() {
-        return thread;
+    /** Runs the task on the channel's thread. Returns false if that has ended, because the queue manager has. */
+    boolean later(Runnable task) {
+        try {
+            thread.execute(task);
+            return true;
+        } catch (RejectedExecutionException ended) {
+            return false;
+        }
     }
 
     /**
      * Changes what is stored about a channel that has no link. Called on the command's thread, which waits until the
      * change is on the disk: a link that began earlier would not see it.
+     *
+     * @param change returns an XA return code, or 0
+     * @param then   runs only if the change was stored
      */
-    void adjust(Consumer<AgentConnection> change, Runnable then) {
-        CompletableFuture<Boolean> made = new CompletableFuture<>();
-        thread.execute(() -> {
-            if (agent != null) {
-                made.complete(false);
-                return;
-            }
-            AgentConnection own = new AgentConnection(queueManager, name, thread);
-            try {
-                change.accept(own);
-            } catch (MqiException failed) {
-                own.close(() -> made.completeExceptionally(failed));
-                return;
-            }
-            own.close(() -> {
-                then.run();
-                made.complete(true);
-            });
-        });
-        try {
-            if (!made.orTimeout(LONGEST_ADJUSTMENT, TimeUnit.SECONDS).join()) {
-                throw CommandFailure.CHANNEL_IN_USE.of(name);
-            }
-        } catch (CompletionException failed) {
-            throw CommandFailure.PING_FAILED.of(failed.getCause().toString());
+    void adjust(ToIntFunction<AgentConnection> change, Runnable then) {
+        CompletableFuture<Optional<CommandException>> failure = new CompletableFuture<>();
+        if (!later(() -> adjust(change, then, failure::complete))) {
+            throw notChanged("the queue manager is ending");
         }
+        failure.completeOnTimeout(Optional.of(CommandFailure.NOT_STORED.of("the change of channel '" + name
+                + "' was not stored within " + LONGEST_ADJUSTMENT + " seconds, and may still take effect")),
+                LONGEST_ADJUSTMENT, TimeUnit.SECONDS).join().ifPresent(failed -> {
+                    throw failed;
+                });
+    }
+
+    private void adjust(ToIntFunction<AgentConnection> change, Runnable then,
+            Consumer<Optional<CommandException>> answer) {
+        if (agent != null) {
+            answer.accept(Optional.of(CommandFailure.CHANNEL_IN_USE.of(name)));
+            return;
+        }
+        AgentConnection own = new AgentConnection(queueManager, name, thread);
+        try {
+            int refusal = change.applyAsInt(own);
+            own.calls().whenSettled(outcome -> own.close(() -> {
+                int code = refusal != 0 ? refusal : outcome;
+                if (code == 0) {
+                    then.run();
+                }
+                answer.accept(code == 0 ? Optional.empty() : Optional.of(notChanged("return code " + code)));
+            }));
+        } catch (MqiException failed) {
+            own.close(() -> answer.accept(Optional.of(notChanged(failed.getMessage()))));
+        }
+    }
+
+    private CommandException notChanged(String why) {
+        return CommandFailure.NOT_STORED.of("channel '" + name + "' was not changed: " + why);
     }
 
     private Attributes definition() {

@@ -34,6 +34,7 @@ public enum CommandFailure {
     PING_DATA_DIFFERS("AMQ9999E", 3032, "Channel '%s': other data came back than was sent."),
     CHANNEL_IN_DOUBT("AMQ8404E", 4025, "Channel '%s' has a batch in doubt; RESOLVE CHANNEL decides on it."),
     CHANNEL_NOT_IN_DOUBT("AMQ8404E", 4025, "Channel '%s' has no batch in doubt."),
+    NOT_STORED("AMQ8101E", 2102, "IBM MQ error has occurred: %s."),
     NOT_FOR_RECEIVERS("AMQ8404E", 3034, "Channel '%s' is no sender; the command is one for the sending end."),
     CONNECTION_NOT_FOUND("AMQ8461I", 3174, "Connection identifier %s not found."),
     TOPIC_STRING_EXISTS("AMQ8150E", 3300, "topic string of %s already exists."),
