@@ -166,9 +166,7 @@ class StagesMigrationIT {
                 "old/env/TEST.xml");
         migrate(site.write(LIBERTY.replace("\"${stage}", "\"${qm}"), "old/server.xml"), "--ear",
                 new Archive().classes("", RelayBean.class).write(site.directory().resolve("relay.jar")).toString());
-        site.move("out/server/liberty-server.xml", Liberty.SERVER + "server.xml");
-        site.move("out/server/apps", Liberty.SERVER + "apps");
-        site.move("backstop.rar", Liberty.SERVER + "backstop.rar");
+        installOnLiberty();
         site.write("qm=PROD\nMQ_PORT=" + managers.get("PROD").port() + "\nHTTP_PORT=" + FreePorts.one() + "\n",
                 "server.env");
         fill();
@@ -185,9 +183,7 @@ class StagesMigrationIT {
         site.write(LIBERTY_STAGE.formatted("TEST"), "old/env/TEST.xml");
         migrate(site.write(fixed, "old/server.xml"), "--profile=production", "--ear",
                 new Archive().classes("", RelayBean.class).write(site.directory().resolve("relay.jar")).toString());
-        site.move("out/server/liberty-server.xml", Liberty.SERVER + "server.xml");
-        site.move("out/server/apps", Liberty.SERVER + "apps");
-        site.move("backstop.rar", Liberty.SERVER + "backstop.rar");
+        installOnLiberty();
 
         try (ClientQueues queues = new ClientQueues("TEST", QUEUES
                 + Files.readString(site.directory().resolve("out/server/production.mqsc")))) {
@@ -206,6 +202,12 @@ class StagesMigrationIT {
     private void migrate(Path input, String... options) {
         assertThat(new CommandLine(new MigrateCommand()).execute(Stream.concat(Stream.of(input.toString(),
                 site.directory().resolve("out").toString()), Stream.of(options)).toArray(String[]::new))).isZero();
+    }
+
+    private void installOnLiberty() {
+        site.move("out/server/liberty-server.xml", Liberty.SERVER + "server.xml");
+        site.move("out/server/apps", Liberty.SERVER + "apps");
+        site.move("backstop.rar", Liberty.SERVER + "backstop.rar");
     }
 
     /** Leaves a poison message and a good one on every input queue of both queue managers. */
