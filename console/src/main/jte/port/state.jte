@@ -19,7 +19,7 @@
     <h1>${port.name()}</h1>
     <span class="badge ${row.tone()}">${row.state()}</span>
     @if(page.servers().areSeveral())
-      <span class="quiet">on ${row.share()} servers</span>
+      <span class="quiet">on ${row.share()} ${row.fleet().expectedServers() == 1 ? "server" : "servers"}</span>
     @elseif(!row.fleet().isMissing())
       <span class="quiet">since @template.part.time(port.isPaused() ? port.pause().since() : port.stateSince())</span>
     @endif

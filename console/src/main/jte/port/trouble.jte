@@ -10,7 +10,7 @@
     <h2 class="toned">No server runs this port</h2>
     @if(!port.refusal().isEmpty())<p><bdi>${port.refusal()}</bdi></p>@endif
     @if(port.known().flatMap(KnownPort::lastRan).isPresent())
-      <p>It was last seen running at @template.part.time(port.known().flatMap(KnownPort::lastRan).get())</p>
+      <p>It was last seen running at about @template.part.time(port.known().flatMap(KnownPort::lastRan).get())</p>
     @endif
     <p><b>Next:</b> ${port.refusal().isEmpty()
         ? "Start its server, or look in the server's log for why its bean was not deployed."

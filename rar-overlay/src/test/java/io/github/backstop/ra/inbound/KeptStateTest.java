@@ -91,8 +91,8 @@ class KeptStateTest {
     @Test
     void withoutADirectoryNothingCanBeKept() {
         assertThatThrownBy(() -> site.activate(PORT, bean, spec -> spec.setStateRetention("ALL")))
-                .isInstanceOf(InvalidPropertyException.class).hasMessage("stateRetention=ALL is not allowed: NONE, as "
-                        + "long as the resource adapter has no stateDirectory");
+                .isInstanceOf(InvalidPropertyException.class).hasMessage("stateRetention=ALL is not allowed: it must "
+                        + "be NONE while the resource adapter has no stateDirectory");
     }
 
     @Test

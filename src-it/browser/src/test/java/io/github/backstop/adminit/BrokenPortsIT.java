@@ -218,6 +218,7 @@ class BrokenPortsIT {
             for (String server : List.of("one", "two")) {
                 browser.deleteCookies();
                 open(server, "port?name=LP.ORDERS");
+                browser.awaitText("#cut-off", "database is unavailable");
                 browser.photographForms("login-without-database");
                 browser.type("#user", ShippedServer.OPERATOR);
                 browser.type("#password", Keycloak.SECRET, Keys.ENTER);
@@ -260,6 +261,31 @@ class BrokenPortsIT {
         patiently().untilAsserted(() ->
                 assertThat(monitoring.alerts()).noneMatch(alert -> alert.startsWith("BackstopPortMissing")));
         assertThat(one.output() + two.output()).doesNotContain("BSTP2623W");
+    }
+
+    @Test
+    @Order(8)
+    void aRefusedActivationShowsItsReason() throws Exception {
+        two.close();
+        two.startLiberty(configuration(two, List.of("PAYMENTS", "INVOICES"))
+                .replace("<properties.backstop/>", "<properties.backstop stateRetention='OPERATOR'/>"));
+        two.awaitLiberty("shop");
+        send("INVOICES", 7, "none");
+        open("one", "");
+
+        browser.awaitText("tbody tr.stopped:first-child", "LP.INVOICES", "Refused on two", "stateDirectory");
+        browser.awaitText("[data-port='LP.INVOICES'] [data-label=Waiting]", "7");
+        browser.awaitText("tr.warn[data-port='LP.PAYMENTS']", "1 of 2", "Refused on two");
+        browser.photographForms("overview-refused");
+        browser.visit(console + "port?name=LP.INVOICES");
+        browser.awaitText("#trouble", "stateDirectory", "Correct the setting");
+        browser.photographForms("port-refused");
+        patiently().untilAsserted(() -> {
+            assertThat(monitoring.alerts())
+                    .contains("BackstopPortRefused LP.PAYMENTS", "BackstopPortMissing LP.INVOICES");
+            assertThat(monitoring.notifications())
+                    .containsSubsequence("missing resolved LP.INVOICES", "missing firing LP.INVOICES");
+        });
     }
 
     private static void awaitReports(List<String> alerts, String... notifications) {
