@@ -36,11 +36,12 @@ public final class BeanThroughput implements Benchmark {
         return switch (part) {
             case "beans" -> new OrdinaryBeans();
             case "sessions" -> new SessionScaling();
+            case "production" -> new ManySessions();
             case "workloads" -> new Workloads();
             case "retries" -> new Retries();
             case "latency" -> new PutLatency();
             default -> throw new IllegalArgumentException("bench.parts has '" + part + "'; choose from " + PARTS
-                    + ", or retries alone");
+                    + ", or retries or production alone");
         };
     }
 

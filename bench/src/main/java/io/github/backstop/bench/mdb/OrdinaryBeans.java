@@ -19,7 +19,7 @@ final class OrdinaryBeans implements Experiment {
     private record Row(String title, Scenario port, Scenario peer, double roundTrips, double ratio) { }
 
     private static final int COUNTED_MESSAGES = 200;
-    private static final Receiver PORT = Receiver.Kind.DEFAULT.with(1);
+    private static final Receiver PORT = Receiver.Kind.PRODUCTION.with(1);
     private static final Receiver BATCHES = PORT.variant("BATCH", Map.of("maximumMessages", "10"));
     private static final Receiver LOCAL = PORT.variant("LOCAL", Map.of("localTransaction", "true"));
     private static final Receiver ACTIVEMQ = Receiver.Kind.ACTIVEMQ.with(1);

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The time from put to bean at a steady rate that every receiver can sustain. */
 final class PutLatency implements Experiment {
@@ -18,7 +17,7 @@ final class PutLatency implements Experiment {
 
     @Override
     public List<Scenario> scenarios() {
-        return Stream.of(Receiver.Kind.values()).map(kind -> new Scenario(kind.with(10), 2)).toList();
+        return Receiver.Kind.compared().stream().map(kind -> new Scenario(kind.with(10), 2)).toList();
     }
 
     @Override

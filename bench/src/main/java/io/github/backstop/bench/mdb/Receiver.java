@@ -2,19 +2,25 @@
 package io.github.backstop.bench.mdb;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** One bean or bare loop, with a queue of its own. A port has the name of its queue. */
 record Receiver(Kind kind, int sessions, String queue, Map<String, String> settings) {
 
     enum Kind {
-        DEFAULT("default port"), BACKSTOP("engine=BACKSTOP"), NON_ASF("non-ASF"), BARE("bare XA loop"),
-        ACTIVEMQ("ActiveMQ");
+        DEFAULT("default port"), PRODUCTION("profile=production"), BACKSTOP("engine=BACKSTOP"), NON_ASF("non-ASF"),
+        BARE("bare XA loop"), ACTIVEMQ("ActiveMQ");
 
         final String title;
 
         Kind(String title) {
             this.title = title;
+        }
+
+        /** With several sessions, the production profile stands for Backstop's consumer. */
+        static List<Kind> compared() {
+            return List.of(DEFAULT, PRODUCTION, NON_ASF, BARE, ACTIVEMQ);
         }
 
         Receiver with(int sessions) {
@@ -27,7 +33,7 @@ record Receiver(Kind kind, int sessions, String queue, Map<String, String> setti
     }
 
     boolean retries() {
-        return settings.containsKey("retryFor");
+        return kind == Kind.PRODUCTION || settings.containsKey("retryFor");
     }
 
     String adapter() {
@@ -40,7 +46,9 @@ record Receiver(Kind kind, int sessions, String queue, Map<String, String> setti
         String count = Integer.toString(sessions);
         all.putAll(kind == Kind.ACTIVEMQ ? Map.of("maxSessions", count)
                 : Map.of("maximumSessions", count, "maximumRetries", "-1", "listenerPort", queue));
-        if (kind == Kind.BACKSTOP) {
+        if (kind == Kind.PRODUCTION) {
+            all.put("profile", "production");
+        } else if (kind == Kind.BACKSTOP) {
             all.put("engine", "BACKSTOP");
         } else if (kind == Kind.NON_ASF) {
             all.put("nonASFTimeout", "600000");

@@ -6,7 +6,6 @@ import io.github.backstop.bench.report.Section;
 import io.github.backstop.bench.report.Table;
 import io.github.backstop.bench.suite.Setting;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Throughput by sessions and latency, for each consumer and the peers. */
 final class SessionScaling implements Experiment {
@@ -27,7 +26,7 @@ final class SessionScaling implements Experiment {
 
     @Override
     public List<Scenario> scenarios() {
-        return ROWS.stream().flatMap(row -> Stream.of(Receiver.Kind.values()).map(row::of)).toList();
+        return ROWS.stream().flatMap(row -> Receiver.Kind.compared().stream().map(row::of)).toList();
     }
 
     @Override
@@ -36,7 +35,7 @@ final class SessionScaling implements Experiment {
         Table table = new Table("added round trip", "receiver", "per second", "vs bare loop", "vs ActiveMQ",
                 "round trips per message");
         for (Row row : ROWS) {
-            for (Receiver.Kind kind : Receiver.Kind.values()) {
+            for (Receiver.Kind kind : Receiver.Kind.compared()) {
                 table.row(row.toString(), kind.title, rates.of(row.of(kind)).toString(),
                         rates.ratio(row.of(kind), row.of(Receiver.Kind.BARE)).toString(),
                         rates.ratio(row.of(kind), row.of(Receiver.Kind.ACTIVEMQ)).toString(),
@@ -46,7 +45,6 @@ final class SessionScaling implements Experiment {
         section.table(table);
         for (Row row : List.of(new Row(2, 10), new Row(2, 30))) {
             section.reach(target(0.75, rates, row, Receiver.Kind.DEFAULT, Receiver.Kind.BARE));
-            section.reach(target(0.5, rates, row, Receiver.Kind.BACKSTOP, Receiver.Kind.BARE));
         }
         section.reach(target(0.65, rates, new Row(0, 10), Receiver.Kind.DEFAULT, Receiver.Kind.ACTIVEMQ));
     }
