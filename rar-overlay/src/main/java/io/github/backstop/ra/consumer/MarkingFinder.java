@@ -42,6 +42,8 @@ final class MarkingFinder implements Finder {
     /** The same for a port that has found nothing for IDLE_AFTER. The base classes cannot cancel a wait. */
     private static final Duration IDLE_WAIT = Duration.ofSeconds(5);
     private static final Duration IDLE_AFTER = Duration.ofSeconds(5);
+    /** After which another server may have backed a message out. */
+    private static final Duration CAUGHT_UP_FOR = Duration.ofMillis(250);
     /** Renewing a cooperative mark costs a round trip per MARKINT. Further delayed messages get a private mark. */
     private static final int MOST_RENEWED = 32;
     /** After passing so many messages that it cannot deliver, the finder sends a session to look behind them. */
@@ -71,6 +73,8 @@ final class MarkingFinder implements Finder {
     private int passed;
     /** The loop's backouts when a retry was last sent, or -1 once a new message has had its turn. */
     private long retriedAt = -1;
+    /** The loop's backouts when the first unmarked message was a new one, or -1. */
+    private long caughtUpAt = -1;
     /** Several, or two such messages would keep taking each other's place. */
     private final Set<MessageReference> missedById = ConcurrentHashMap.newKeySet();
 
@@ -122,6 +126,10 @@ final class MarkingFinder implements Finder {
             loop.pause(times.untilDue(LONGEST_WAIT)); // a message that got no thread keeps its turn
             return null;
         }
+        if (due == null && onlyNewMessagesWait()) {
+            return loop.backlog();
+        }
+        long backouts = loop.backouts();
         MessageReference found = due == null ? mark() : browser.find(due, unmark());
         if (found == null) {
             retriedAt = -1;
@@ -131,6 +139,7 @@ final class MarkingFinder implements Finder {
             return null;
         }
         lastFound = System.nanoTime();
+        caughtUpAt = due == null && found.backoutCount() == 0 ? backouts : -1;
         if (inFlight.stream().anyMatch(marked -> !marked.asked && marked.message.equals(found))) {
             times.hold(found, PAUSE); // its mark ended before its session got it
             return null;
@@ -160,6 +169,12 @@ final class MarkingFinder implements Finder {
             return null;
         }
         return fetch(found, suspect ? Get.BY_ID : way(found, due == null));
+    }
+
+    /** Sessions then need no mark each, which would let only one start per round trip. */
+    private boolean onlyNewMessagesWait() {
+        return caughtUpAt == loop.backouts() && System.nanoTime() - lastFound < CAUGHT_UP_FOR.toNanos()
+                && loop.backlog().isEnabled() && loop.backlog().isDeep();
     }
 
     private int unmark() {

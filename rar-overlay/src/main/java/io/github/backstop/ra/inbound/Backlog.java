@@ -28,7 +28,8 @@ public final class Backlog implements Fetch {
     private final PortConnection connection;
     private final QueueOrder order;
     private volatile long lastEndNanos = System.nanoTime();
-    private volatile boolean exists;
+    /** Direct receives since the last one that found nothing. */
+    private final AtomicLong hits = new AtomicLong();
     private volatile boolean used;
 
     Backlog(DeliveryLoop loop, PortConnection connection) {
@@ -44,7 +45,12 @@ public final class Backlog implements Fetch {
 
     /** Returns whether the latest direct receive found a message. */
     public boolean exists() {
-        return exists;
+        return hits.get() > 0;
+    }
+
+    /** Returns whether so many receives in a row have found a message that every session will get one. */
+    public boolean isDeep() {
+        return hits.get() > loop.settings().maximumSessions();
     }
 
     /** Returns whether sessions may have taken messages that the finder had marked. */
@@ -101,7 +107,7 @@ public final class Backlog implements Fetch {
     private boolean isLikely(Turn turn) {
         boolean busy = loop.settings().maximumSessions() > 1 ? turns.get() != turn.number()
                 : turn.startNanos() - lastEndNanos < System.nanoTime() - turn.startNanos();
-        return exists || (busy && signs.incrementAndGet() % PROBE_EVERY == 0);
+        return exists() || (busy && signs.incrementAndGet() % PROBE_EVERY == 0);
     }
 
     @Override
@@ -120,7 +126,11 @@ public final class Backlog implements Fetch {
     private Message next(PooledSession session) throws JMSException {
         used = true;
         Message message = loop.direct().open(session) ? loop.direct().receive(session) : null;
-        exists = message != null;
+        if (message == null) {
+            hits.set(0);
+        } else {
+            hits.incrementAndGet();
+        }
         return message;
     }
 }
