@@ -75,7 +75,7 @@ public final class Check {
             for (ServerPort reader : readers) {
                 if (wholeFleet || fleet.isSelf(reader.server())) {
                     targets.add(new Target(port.name(), reader.server()));
-                    RunningFindings.ofPort(port.name(), reader, readers.size())
+                    RunningFindings.ofPort(port.name(), reader, readers)
                             .forEach(finding -> add(finding, reader.server().name()));
                 }
             }

@@ -21,8 +21,8 @@ final class RunningFindings {
 
     private RunningFindings() { }
 
-    /** @param readers the number of servers that have the port */
-    static List<Finding> ofPort(String port, ServerPort here, int readers) {
+    /** @param servers all that have the port */
+    static List<Finding> ofPort(String port, ServerPort here, List<ServerPort> servers) {
         String subject = "port " + port;
         PortCondition condition = here.condition();
         List<Finding> found = new ArrayList<>();
@@ -35,9 +35,10 @@ final class RunningFindings {
                             here.reason(), condition.summary()).filter(text -> !text.isEmpty()).findFirst()
                             .map(text -> ": " + text).orElse(""), "backstop show " + port + " says what to do"));
         }
+        long readers = servers.stream().filter(server -> !server.condition().label().equals("Standby")).count();
         if (readers > 1) {
             found.add(Rule.SEVERAL_READERS.of(subject, readers + " servers have it, so messages can overtake each "
-                    + "other", "if the order matters, run the port on one server"));
+                    + "other", "if the order matters, give it one session and its queue DEFSOPT(EXCL)"));
         }
         return found;
     }

@@ -3,10 +3,15 @@ package io.github.backstop.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.MqConnector;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +53,21 @@ class ChannelDoctorTest {
         assertThat(first.out().lines().map(String::strip)).contains("ALTER CHANNEL('APP') CHLTYPE(SVRCONN) " + raised);
         mq.mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) " + raised);
         assertThat(doctor(options).out()).contains("OK      channel APP");
+    }
+
+    @Test
+    void anExclusiveQueueThatAPortIsReadingIsNoError() throws MQException {
+        mq.mqsc("ALTER QLOCAL(A) DEFSOPT(EXCL)");
+        MQQueueManager reader = new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + mq.port() + ")"))
+                .baseConnection();
+        try {
+            reader.accessQueue("A", CMQC.MQOO_INPUT_AS_Q_DEF);
+
+            assertThat(doctor("--servers 2").out()).contains("WARNING queue A: a consumer has it to itself", "BOQ")
+                    .doesNotContain("ERROR");
+        } finally {
+            reader.disconnect();
+        }
     }
 
     @Test

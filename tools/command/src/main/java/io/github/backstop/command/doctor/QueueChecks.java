@@ -41,7 +41,8 @@ final class QueueChecks {
                 QueueAttributes queue = opened.get();
                 longestInput = Math.max(longestInput, queue.maxLength());
                 if (!queue.shared()) {
-                    report.accept(Finding.warning(subject, "it is opened exclusively, and a port needs several handles",
+                    report.accept(Finding.warning(subject, "it admits one consumer at a time, so a port on a further "
+                            + "server stands by; unless you want that for the order, share it",
                             queue.alter("SHARE DEFSOPT(SHARED)")));
                 }
                 ports.run(name, queue);
@@ -104,14 +105,17 @@ final class QueueChecks {
         try {
             manager.accessQueue(name, (input ? INPUT : OUTPUT) | CMQC.MQOO_FAIL_IF_QUIESCING).close();
         } catch (MQException failure) {
+            if (failure.getReason() == CMQC.MQRC_OBJECT_IN_USE) {
+                report.accept(Finding.warning(subject, "a consumer has it to itself, so a further port would stand by",
+                        "DISPLAY QSTATUS(" + Mqsc.quote(name) + ") TYPE(HANDLE) ALL"));
+                return resolve(subject, name, input);
+            }
             String text = "it cannot be opened: " + Reasons.describe(failure.getReason());
             report.accept(switch (failure.getReason()) {
                 case CMQC.MQRC_NOT_AUTHORIZED -> Optional.of(authorities.compare(subject, resource, name))
                         .filter(finding -> finding.status() == Finding.Status.ERROR)
                         .orElseGet(() -> Finding.error(subject, text, authorities.grant(resource, name)));
                 case CMQC.MQRC_UNKNOWN_OBJECT_NAME -> Finding.error(subject, text, Mqsc.define(name, maxLength));
-                case CMQC.MQRC_OBJECT_IN_USE -> Finding.error(subject, text,
-                        "DISPLAY QSTATUS(" + Mqsc.quote(name) + ") TYPE(HANDLE) ALL");
                 default -> Finding.error(subject, text, "DISPLAY QUEUE(" + Mqsc.quote(name) + ") ALL");
             });
             return Optional.empty();
