@@ -543,6 +543,7 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
           </classpathDependencyExcludes>
           <systemPropertyVariables>
             <servers.target>${project.build.directory}</servers.target>
+            <servers.directory>${servers.directory}</servers.directory>
             <servers.version>${project.version}</servers.version>
             <servers.payara7>${payara7-micro.version}</servers.payara7>
             <servers.client>${ibm-mq-client.version}</servers.client>
@@ -552,4 +553,17 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- the same tests on later releases of WildFly and Open Liberty; not part of CI -->
+      <id>next-servers</id>
+      <properties>
+        <wildfly.version>39.0.1.Final</wildfly.version>
+        <openliberty.version>26.0.0.3</openliberty.version>
+        <!-- unpacking over another release would mix the two -->
+        <servers.directory>${project.build.directory}/next-servers</servers.directory>
+      </properties>
+    </profile>
+  </profiles>
 </project>

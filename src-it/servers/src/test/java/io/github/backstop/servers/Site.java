@@ -67,7 +67,7 @@ record Site(Path directory, int mqPort, List<Provider> providers, Edition editio
 
     /** An installed server. */
     static Path server(String name) {
-        return TARGET.resolve("servers").resolve(name).toAbsolutePath();
+        return Path.of(System.getProperty("servers.directory"), name).toAbsolutePath();
     }
 
     /**
