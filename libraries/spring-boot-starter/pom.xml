@@ -117,6 +117,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.ibm.mq</groupId>
+      <artifactId>mq-jms-spring-boot-starter</artifactId>
+      <version>3.5.15</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <version>2.5.252</version>
@@ -163,6 +175,10 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Tests wait for their containers most of the time. -->
+          <forkCount>3</forkCount>
+        </configuration>
         <executions>
           <execution>
             <id>default-test</id>
@@ -182,6 +198,7 @@
               </systemPropertyVariables>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.springframework*:*</classpathDependencyExclude>
+                <classpathDependencyExclude>com.ibm.mq:mq-jms-spring-boot-starter</classpathDependencyExclude>
                 <classpathDependencyExclude>io.micrometer:*</classpathDependencyExclude>
                 <classpathDependencyExclude>io.prometheus:*</classpathDependencyExclude>
                 <classpathDependencyExclude>com.fasterxml.jackson*:*</classpathDependencyExclude>
@@ -231,6 +248,22 @@
                   <groupId>io.micrometer</groupId>
                   <artifactId>micrometer-registry-prometheus</artifactId>
                   <version>${micrometer.boot4.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>com.ibm.mq</groupId>
+                  <artifactId>mq-jms-spring-boot-starter</artifactId>
+                  <version>4.1.0</version>
+                  <exclusions>
+                    <exclusion>
+                      <groupId>*</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                  </exclusions>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-transaction</artifactId>
+                  <version>${spring-boot4.version}</version>
                 </additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>

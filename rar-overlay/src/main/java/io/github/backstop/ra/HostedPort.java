@@ -124,9 +124,12 @@ public final class HostedPort implements AutoCloseable {
     @Override
     public void close() {
         wanted = false;
-        if (closed.compareAndSet(false, true)) {
-            activation.close("its application ended");
+        try {
+            if (closed.compareAndSet(false, true)) {
+                activation.close("its application ended");
+            }
+        } finally {
+            Reference.reachabilityFence(socketFactory);
         }
-        Reference.reachabilityFence(socketFactory);
     }
 }

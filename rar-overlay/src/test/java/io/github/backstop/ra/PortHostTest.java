@@ -26,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PortHostTest {
@@ -137,6 +139,20 @@ class PortHostTest {
     }
 
     @Test
+    void aSessionThatWaitsForAMessageIsNoDeliveryInFlight() throws JMSException {
+        host(Map.of("maximumSessions", "3"));
+        Semaphore finish = new Semaphore(0);
+        HostedPort port = start(Map.of(), (message, session) -> finish.acquireUninterruptibly());
+        send("one");
+        until(finish::hasQueuedThreads);
+        int active = port.management().getActiveSessions();
+        finish.release();
+
+        assertThat(active).isOne();
+        until(() -> port.management().getActiveSessions() == 0);
+    }
+
+    @Test
     void aSessionIsOfNoUseAfterItsDelivery() throws JMSException {
         host(Map.of());
         send("good");
@@ -210,9 +226,11 @@ class PortHostTest {
         assertThat(seen).contains("good");
     }
 
-    @Test
-    void consumerAndMoverUseTheFactorysSocketFactoryAndLogin() throws Exception {
-        queueManager = TlsQueueManager.start(directory, QUEUES).queueManager();
+    @ParameterizedTest
+    @CsvSource({"false, TLS_AES_128_GCM_SHA256", "true, ANY_TLS12_OR_HIGHER", "true, ECDHE_ECDSA_AES_128_GCM_SHA256"})
+    void consumerAndMoverUseTheFactorysTlsAndLogin(boolean asSpec, String cipher) throws Exception {
+        queueManager = TlsQueueManager.start(directory,
+                QUEUES + "ALTER CHANNEL(TLS) CHLTYPE(SVRCONN) SSLCIPH(" + cipher + ")").queueManager();
         host(Map.of());
         char[] secret = TlsQueueManager.SECRET.toCharArray();
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
@@ -222,7 +240,8 @@ class PortHostTest {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         factory.setChannel("TLS");
-        factory.setSSLCipherSuite("TLS_AES_128_GCM_SHA256");
+        factory.setStringProperty(asSpec ? WMQConstants.WMQ_SSL_CIPHER_SPEC : WMQConstants.WMQ_SSL_CIPHER_SUITE,
+                cipher);
         factory.setSSLSocketFactory(tls.getSocketFactory());
         factory.setStringProperty(WMQConstants.USERID, "app");
         factory.setStringProperty(WMQConstants.PASSWORD, TlsQueueManager.SECRET);
@@ -238,6 +257,8 @@ class PortHostTest {
     @Test
     void ordinaryValuesOfAFactoryAreCarriedOver() throws Exception {
         host(Map.of());
+        factory.setPort(1);
+        factory.setStringProperty(WMQConstants.WMQ_CONNECTION_NAME_LIST, "127.0.0.1(" + queueManager.port() + ")");
         factory.setAppName("orders");
         factory.setCCSID(1208);
         factory.setTargetClientMatching(false);

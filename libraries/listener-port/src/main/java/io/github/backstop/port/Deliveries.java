@@ -243,7 +243,9 @@ final class Deliveries {
     }
 
     PortSnapshot snapshot(PortState state, PortSettings settings) {
-        return new PortSnapshot(state, settings, inFlight.size(), delivered, committed, rolledBack,
+        int active = (int) inFlight.stream().filter(delivery -> delivery.hasReachedBean()
+                || !(delivery.bean instanceof DeliveryTarget target && target.waitsInside())).count();
+        return new PortSnapshot(state, settings, active, delivered, committed, rolledBack,
                 Optional.ofNullable(lastFailure), moved, Optional.ofNullable(lastMoved));
     }
 }

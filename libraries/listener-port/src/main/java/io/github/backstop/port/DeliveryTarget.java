@@ -6,4 +6,9 @@ public interface DeliveryTarget {
 
     /** Returns the name of the bean's class, or an empty string if the server does not tell. */
     String beanClass();
+
+    /** Whether its sessions may enter the port and then wait for a message, which must not show as a delivery. */
+    default boolean waitsInside() {
+        return false;
+    }
 }

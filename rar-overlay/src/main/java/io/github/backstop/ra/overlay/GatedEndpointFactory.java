@@ -157,6 +157,11 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     }
 
     @Override
+    public boolean waitsInside() {
+        return isLocal();
+    }
+
+    @Override
     public String beanClass() {
         try {
             Class<?> type = factory.getEndpointClass();

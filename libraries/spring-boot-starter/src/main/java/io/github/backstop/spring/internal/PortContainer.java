@@ -10,6 +10,7 @@ import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -116,8 +117,8 @@ final class PortContainer extends DefaultMessageListenerContainer {
     }
 
     private boolean hasOwnProperties() {
-        return ports.properties().forPort(ports.nameOf(this)).keySet().stream()
-                .anyMatch(name -> !name.equals(StarterProperties.ENABLED.name()));
+        Map<String, String> own = ports.properties().forPort(ports.nameOf(this));
+        return !"false".equalsIgnoreCase(own.remove(StarterProperties.ENABLED.name())) && !own.isEmpty();
     }
 
     private void becomeSprings(String reason) {
@@ -182,6 +183,8 @@ final class PortContainer extends DefaultMessageListenerContainer {
     protected void doInitialize() throws JMSException {
         if (onSpring) {
             super.doInitialize();
+        } else if (wanted) {
+            start(); // after a shutdown, Spring's container takes start() and initialize() in either order
         }
     }
 
@@ -195,6 +198,7 @@ final class PortContainer extends DefaultMessageListenerContainer {
     @Override
     protected void doShutdown() throws JMSException {
         synchronized (changes) {
+            wanted = false;
             closePort();
         }
         super.doShutdown();

@@ -20,31 +20,23 @@ import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jms.annotation.JmsListener;
-import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
 
-/** A whole Boot application, with Boot's container factory over a caching connection factory, as IBM's starter has. */
+/** A whole Boot application, with Boot's container factory and the connection factory of IBM's starter. */
 class BootTest {
     private static Site site;
     private static ConfigurableApplicationContext application;
 
     @EnableAutoConfiguration
     @Import(Listeners.class)
-    static class Application {
-        @Bean
-        CachingConnectionFactory connections(@Value("${mq.port}") int port) {
-            return new CachingConnectionFactory(Site.factory(port));
-        }
-    }
+    static class Application { }
 
     record Listeners(JmsTemplate jms) {
         @JmsListener(destination = "ORDERS")
@@ -59,11 +51,14 @@ class BootTest {
     static void start() {
         System.setProperty("org.springframework.boot.logging.LoggingSystem", "none");
         site = Site.with("ORDERS", "STRICT");
-        application = SpringApplication.run(Application.class, "--mq.port=" + site.queueManager.port(),
+        application = SpringApplication.run(Application.class, "--ibm.mq.queue-manager=QM1",
+                "--ibm.mq.conn-name=127.0.0.1(" + site.queueManager.port() + ")", "--ibm.mq.user=",
+                "--ibm.mq.channel=SYSTEM.DEF.SVRCONN",
                 "--spring.jmx.enabled=true", "--management.endpoints.jmx.exposure.include=*",
                 "--management.endpoint.health.show-details=always", "--backstop.ports.strict.maximum-retries=2",
                 "--management.endpoint.listenerports.access=unrestricted", "--backstop.queue-watch-interval=1",
                 "--backstop.state-directory=" + Site.stateDirectory());
+        assertThat(site.logged("BSTP4310W")).isEmpty();
         List.of("ORDERS", "STRICT").forEach(port -> Ports.awaitState(port, "STARTED"));
     }
 

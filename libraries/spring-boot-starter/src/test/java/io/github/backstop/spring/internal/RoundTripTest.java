@@ -3,9 +3,12 @@ package io.github.backstop.spring.internal;
 
 import static io.github.backstop.spring.internal.Site.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ra.server.Wire;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +21,10 @@ import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.messaging.handler.annotation.SendTo;
 
-/** Counts at a proxy what a backlog costs on a port and on Spring's container, from its 50th message to its 250th. */
+/** Counts at a proxy what a message costs on a port and on Spring's container, from the 20th to the 80th. */
 class RoundTripTest {
-    private static final int FIRST = 50;
-    private static final int COUNTED = 200;
+    private static final int FIRST = 20;
+    private static final int COUNTED = 60;
 
     static class Counting {
         static volatile Wire wire;
@@ -44,31 +47,38 @@ class RoundTripTest {
         }
     }
 
-    private static double cost(String profile, int sessions, String text) {
-        try (Site site = Site.with("ORDERS"); Wire wire = new Wire(site.queueManager.port())) {
+    private static double cost(String profile, int sessions, boolean backlog, String text) {
+        try (Site site = Site.with("ORDERS"); Wire wire = new Wire(site.queueManager.port());
+                JMSContext sender = site.client()) {
             // on a shared socket, the proxy would count overlapping round trips as one
             site.queueManager.mqsc("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1)");
-            site.send("ORDERS", Collections.nCopies(2 * FIRST + COUNTED, text).toArray(String[]::new));
+            int all = 2 * FIRST + COUNTED;
+            site.send("ORDERS", Collections.nCopies(backlog ? all : 0, text).toArray(String[]::new));
             Counting.wire = wire;
             site.start(Site.factory(wire.port()), Map.of("sessions", String.valueOf(sessions), "backstop.profile",
                     profile, "backstop.enabled", String.valueOf(!profile.equals("spring"))), Counting.class);
+            for (int sent = 0; !backlog && sent < all; sent++) {
+                sender.createProducer().send(sender.createQueue("ORDERS"), text);
+                await().pollInterval(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1))
+                        .until(() -> site.depth("ORDERS") == 0);
+            }
             Counting listener = site.application.getBean(Counting.class);
-            until(() -> listener.delivered.get() == 2 * FIRST + COUNTED);
+            until(() -> listener.delivered.get() == all);
             site.application.close();
-            return listener.roundTrips.get() / (double) COUNTED;
+            double cost = listener.roundTrips.get() / (double) COUNTED;
+            System.out.printf("%s, %d sessions, backlog=%s, %s: %.2f%n", profile, sessions, backlog, text, cost);
+            return cost;
         }
     }
 
     /** A get and a commit are the least that a transaction can cost, and Spring's container needs no more. */
     @ParameterizedTest
-    @CsvSource({"1, nothing, 2", "3, reply, 3"})
-    void aBacklogCostsAGetACommitAndOnePutForAReply(int sessions, String text, double calls) {
-        double onSpring = cost("spring", sessions, text);
-        for (String profile : List.of("none", "production")) {
-            double onPort = cost(profile, sessions, text);
-            System.out.printf("%d sessions, %s: profile %s %.2f, Spring %.2f%n", sessions, text, profile, onPort,
-                    onSpring);
-            assertThat(onPort).isLessThan(calls + 0.9).isLessThan(text.equals("reply") ? onSpring : 3);
+    @CsvSource({"1, true, nothing, 2", "3, true, reply, 3", "1, false, nothing, 2", "1, false, reply, 3"})
+    void aMessageCostsAGetACommitAndOnePutForAReply(int sessions, boolean backlog, String text, double calls) {
+        double onSpring = cost("spring", sessions, backlog, text);
+        for (String profile : backlog ? List.of("none", "production") : List.of("none")) {
+            assertThat(cost(profile, sessions, backlog, text)).isLessThan(calls + 0.9)
+                    .isLessThan(text.equals("reply") ? onSpring : 3);
         }
     }
 }

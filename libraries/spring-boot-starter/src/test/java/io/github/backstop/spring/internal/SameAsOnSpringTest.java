@@ -191,6 +191,12 @@ class SameAsOnSpringTest {
         container.start();
         assertThat(site.onceEmpty("MANUAL", "MANUAL.OUT")).containsExactly("first", "second");
         until(() -> !ports || Ports.port("manual").getCommitted() == 2);
+
+        container.shutdown();
+        site.send("MANUAL", "third");
+        container.start();
+        container.initialize();
+        assertThat(site.onceEmpty("MANUAL", "MANUAL.OUT")).endsWith("third");
     }
 
     @Test

@@ -90,7 +90,8 @@ class StaysOnSpringTest {
         String[] queues = {"JTA", "WRAPPED", "SIMPLE", "ALONE", "SWITCHED.OFF"};
         try (Site site = Site.with(queues)) {
             site.queueManager.mqsc("ALTER QLOCAL(ALONE) NOSHARE");
-            site.start(Map.of("backstop.ports.SWITCHED.OFF.enabled", "false"), Unusual.class);
+            site.start(Map.of("backstop.ports.SWITCHED.OFF.enabled", "false",
+                    "backstop.ports.SWITCHED.OFF.retry-for", "1m"), Unusual.class);
             // The stand-in for JTA commits nothing.
             Stream.of(queues).filter(queue -> !queue.equals("JTA")).forEach(queue -> site.send(queue, queue));
 

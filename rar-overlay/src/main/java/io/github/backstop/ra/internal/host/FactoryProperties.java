@@ -72,7 +72,7 @@ public final class FactoryProperties {
             WMQConstants.WMQ_CF_DESCRIPTION, WMQConstants.WMQ_CONNECTION_MODE, WMQConstants.WMQ_HOST_NAME,
             WMQConstants.WMQ_PORT, WMQConstants.WMQ_CONNECTION_NAME_LIST, "XMSC_WMQ_CONNECTION_NAME_LIST_INT",
             WMQConstants.WMQ_CLIENT_RECONNECT_OPTIONS, WMQConstants.WMQ_CLIENT_RECONNECT_TIMEOUT,
-            WMQConstants.ASYNC_EXCEPTIONS);
+            WMQConstants.ASYNC_EXCEPTIONS, WMQConstants.WMQ_SSL_CIPHER_SPEC);
 
     private FactoryProperties() { }
 
@@ -98,6 +98,10 @@ public final class FactoryProperties {
             }
         });
         properties.put("arbitraryProperties", String.join(",", others));
+        Object cipherSpec = factory.get(WMQConstants.WMQ_SSL_CIPHER_SPEC);
+        if (!isBlank(cipherSpec)) {
+            properties.put("sslCipherSuite", cipherSuite(cipherSpec.toString().strip()));
+        }
         properties.put("transportType", transport(factory));
         try {
             properties.put("connectionNameList", factory.getConnectionNameList());
@@ -113,6 +117,18 @@ public final class FactoryProperties {
             throw new InvalidPropertyException(WMQConstants.WMQ_CLIENT_RECONNECT_OPTIONS, "ANY", "a cluster cannot "
                     + "rebalance a port; turn the client's reconnection off, and set readAllMembers");
         }
+    }
+
+    /** Returns Java's name for the cipher that a channel's SSLCIPH names. On a factory, that overrides the suite. */
+    private static String cipherSuite(String spec) {
+        if (spec.matches("ANY(_TLS1[23](_OR_HIGHER)?)?")) {
+            return "*" + spec.replace("ANY_", "").replace("_", "");
+        } else if (spec.matches("ECDHE_(RSA|ECDSA)_AES_\\w+")) {
+            return "TLS_" + spec.replace("_AES_", "_WITH_AES_");
+        } else if (spec.matches("TLS_(AES|CHACHA20)_\\w+")) {
+            return spec;
+        }
+        throw refused(WMQConstants.WMQ_SSL_CIPHER_SPEC);
     }
 
     private static boolean isBlank(Object value) {

@@ -92,6 +92,15 @@ class CauseClassifierTest {
                 "no; caused by java.net.ConnectException: refused", ""))).isEqualTo(Blame.ENVIRONMENT);
     }
 
+    @Test
+    void springsAndJackson3sCausesAreKnown() {
+        assertThat(Stream.of("org.springframework.web.client.HttpServerErrorException$ServiceUnavailable",
+                "tools.jackson.core.JacksonException",
+                "org.springframework.messaging.handler.annotation.support.MethodArgumentNotValidException")
+                .map(name -> BUILT_IN.classify(null, new FailureCause(name, "", ""))))
+                .containsExactly(Blame.ENVIRONMENT, Blame.MESSAGE, Blame.MESSAGE);
+    }
+
     /** After a restart of the database each connection of the pool fails once so, and the SQL state is dropped. */
     @Test
     void aPooledConnectionThatWildFlyCannotEnlistIsNotTheMessagesFault() {
