@@ -38,6 +38,7 @@
     <module>tools/rar-builder</module>
     <module>ejb-module</module>
     <module>console</module>
+    <module>libraries/spring-boot-fleet</module>
     <module>tools/cli</module>
     <module>ear</module>
     <module>tools/command</module>

@@ -14,6 +14,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <spring-boot.version>4.2.0</spring-boot.version>
     <backstop.version>0.3.0</backstop.version>
+    <excludedGroups>external</excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -37,8 +38,30 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <!-- only for a console -->
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-spring-boot-fleet</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter</artifactId>
+      <artifactId>spring-boot-starter-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
@@ -57,6 +80,11 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-queue-manager-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- You do not need this. It puts Boot's versions of Netty and Artemis beside the queue manager. -->
@@ -94,6 +122,18 @@
       <id>boot3</id>
       <properties>
         <spring-boot.version>3.5.16</spring-boot.version>
+      </properties>
+    </profile>
+    <profile>
+      <!-- a test that is asked for by name runs whatever its tags -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
       </properties>
     </profile>
   </profiles>

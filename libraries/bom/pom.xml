@@ -73,6 +73,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.backstop</groupId>
+        <artifactId>backstop-spring-boot-fleet</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.backstop</groupId>
         <artifactId>backstop-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

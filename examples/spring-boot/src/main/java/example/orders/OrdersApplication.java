@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 
-/** An ordinary IBM MQ application. Only its tests know Backstop. */
+/** An ordinary IBM MQ application. No class of it knows Backstop. */
 @EnableJms
 @SpringBootApplication
 public class OrdersApplication {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.junit5.QueueManagerExtension;
 import jakarta.jms.ConnectionFactory;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -14,13 +15,17 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-@SpringBootTest
-// Stops the listener before the queue manager ends, so that Spring does not try to reconnect.
-@DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
+@SpringBootTest(properties = {"spring.datasource.url=jdbc:h2:mem:orders;MODE=PostgreSQL",
+    "backstop.state-directory=${user.dir}/state"})
+// Stops the listener before the queue manager ends, so that its port does not try to reconnect.
+@DirtiesContext
 class OrderListenerTest {
 
     @RegisterExtension
     static final QueueManagerExtension MQ = QueueManagerExtension.named("QM1").mqscResource("/orders.mqsc");
+
+    @AutoClose
+    static final Prices PRICES = new Prices();
 
     private final JmsTemplate jms;
 
@@ -32,6 +37,7 @@ class OrderListenerTest {
     @DynamicPropertySource
     static void connectionName(DynamicPropertyRegistry properties) {
         properties.add("mq.connection-name", () -> "127.0.0.1(" + MQ.queueManager().port() + ")");
+        properties.add("prices.url", PRICES::url);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import javax.management.MBeanServer;
 import javax.naming.InitialContext;
+import javax.sql.DataSource;
 
 /**
  * The lasting history of failures, port events and operator actions. It holds no message bodies. Thread safe.
@@ -57,6 +58,17 @@ public final class Journal implements AutoCloseable {
             store = Store.refusing(invalid.getMessage());
         }
         return new Journal(settings, store, server, Clock.systemUTC());
+    }
+
+    /**
+     * Starts a shared journal in a program without JNDI. The property {@code dataSource} only names the database.
+     *
+     * @throws IllegalArgumentException for an invalid property
+     */
+    public static Journal start(Properties properties, MBeanServer server, DataSource database) {
+        JournalSettings settings = JournalSettings.of(properties);
+        return new Journal(settings, new PostgresStore(settings.dataSource(), name -> database), server,
+                Clock.systemUTC());
     }
 
     /** Starts an embedded journal with the default settings. */
