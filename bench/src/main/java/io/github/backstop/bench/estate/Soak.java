@@ -11,25 +11,36 @@ import io.github.backstop.bench.suite.Setting;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Benchmark 14: a million messages with poison, cuts, pauses and redeployments, in which nothing may accumulate. */
+/**
+ * Benchmark 14: a million messages with poison, cuts, pauses and redeployments, in which nothing may accumulate. IBM's
+ * client keeps each broken XA connection, so only the last two fifths have cuts. They would hide any other growth.
+ */
 public final class Soak implements Benchmark {
+    private static final int PARTS = 5;
+    private static final int PARTS_WITHOUT_CUTS = 3;
     private static final int PORTS = 4;
     private static final int POISON_EVERY = 100;
     /** For each port: enough to pause it, and one of them is poison. */
     private static final int IN_OUTAGE = 50;
     private static final int WATCH_SECONDS = 5;
 
-    /** @param allowed the ratio of the last quarter's median to the second's */
+    /** @param allowed the ratio of a part's median to that of the part before */
     private record Gauge(String title, Request request, double allowed, List<Double> readings) {
         Gauge(String title, Request request, double allowed) {
             this(title, request, allowed, new ArrayList<>());
         }
 
-        double quarter(int number) {
-            return Sample.of(readings.subList((number - 1) * readings.size() / 4, number * readings.size() / 4))
-                    .median();
+        double part(int number) {
+            int rounds = readings.size() / PARTS;
+            return Sample.of(readings.subList((number - 1) * rounds, number * rounds)).median();
+        }
+
+        Reach growth(String phase, int part) {
+            return Reach.atMost(allowed, title + ", " + phase + ": part " + part + " / part " + (part - 1),
+                    Sample.of(List.of(part(part) / part(part - 1))), true);
         }
     }
 
@@ -40,13 +51,13 @@ public final class Soak implements Benchmark {
     @Override
     public Section run(Setting setting) throws IOException {
         boolean smoke = setting.form().name().equals("smoke");
-        int rounds = smoke ? 8 : 40;
-        int perRound = smoke ? 1000 : 25_000;
+        int rounds = smoke ? 10 : 40;
+        int perRound = smoke ? 400 : 25_000;
         try (Estate estate = new Estate(setting.logs().resolve("soak.log"), false)) {
             estate.defineQueues(PORTS);
             deploy(estate);
             for (int round = 1; round <= rounds; round++) {
-                round(estate, round, perRound / PORTS);
+                round(estate, round, perRound / PORTS, round > rounds * PARTS_WITHOUT_CUTS / PARTS);
                 StringBuilder progress = new StringBuilder("  " + round * perRound + " messages");
                 for (Gauge gauge : gauges) {
                     double value = estate.ask(gauge.request());
@@ -69,9 +80,12 @@ public final class Soak implements Benchmark {
     }
 
     /** Only every second round redeploys, so that a leak within a port's life shows too. */
-    private static void round(Estate estate, int round, int forEachPort) throws IOException, MQException {
+    private static void round(Estate estate, int round, int forEachPort, boolean cuts)
+            throws IOException, MQException {
         int poison = putOnEach(estate, forEachPort - IN_OUTAGE);
-        estate.cut();
+        if (cuts) {
+            estate.cut();
+        }
         if (round % 2 == 0) {
             estate.ask(round % 4 == 0 ? Request.RESTART_ADAPTER : Request.UNDEPLOY);
             deploy(estate);
@@ -98,14 +112,13 @@ public final class Soak implements Benchmark {
 
     private Section report(int rounds, int perRound) {
         Section section = new Section("14. Soak").say(rounds + " rounds of " + perRound + " messages, 1 % of them "
-                + "poison. Each round has a cut and a pause, and every second one a redeployment. The journal keeps "
-                + Estate.JOURNAL_ENTRIES + " entries of each kind. Each figure is the median of a quarter of the run.");
-        Table table = new Table("figure", "first", "second", "third", "last");
+                + "poison. Each round has a pause, every second one a redeployment, and each of parts 4 and 5 a cut. "
+                + "The journal keeps " + Estate.JOURNAL_ENTRIES + " entries of each kind. Figures are medians.");
+        Table table = new Table("figure", "part 1", "2", "3", "4", "5");
         for (Gauge gauge : gauges) {
-            table.row(Stream.concat(Stream.of(gauge.title()), Stream.of(1, 2, 3, 4)
-                    .map(quarter -> Sample.number(gauge.quarter(quarter)))).toList());
-            section.reach(Reach.atMost(gauge.allowed(), gauge.title() + ": last quarter / second quarter",
-                    Sample.of(List.of(gauge.quarter(4) / gauge.quarter(2))), true));
+            table.row(Stream.concat(Stream.of(gauge.title()), IntStream.rangeClosed(1, PARTS)
+                    .mapToObj(part -> Sample.number(gauge.part(part)))).toList());
+            section.reach(gauge.growth("without cuts", PARTS_WITHOUT_CUTS)).reach(gauge.growth("with cuts", PARTS));
         }
         return section.table(table);
     }

@@ -4,6 +4,7 @@ package io.github.backstop.bench.inflow;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;
+import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
@@ -19,19 +20,28 @@ final class Beans implements MessageEndpointFactory {
 
     private final MessageListener bean;
     private final boolean transacted;
+    private volatile boolean undeployed;
 
     Beans(MessageListener bean, boolean transacted) {
         this.bean = bean;
         this.transacted = transacted;
     }
 
+    /** Without this, the next adapter would take the bean for one that the server has forgotten, and restore it. */
+    void undeploy() {
+        undeployed = true;
+    }
+
     @Override
-    public MessageEndpoint createEndpoint(XAResource resource) {
+    public MessageEndpoint createEndpoint(XAResource resource) throws UnavailableException {
+        if (undeployed) {
+            throw new UnavailableException("the application has ended");
+        }
         return new Endpoint(bean, transacted ? resource : null);
     }
 
     @Override
-    public MessageEndpoint createEndpoint(XAResource resource, long timeout) {
+    public MessageEndpoint createEndpoint(XAResource resource, long timeout) throws UnavailableException {
         return createEndpoint(resource);
     }
 

@@ -33,6 +33,7 @@ public final class DeployedAdapter implements AutoCloseable {
 
     public void undeployAll() {
         deployed.forEach(adapter::endpointDeactivation);
+        deployed.keySet().forEach(Beans::undeploy);
         deployed.clear();
     }
 
