@@ -56,7 +56,8 @@ class ConsoleTest {
                 shop.start(settings[0], "--backstop.state-retention=none");
                 assertThat(shop.port()).as("stopped before its first delivery")
                         .contains("\"stoppedBy\":\"OPERATOR\"", "\"delivered\":0");
-                until("the new instance", () -> get("fleet/ports/ORDERS").contains("PRESENT"));
+                // The console's list may be three seconds old, and it starts only the ports on that list.
+                until("the new instance", () -> get("fleet/ports").contains("ORDERS"));
                 post("start-ports?port=ORDERS&everywhere=true");
                 shop.requireBackedOutOnly();
             } finally {
