@@ -77,19 +77,15 @@ final class SessionPool {
      */
     synchronized void awaitIdle() throws JMSException {
         while (!closed && ((idle.isEmpty() && room == 0) || !gate.getAsBoolean())) {
-            await();
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new JMSException("interrupted while waiting for a session");
+            }
         }
         if (closed) {
             throw new JMSException("the listener port is stopping");
-        }
-    }
-
-    private void await() throws JMSException {
-        try {
-            wait();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new JMSException("interrupted while waiting for a session");
         }
     }
 
