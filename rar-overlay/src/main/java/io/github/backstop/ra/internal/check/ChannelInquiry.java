@@ -55,7 +55,8 @@ public final class ChannelInquiry {
                     found.getIntParameterValue(CMQCFC.MQIACH_SHARING_CONVERSATIONS), maxChannels(manager), "");
         } catch (MQDataException e) {
             return ChannelLimits.unread(channel, switch (e.getReason()) {
-                case CMQC.MQRC_NOT_AUTHORIZED -> "the user may not display the channel (2035)";
+                // Without the code: in doctor's output, 2035 marks an authority that a port needs.
+                case CMQC.MQRC_NOT_AUTHORIZED -> "the user may not display the channel";
                 case CMQC.MQRC_NO_MSG_AVAILABLE -> "the command server did not answer";
                 default -> "the inquiry failed with reason " + e.getReason();
             });
