@@ -61,7 +61,7 @@ final class AsfFinder implements Finder {
         }
     }
 
-    /** IBM's client keeps the consumer of a broken XA connection for good, so this lets go of the port at the close. */
+    /** IBM's client keeps a connection that broke within a branch, so this lets go of the port at the close. */
     private static final class Sessions implements ServerSessionPool {
         private volatile AsfFinder finder;
 

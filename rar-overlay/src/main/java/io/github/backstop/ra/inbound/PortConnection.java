@@ -17,7 +17,9 @@ import jakarta.jms.XASession;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -33,6 +35,7 @@ final class PortConnection {
     private final ConsumerType type;
     private final ProviderReports reports;
     private final AtomicReference<ExceptionListener> listener = new AtomicReference<>();
+    private final Set<Session> xaSessions = ConcurrentHashMap.newKeySet();
     private Connection connection;
     private BranchGuard branches; // null without global transactions
     private LendingConnection lending; // null for a bean without a transaction
@@ -63,7 +66,7 @@ final class PortConnection {
         connection.start();
     }
 
-    /** IBM's client keeps a broken XA connection for good, so what it is given must let go of the port. */
+    /** IBM's client keeps a connection that broke within a branch, so what it is given must let go of the port. */
     private static ExceptionListener forwardingTo(AtomicReference<ExceptionListener> target) {
         return reported -> Optional.ofNullable(target.get()).ifPresent(open -> open.onException(reported));
     }
@@ -76,6 +79,7 @@ final class PortConnection {
         PooledSession session;
         if (branches != null) {
             XASession xa = MqConnections.session(connection, ((XAConnection) connection)::createXASession);
+            xaSessions.add(xa);
             CompletingXaResource resource = branches.wrap(xa.getXAResource());
             session = new PooledSession(xa, resource, new Lender(resource, xa, lending), false, source);
         } else if (lending != null) {
@@ -118,17 +122,25 @@ final class PortConnection {
 
     void discard(PooledSession session) {
         Stream.of(session.companion, session.localTwin).filter(Objects::nonNull).forEach(this::discard);
-        Runnable close = () -> reports.closeQuietly("a session", () -> {
-            session.jms().close();
+        whenIdle(session.resource() != null ? session.resource()::closeWhenIdle : Runnable::run,
+                () -> closeSession(session.jms()));
+    }
+
+    private void closeSession(Session session) {
+        xaSessions.remove(session);
+        reports.closeQuietly("a session", () -> {
+            session.close();
             return null;
         });
-        whenIdle(session.resource() != null ? session.resource()::closeWhenIdle : Runnable::run, close);
     }
 
     void close(Requeue requeue) {
         listener.set(null);
-        whenIdle(branches == null ? Runnable::run : branches::closeWhenIdle,
-                () -> reports.closeConnection(connection, requeue));
+        whenIdle(branches == null ? Runnable::run : branches::closeWhenIdle, () -> {
+            reports.closeConnection(connection, requeue);
+            // A broken connection's close ends at its first failure, and the client keeps each XA session that is left.
+            xaSessions.forEach(this::closeSession);
+        });
     }
 
     private void whenIdle(Consumer<Runnable> onIdle, Runnable close) {

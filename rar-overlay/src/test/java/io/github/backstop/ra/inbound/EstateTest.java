@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -231,5 +232,29 @@ class EstateTest {
         soon().until(() -> port.getCommitted() == 4);
 
         soon().until(() -> LiveObjects.of(DeliveryLoop.class), live -> live <= before);
+    }
+
+    @Test
+    void aCutBetweenDeliveriesLeavesNoSessionInIbmsClient() throws Exception {
+        Class<?> resource = Class.forName("com.ibm.mq.jmqi.JmqiXAResource");
+        long before = LiveObjects.of(resource);
+        Phaser allBusy = new Phaser(3);
+        TestBean bean = TestBean.forgetful("bean", (message, transaction) -> allBusy.arriveAndAwaitAdvance());
+        ListenerPortMXBean port = start("port", bean, spec -> {
+            production(spec);
+            spec.setMaximumSessions("3");
+            spec.setDirectReceive("false"); // the cut could meet the branch of a further receive
+        });
+
+        for (int round = 1; round <= 3; round++) {
+            long committed = 3L * round;
+            site.send("1", "2", "3");
+            soon().until(() -> port.getCommitted() == committed);
+            wire.cut();
+        }
+        site.send("1", "2", "3");
+        soon().until(() -> port.getCommitted() == 12);
+
+        soon().until(() -> LiveObjects.of(resource), live -> live >= 3 && live <= before + 3);
     }
 }
