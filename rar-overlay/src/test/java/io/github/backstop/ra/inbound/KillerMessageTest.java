@@ -48,10 +48,7 @@ class KillerMessageTest {
 
     /** Runs a server until it dies, or the killer has been moved and the queue is empty. */
     private static boolean crashes(Site site, Path home) throws IOException {
-        Process server = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-Duser.home=" + home, "-Dcom.ibm.msg.client.commonservices.log.status=OFF",
-                "-cp", System.getProperty("java.class.path"), Server.class.getName(),
-                String.valueOf(site.queueManager().port())).directory(home.toFile()).redirectErrorStream(true)
+        Process server = ChildJvm.of(Server.class, home, List.of(), String.valueOf(site.queueManager().port()))
                 .redirectOutput(home.resolve("log").toFile()).start();
         try {
             soon().until(() -> !server.isAlive() || (site.depth("BOQ") == 1 && site.depth("Q1") == 0

@@ -32,12 +32,8 @@ final class SmallHeap implements AutoCloseable {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
 
-    /** @param home takes the child's files: IBM's error reports, and transaction decisions */
     SmallHeap(Path home) throws IOException {
-        process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx160m",
-                "-Xms160m", "-XX:+UseSerialGC", "-Xmn8m", "-XX:TieredStopAtLevel=1", "-Duser.home=" + home,
-                "-Dcom.ibm.msg.client.commonservices.log.status=OFF", "-cp", System.getProperty("java.class.path"),
-                Child.class.getName()).directory(home.toFile()).redirectErrorStream(true).start();
+        process = ChildJvm.of(Child.class, home, List.of("-Xmx160m", "-Xms160m", "-XX:+UseSerialGC", "-Xmn8m")).start();
         OwnThreads.start("read", "child", () -> process.inputReader(StandardCharsets.UTF_8).lines()
                 .forEach(line -> (line.startsWith(ANSWER) ? answers : log).add(line)));
     }
