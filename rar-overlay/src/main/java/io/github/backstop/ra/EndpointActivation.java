@@ -225,7 +225,7 @@ final class EndpointActivation implements ActiveBean {
         boolean marks = config.subscription().isEmpty() && EngineChoice.of(settings).consuming();
         if (config.nonAsfTimeout().isPresent() || (config.isHosted() && !marks)) {
             return new NonAsfConsumer(config.nonAsfTimeout().orElse(HOSTED_RECEIVE), config.nonAsfRollbackEnabled(),
-                    config.subscription().filter(subscription -> !subscription.durable()).isPresent());
+                    config.subscription().filter(subscription -> !subscription.durable()).isPresent(), true);
         }
         return marks ? new MarkingConsumer(sameQueue::selectors, config.directReceive())
                 : new AsfConsumer(config.directReceive());

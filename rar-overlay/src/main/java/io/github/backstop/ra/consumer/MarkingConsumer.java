@@ -56,7 +56,7 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
         if (loop.delaysMessages() || !settings.messageRetention()) {
             return this;
         } else if (access.exclusive()) {
-            return new NonAsfConsumer(RECEIVE_TIMEOUT, true, false);
+            return new NonAsfConsumer(RECEIVE_TIMEOUT, true, false, false);
         }
         boolean ordered = loop.failures().policy().waiting() == PoisonPolicy.Waiting.THE_PORT;
         return ordered && xa && settings.engine() == RequeueEngine.AUTO ? new AsfConsumer(receivesDirectly) : this;

@@ -19,8 +19,10 @@ import java.util.stream.Stream;
  * @param timeout         of one wait: a transaction lasts that long when nothing comes
  * @param rollbackEnabled for beans without a transaction: whether a message comes back when the bean fails
  * @param nonDurable      whether closing a session would end a subscription
+ * @param batches         whether maximumMessages applies
  */
-public record NonAsfConsumer(Duration timeout, boolean rollbackEnabled, boolean nonDurable) implements ConsumerType {
+public record NonAsfConsumer(Duration timeout, boolean rollbackEnabled, boolean nonDurable, boolean batches)
+        implements ConsumerType {
 
     @Override
     public String name() {
@@ -35,11 +37,6 @@ public record NonAsfConsumer(Duration timeout, boolean rollbackEnabled, boolean 
 
     @Override
     public boolean keepsUnmovableMessages() {
-        return true;
-    }
-
-    @Override
-    public boolean batches() {
         return true;
     }
 

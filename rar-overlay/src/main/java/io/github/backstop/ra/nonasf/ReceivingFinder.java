@@ -94,7 +94,8 @@ final class ReceivingFinder implements Finder, Fetch {
     /** A local transaction takes a batch; a failing message takes the others back with it. */
     private void receive(PooledSession session, Bean bean) throws JMSException {
         boolean rollsBack = settings.rollbackEnabled();
-        int left = session.isLocallyTransacted() && rollsBack ? loop.settings().maximumMessages() : 1;
+        int left = session.isLocallyTransacted() && rollsBack && settings.batches()
+                ? loop.settings().maximumMessages() : 1;
         Message message = ContextLoader.callAsAdapter(() -> awaitOrCancel(session));
         idle = message == null;
         if (message != null && session.isLocallyTransacted() && !rollsBack) {

@@ -104,6 +104,23 @@ class StandbyTest {
     }
 
     @Test
+    void holdingTheQueueDoesNotTurnBatchesOn() throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(2)");
+        site.send("1", "2", "poison", "3");
+
+        site.start("one", TestBean.withoutTransaction("one", (message, transaction) ->
+                        processed.add(Integer.valueOf(message.getBody(String.class)).toString())),
+                settings("engine").andThen(spec -> {
+                    spec.setMaximumMessages("10");
+                    spec.setMaximumRetries("-1");
+                }));
+
+        soon().until(() -> processed.contains("3") && site.depth("Q1") == 0);
+        assertThat(processed).containsExactly("1", "2", "3");
+        soon().untilAsserted(() -> assertThat(site.bodies("BOQ")).containsExactly("poison"));
+    }
+
+    @Test
     void aStandbyThatLosesItsConnectionStandsByAgain() throws Exception {
         site.start("one", TestBean.transacted("one", (message, transaction) -> { }), settings("NON_ASF"));
         try (Wire wire = new Wire(site.queueManager().port()); AdapterLog log = new AdapterLog("io.github.backstop")) {
