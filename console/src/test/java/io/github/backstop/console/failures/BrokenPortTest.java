@@ -161,6 +161,37 @@ class BrokenPortTest extends Incident {
     }
 
     @Test
+    void backedOutMessagesAreReportedUntilTheirQueueIsEmpty() throws Exception {
+        adapter.setQueueWatchInterval("1");
+        sender.put("BOQ", Sender.text("failed"));
+        startedPort("ORDERS", 5);
+        awaitEvents("backed_out firing BOQ on QM1");
+
+        eventually().ignoreExceptions().until(() -> { // refused while a poll has the queue open
+            queueManager.mqsc("CLEAR QLOCAL(BOQ)");
+            return depth("BOQ") == 0;
+        });
+
+        awaitEvents("backed_out firing BOQ on QM1", "backed_out resolved BOQ on QM1");
+    }
+
+    @Test
+    void aPortStartsAndDeliversWhileTheWebhookGivesNoAnswer() throws Exception {
+        chat.beforeAnswer = release::join;
+        fixed = true;
+        startedPort("ORDERS", 5);
+        watch.start();
+        console.send("POST /ports/LP.ORDERS/stop");
+        eventually().until(() -> chat.events().contains("stopped firing LP.ORDERS"));
+        sender.put("ORDERS", 20, i -> Sender.text("order"));
+
+        console.send("POST /ports/LP.ORDERS/start");
+
+        awaitDepth("ORDERS", 0);
+        assertThat(depth("BOQ")).isZero();
+    }
+
+    @Test
     void aPortWithASelectorIsKnownAsSuch() throws Exception {
         activate("ORDERS", spec -> spec.setMessageSelector("region = 'EU'"));
         startedPort("REFUNDS", 5);

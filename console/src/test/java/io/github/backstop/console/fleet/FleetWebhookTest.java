@@ -95,6 +95,25 @@ class FleetWebhookTest {
     }
 
     @Test
+    void aNotificationThatTheReceiverRejectsHoldsUpNoOther() {
+        chat.status = 422;
+        one.send("POST /ports/orders/stop-everywhere");
+        await(() -> assertThat(chat.requests).hasPositiveValue());
+        chat.status = 200;
+        one.send("POST /ports/orders/start-everywhere");
+
+        awaitEvents("stopped resolved orders");
+    }
+
+    @Test
+    void theSummaryTellsAPortThatRunsSomewhereFromOneThatRunsNowhere() {
+        onOne.with("State", "STOPPED").with("StoppedBy", "OPERATOR");
+        one.send("POST /ports/invoices/stop-everywhere");
+
+        await(() -> assertThat(two.overview()).contains("2 ports: 1 not running, 1 not running everywhere"));
+    }
+
+    @Test
     void aRestartThatEndsInTimeIsNotReported() {
         one.send("POST /ports/orders/stop-everywhere");
         look();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.DefaultLogins;
 import io.github.backstop.console.testing.Http;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,6 +75,8 @@ class ScrapeTokenTest {
             assertThat(status("/metrics", "Bearer " + TOKEN)).isEqualTo(200);
             assertThat(status("/metrics", "Bearer x" + TOKEN)).isEqualTo(401);
         }
+        Files.writeString(file, "\ufeff" + TOKEN + "\r\n", StandardCharsets.UTF_16LE);
+        assertThat(status("/metrics", "Bearer " + TOKEN)).isEqualTo(200);
         for (String bad : List.of("", "short", TOKEN + "\n" + TOKEN, TOKEN.repeat(300), TOKEN + "\0")) {
             Files.writeString(file, bad);
             assertThat(status("/metrics", "Bearer " + bad)).isEqualTo(401);

@@ -21,6 +21,8 @@ public final class WebhookReceiver implements AutoCloseable {
     public final List<JsonObject> accepted = new CopyOnWriteArrayList<>();
     public final AtomicInteger requests = new AtomicInteger();
     public volatile int status = 200;
+    /** Runs before each answer, and may block. */
+    public volatile Runnable beforeAnswer = () -> { };
 
     private final HttpServer server;
 
@@ -36,6 +38,7 @@ public final class WebhookReceiver implements AutoCloseable {
                 accepted.add(body);
             }
             requests.incrementAndGet();
+            beforeAnswer.run();
             exchange.sendResponseHeaders(status, -1);
             exchange.close();
         });

@@ -250,6 +250,7 @@ class PortsServletTest {
         new FakePort("b", "STARTED").with("Stalled", true).with("Problem", "the bean <b> fails").in(server);
 
         assertThat(get("/ports")).containsSubsequence("Stalled", "bean &lt;b&gt; fails", "Problem", "\\u202eabc</bdi>");
+        assertThat(get("/ports")).contains(">2 ports: 1 not flowing, 1 started<");
     }
 
     @Test
