@@ -20,7 +20,7 @@ import org.springframework.jms.annotation.JmsBootstrapConfiguration;
 /** Gives each JMS listener on IBM MQ a listener port. */
 @AutoConfiguration
 @ConditionalOnClass(name = {"com.ibm.mq.jakarta.jms.MQConnectionFactory",
-    "org.springframework.jms.config.JmsListenerEndpointRegistry"})
+    "org.springframework.jms.config.JmsListenerEndpointRegistry", OlderBootAutoConfiguration.CLASS_SINCE_BOOT_3_5})
 @ConditionalOnProperty(name = "backstop.enabled", matchIfMissing = true)
 public class BackstopAutoConfiguration {
 

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
@@ -36,9 +37,13 @@ final class Site implements AutoCloseable {
     final AdapterLog log = new AdapterLog("io.github.backstop");
     final EmbeddedQueueManager queueManager;
     AnnotationConfigApplicationContext application;
+    ClassLoader classLoader = Site.class.getClassLoader();
 
     @EnableJms
     static class Listening { }
+
+    @Import({BackstopAutoConfiguration.class, OlderBootAutoConfiguration.class})
+    static class AutoConfigurations { }
 
     Site(EmbeddedQueueManager.Builder builder) {
         queueManager = builder.start();
@@ -90,9 +95,10 @@ final class Site implements AutoCloseable {
         Map<String, Object> all = new HashMap<>(Map.of("backstop.state-directory", stateDirectory()));
         all.putAll(properties);
         application = new AnnotationConfigApplicationContext();
+        application.setClassLoader(classLoader);
         application.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", all));
         application.registerBean("connections", ConnectionFactory.class, () -> connections);
-        application.register(Listening.class, beans, BackstopAutoConfiguration.class);
+        application.register(Listening.class, beans, AutoConfigurations.class);
         application.refresh();
     }
 

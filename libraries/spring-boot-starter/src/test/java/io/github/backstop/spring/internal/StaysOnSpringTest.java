@@ -126,6 +126,27 @@ class StaysOnSpringTest {
     }
 
     @Test
+    void onAnOlderBootEveryListenerStaysOnSpring() throws JMSException {
+        try (Site site = Site.with("ORDERS")) {
+            site.classLoader = new ClassLoader(site.classLoader) {
+                @Override
+                protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                    if (name.equals(OlderBootAutoConfiguration.CLASS_SINCE_BOOT_3_5)) {
+                        throw new ClassNotFoundException(name);
+                    }
+                    return super.loadClass(name, resolve);
+                }
+            };
+            site.start(Map.of(), Simple.class);
+            site.send("ORDERS", "1");
+
+            assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
+            assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("needs Spring Boot 3.5");
+            assertThat(Ports.all()).isEmpty();
+        }
+    }
+
+    @Test
     void knownWrappersAreLookedThroughAndTheirLoginIsUsed() throws JMSException {
         try (Site site = new Site(EmbeddedQueueManager.named("QM1").user("app", "sesame").mqsc(SECURED))) {
             MQConnectionFactory factory = Site.factory(site.queueManager.port());
