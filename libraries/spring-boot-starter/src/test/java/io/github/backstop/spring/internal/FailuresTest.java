@@ -122,6 +122,48 @@ class FailuresTest {
     }
 
     @Test
+    void aMessageThatNoQueueAcceptsStopsThePortUntilOneDoes() throws JMSException {
+        site.queueManager.mqsc("ALTER QMGR DEADQ(' ')\nALTER QLOCAL(ORDERS.BOQ) PUT(DISABLED)");
+        site.start(Map.of("backstop.recovery-interval", "1"), Untransacted.class);
+        site.send("ORDERS", "poison");
+        until(() -> !site.logged("BSTP0015E").isEmpty());
+        assertThat(site.logged("BSTP0154W")).isNotEmpty();
+
+        site.send("ORDERS", "1");
+        site.queueManager.mqsc("ALTER QLOCAL(ORDERS.BOQ) PUT(ENABLED)");
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).containsExactly("poison");
+    }
+
+    /** Spring's test framework keeps several contexts of one application open. */
+    @Test
+    void twoContextsInOneJvmMayHaveTheSameListener() throws Exception {
+        Map<String, String> shared = Map.of("backstop.state-directory", Site.stateDirectory());
+        site.start(shared, Simple.class);
+        try (Site second = Site.with("ORDERS")) {
+            second.start(shared, Simple.class);
+            second.send("ORDERS", "2");
+            assertThat(second.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("2");
+        }
+        site.send("ORDERS", "1");
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
+        assertThat(site.logged("BSTP4310W")).isEmpty();
+    }
+
+    @Test
+    void aQueueThatIsDefinedAfterTheStartGetsItsPort() throws JMSException {
+        site.queueManager.mqsc("DELETE QLOCAL(ORDERS)");
+        site.start(Map.of("backstop.recovery-interval", "1", "concurrency", "2-5"), Watching.class);
+        until(() -> !site.application.getBean(Watching.class).reported.isEmpty());
+        site.queueManager.mqsc("DEFINE QLOCAL(ORDERS)");
+        site.send("ORDERS", "1");
+
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
+        assertThat(site.logged("BSTP4310W")).isEmpty();
+        until(() -> site.container("orders").getActiveConsumerCount() == 5);
+    }
+
+    @Test
     void theDestinationIsResolvedAtEachStart() throws JMSException {
         site.start(Map.of(), Simple.class);
         site.registry().stop();
