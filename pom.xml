@@ -389,8 +389,8 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <!-- the longest module takes 8 minutes on two processors -->
-            <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
+            <!-- one JVM starts all the servers in turn -->
+            <forkedProcessTimeoutInSeconds>5400</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <!-- a test that hangs says where, and ends -->
               <junit.jupiter.execution.timeout.default>5 m</junit.jupiter.execution.timeout.default>

@@ -532,8 +532,6 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
           </execution>
         </executions>
         <configuration>
-          <!-- one JVM starts all the servers in turn -->
-          <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
           <!-- the beans are in the servers only -->
           <classesDirectory>${project.build.directory}/beans-come-from-archives-only</classesDirectory>
           <classpathDependencyExcludes>
