@@ -48,7 +48,7 @@ final class Figures {
         long start = System.nanoTime();
         step.run();
         double millis = (System.nanoTime() - start) / NANOS_PER_MILLI;
-        add(name + ", round trips", estate.roundTrips() - calls, followsTheJob ? Growth.COUNT : Growth.NONE);
+        add(name + ", round trips", (double) (estate.roundTrips() - calls), followsTheJob ? Growth.COUNT : Growth.NONE);
         all.add(new Figure(name + ", ms", millis, SHORTEST_MILLIS, followsTheJob ? Growth.MEASURED : Growth.NONE));
     }
 
