@@ -127,6 +127,16 @@ class PlatformCheckTest {
     }
 
     @Test
+    void theWorkingDirectoryOfAnotherHostIsNotTakenForPayaras() {
+        Properties system = new Properties();
+        system.setProperty("java.io.tmpdir", Path.of("").toAbsolutePath().getParent().toString());
+
+        new PlatformCheck(system).adapterStarts(getClass(), server);
+
+        assertThat(lines()).noneMatch(line -> line.startsWith("BSTP2104W"));
+    }
+
+    @Test
     void aRenamedMemberIsFound() throws Exception {
         Class<?> patched = new Patching("endpointWorkers", "endpointRunners", "").load(ActiveMQResourceAdapter.class);
 

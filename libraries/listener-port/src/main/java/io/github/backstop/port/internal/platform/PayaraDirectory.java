@@ -19,7 +19,11 @@ public final class PayaraDirectory {
 
     /** Warns of a directory that lies where Micro's temporary one does, and has another name. */
     static void check(Properties system) {
-        File root = new File(system.getProperty("com.sun.aas.instanceRoot", "")).getAbsoluteFile();
+        String instanceRoot = system.getProperty("com.sun.aas.instanceRoot");
+        if (instanceRoot == null) {
+            return;
+        }
+        File root = new File(instanceRoot).getAbsoluteFile();
         if (new File(system.getProperty("java.io.tmpdir", "")).getAbsoluteFile().equals(root.getParentFile())
                 && !isTemporary(root.getName()) && !root.getName().startsWith(OF_EMBEDDED)) {
             PlatformMessage.TEMPORARY_DIRECTORY.log(root);
