@@ -22,6 +22,7 @@
 
   <modules>
     <module>libraries/bom</module>
+    <module>src-it/free-ports</module>
     <module>libraries/mq-formats</module>
     <module>libraries/listener-port</module>
     <module>queue-manager</module>
@@ -200,6 +201,11 @@
         <artifactId>backstop-ear</artifactId>
         <version>${project.version}</version>
         <type>ear</type>
+      </dependency>
+      <dependency>
+        <groupId>io.github.backstop</groupId>
+        <artifactId>backstop-free-ports</artifactId>
+        <version>${project.version}</version>
       </dependency>
 
       <dependency>

@@ -106,6 +106,10 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-free-ports</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -143,6 +143,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-free-ports</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -339,6 +344,10 @@
                 <portName>backstop.http.port</portName>
                 <portName>backstop.iiop.port</portName>
               </portNames>
+              <!-- The server starts minutes later. Neither the system nor FreePorts hands out these. -->
+              <minPortNumber>9100</minPortNumber>
+              <maxPortNumber>9899</maxPortNumber>
+              <randomPort>true</randomPort>
             </configuration>
           </execution>
         </executions>

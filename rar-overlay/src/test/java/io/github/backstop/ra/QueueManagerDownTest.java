@@ -7,10 +7,8 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
+import io.github.backstop.testing.FreePorts;
 import jakarta.resource.spi.ActivationSpec;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.assertj.core.api.Assertions;
@@ -29,7 +27,7 @@ class QueueManagerDownTest {
     void start() throws Exception {
         adapter.start(server);
         adapter.setHostName("127.0.0.1");
-        adapter.setPort(String.valueOf(portWithoutListener()));
+        adapter.setPort(String.valueOf(FreePorts.one()));
         spec.setResourceAdapter(adapter);
         spec.setDestination("Q1");
     }
@@ -39,12 +37,6 @@ class QueueManagerDownTest {
         adapter.stop();
         server.close();
         assertThat(Ports.all()).isEmpty();
-    }
-
-    private static int portWithoutListener() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @Test

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.broker;
 
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.ConnectionFactory;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.config.Configuration;
@@ -21,7 +20,7 @@ final class ArtemisBroker {
     }
 
     static Broker start(Path store) throws Exception {
-        int port = freePort();
+        int port = FreePorts.one();
         Configuration configuration = new ConfigurationImpl()
                 .setPersistenceEnabled(store != null)
                 .setSecurityEnabled(false)
@@ -71,11 +70,5 @@ final class ArtemisBroker {
             factory.setConsumerWindowSize(0);
         }
         return factory;
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -2,10 +2,9 @@
 package io.github.backstop.bench.fleet;
 
 import io.github.backstop.console.journal.Sql;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -45,9 +44,7 @@ final class Postgres implements AutoCloseable {
 
     Postgres(Path directory) throws IOException {
         this.directory = directory;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.one();
         if (ROOT) {
             Files.setOwner(directory,
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));

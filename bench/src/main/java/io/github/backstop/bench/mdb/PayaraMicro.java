@@ -2,9 +2,8 @@
 package io.github.backstop.bench.mdb;
 
 import io.github.backstop.bench.process.Line;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,9 +33,7 @@ final class PayaraMicro implements AutoCloseable {
     private final int port;
 
     PayaraMicro(Path directory, String commands) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.one();
         log = directory.resolve("server.log");
         Files.writeString(directory.resolve("pre.asadmin"), PRE_BOOT);
         Files.writeString(directory.resolve("post.asadmin"), commands);

@@ -3,9 +3,8 @@ package io.github.backstop.console.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,9 +28,7 @@ final class PostgresServer {
 
     PostgresServer(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.one();
         if (ROOT) {
             Files.setOwner(directory,
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));

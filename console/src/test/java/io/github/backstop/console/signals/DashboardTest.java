@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.testing.FakePort;
+import io.github.backstop.testing.FreePorts;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -58,9 +58,7 @@ class DashboardTest {
         console = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         console.createContext("/metrics", this::scrape);
         console.start();
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + free.getLocalPort();
-        }
+        address = "127.0.0.1:" + FreePorts.one();
         Path configuration = Files.writeString(directory.resolve("prometheus.yml"), "scrape_configs: [{job_name: "
                 + "backstop, scrape_interval: 1s, static_configs: [{targets: ['127.0.0.1:"
                 + console.getAddress().getPort() + "']}]}]");

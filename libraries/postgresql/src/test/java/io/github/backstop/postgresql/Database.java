@@ -3,10 +3,9 @@ package io.github.backstop.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -37,9 +36,7 @@ final class Database {
                     home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         control("init", "-o", "--username=admin --auth=trust --no-sync --locale=C");
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = probe.getLocalPort();
-        }
+        port = FreePorts.one();
         start();
         sql("create user shop; create table booking (id text primary key deferrable initially deferred);"
                 + "grant all on booking to shop");

@@ -8,6 +8,7 @@ import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.EndMode;
 import io.github.backstop.qmgr.command.MqscException;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
@@ -99,7 +100,7 @@ class AutomaticReconnectTest {
 
     @Test
     void aQueueManagerWithAStoreThatStartsAgainIsTheSameForItsClients(@TempDir Path store) throws Exception {
-        int port = start(0, store).port();
+        int port = start(FreePorts.one(), store).port();
         try (ReconnectingClient client = connect(WMQConstants.WMQ_CLIENT_RECONNECT_Q_MGR)) {
             Session session = client.connection().createSession(false, Session.AUTO_ACKNOWLEDGE);
             Topic topic = session.createTopic("reconnect/topic");
@@ -117,7 +118,7 @@ class AutomaticReconnectTest {
 
     @Test
     void anEndWithoutReconnectionIsFinalForClients() throws Exception {
-        int port = start(0, null).port();
+        int port = start(FreePorts.one(), null).port();
         try (ReconnectingClient client = connect(WMQConstants.WMQ_CLIENT_RECONNECT)) {
             queueManager.end(EndMode.IMMEDIATE, Duration.ZERO);
             start(port, null);
@@ -130,7 +131,7 @@ class AutomaticReconnectTest {
 
     @Test
     void clientsThatDoNotWantToConnectAgainDoNot() throws Exception {
-        int port = start(0, null).port();
+        int port = start(FreePorts.one(), null).port();
         try (ReconnectingClient client = connect(WMQConstants.WMQ_CLIENT_RECONNECT_DISABLED)) {
             queueManager.end(EndMode.IMMEDIATE, Duration.ZERO, true);
             start(port, null);

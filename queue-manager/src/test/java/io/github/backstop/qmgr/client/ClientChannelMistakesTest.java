@@ -10,9 +10,8 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.JMSException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,18 +66,15 @@ class ClientChannelMistakesTest {
 
     private URL table(Mistake mistake) throws Exception {
         Path file = directory.resolve("ccdt.json");
-        try (ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            dead.close();
-            String json = """
-                    {"channel": [{"name": "%s", "type": "clientConnection", "clientConnection": {
-                      "connection": [{"host": "%s", "port": %d}], "queueManager": "%s"}}]}
-                    """.formatted(mistake == Mistake.CHANNEL ? "APQ" : "APP",
-                    mistake == Mistake.HOST ? "no.such.host.invalid" : "127.0.0.1",
-                    mistake == Mistake.PORT ? dead.getLocalPort() : queueManager.port(),
-                    mistake == Mistake.QUEUE_MANAGER ? "QM2" : "QM1");
-            if (mistake != Mistake.NO_FILE) {
-                Files.writeString(file, mistake == Mistake.NO_JSON ? json.replace(':', '=') : json);
-            }
+        String json = """
+                {"channel": [{"name": "%s", "type": "clientConnection", "clientConnection": {
+                  "connection": [{"host": "%s", "port": %d}], "queueManager": "%s"}}]}
+                """.formatted(mistake == Mistake.CHANNEL ? "APQ" : "APP",
+                mistake == Mistake.HOST ? "no.such.host.invalid" : "127.0.0.1",
+                mistake == Mistake.PORT ? FreePorts.one() : queueManager.port(),
+                mistake == Mistake.QUEUE_MANAGER ? "QM2" : "QM1");
+        if (mistake != Mistake.NO_FILE) {
+            Files.writeString(file, mistake == Mistake.NO_JSON ? json.replace(':', '=') : json);
         }
         return file.toUri().toURL();
     }

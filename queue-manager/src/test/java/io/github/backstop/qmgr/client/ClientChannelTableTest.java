@@ -10,10 +10,9 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.JMSException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,12 +43,6 @@ class ClientChannelTableTest {
     void stop() {
         first.close();
         second.close();
-    }
-
-    private static int deadPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static String channel(String queueManager, String reconnect, int weight, int... ports) {
@@ -98,10 +91,11 @@ class ClientChannelTableTest {
     @Test
     @DisplayName("C-41: addresses and channels where nobody listens are skipped")
     void addressesAndChannelsWhereNobodyListensAreSkipped() throws Exception {
-        assertWorks(factory(table(channel("QM1", "no", 0, deadPort(), first.port())), "QM1"), first);
-        assertWorks(factory(table(channel("GROUP", "no", 0, deadPort()), channel("GROUP", "no", 0, second.port())),
+        assertWorks(factory(table(channel("QM1", "no", 0, FreePorts.one(), first.port())), "QM1"), first);
+        assertWorks(factory(table(channel("GROUP", "no", 0, FreePorts.one()), channel("GROUP", "no", 0, second.port())),
                 "*GROUP"), second);
-        assertWorks(factory(table(channel("GROUP", "no", 90, deadPort()), channel("GROUP", "no", 10, first.port())),
+        assertWorks(factory(table(channel("GROUP", "no", 90, FreePorts.one()),
+                channel("GROUP", "no", 10, first.port())),
                 "*GROUP"), first);
     }
 
@@ -129,7 +123,8 @@ class ClientChannelTableTest {
 
     @Test
     void theClassesForJavaTakeATableToo() throws Exception {
-        URL table = table(channel("QM1", "no", 0, deadPort(), first.port()), channel("QM2", "no", 0, second.port()));
+        URL table = table(channel("QM1", "no", 0, FreePorts.one(), first.port()),
+                channel("QM2", "no", 0, second.port()));
         Hashtable<String, Object> properties = new Hashtable<>();
         properties.put(CMQC.TRANSPORT_PROPERTY, CMQC.TRANSPORT_MQSERIES_CLIENT);
         for (String name : new String[] {"QM1", "QM2"}) {

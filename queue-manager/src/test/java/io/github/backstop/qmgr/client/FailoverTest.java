@@ -7,9 +7,7 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.EndMode;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.github.backstop.testing.FreePorts;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -36,10 +34,8 @@ class FailoverTest {
         return "127.0.0.1(" + first.port() + "),127.0.0.1(" + second.port() + ")";
     }
 
-    private static String deadAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1(" + socket.getLocalPort() + ")";
-        }
+    private static String deadAddress() {
+        return "127.0.0.1(" + FreePorts.one() + ")";
     }
 
     @Test

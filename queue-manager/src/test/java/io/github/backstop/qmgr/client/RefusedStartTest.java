@@ -13,6 +13,7 @@ import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.store.StoreException;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -99,9 +100,8 @@ class RefusedStartTest {
 
     @Test
     void theStoreOfAnotherQueueManagerStaysAsItWas() throws Exception {
-        int port;
-        try (EmbeddedQueueManager owner = stored("QM1").start()) {
-            port = owner.port();
+        int port = FreePorts.one();
+        try (EmbeddedQueueManager owner = stored("QM1").port(port).start()) {
             put(client(owner), "its own");
         }
 
@@ -117,9 +117,8 @@ class RefusedStartTest {
     @Test
     void aDamagedStoreIsServedAgainAsSoonAsASoundCopyIsThere() throws Exception {
         List<String> texts = IntStream.range(0, 40).mapToObj(i -> "message " + i + " x".repeat(2000)).toList();
-        int port;
-        try (EmbeddedQueueManager queueManager = stored("QM1").start()) {
-            port = queueManager.port();
+        int port = FreePorts.one();
+        try (EmbeddedQueueManager queueManager = stored("QM1").port(port).start()) {
             MQQueueManager client = client(queueManager);
             for (String text : texts) {
                 put(client, text);
@@ -159,10 +158,7 @@ class RefusedStartTest {
 
     @Test
     void whatMayNotListenElsewhereIsThereForNobodyUntilItIsAskedForByName() throws Exception {
-        int port;
-        try (EmbeddedQueueManager local = EmbeddedQueueManager.named("QM1").start()) {
-            port = local.port();
-        }
+        int port = FreePorts.one();
 
         assertThatThrownBy(() -> EmbeddedQueueManager.named("QM1").listenOn("0.0.0.0").port(port).start())
                 .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("--insecure");

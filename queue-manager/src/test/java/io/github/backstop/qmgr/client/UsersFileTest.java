@@ -9,6 +9,7 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.net.LogCapture;
 import io.github.backstop.qmgr.security.Users;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -103,10 +104,8 @@ class UsersFileTest {
     void withAnEmptyFileItDoesNotListenElsewhere() throws Exception {
         TestCertificates authority = new TestCertificates("CN=Test authority, O=Backstop");
         Path keys = TestCertificates.save(authority.keyStore("CN=QM1"), directory.resolve("keys.p12"));
-        int port;
-        try (EmbeddedQueueManager local = builder().start()) {
-            port = local.port();
-        }
+        int port = FreePorts.one();
+        builder().port(port).start().close();
         users();
 
         assertThatThrownBy(() -> builder().listenOn("0.0.0.0").port(port).keyStore(keys, TestCertificates.PASSWORD)

@@ -11,14 +11,13 @@ import io.github.backstop.qmgr.ClientChannelTable;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.FreePorts;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,12 +49,6 @@ class ClientChannelTablePortTest {
     @AfterEach
     void close() {
         site.close();
-    }
-
-    private static int portWithoutListener() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private ClientChannel here() {
@@ -93,14 +86,14 @@ class ClientChannelTablePortTest {
 
     @Test
     void theSecondEntryOfTheNameIsTakenWhereNobodyListensAtTheFirst() throws Exception {
-        ClientChannel dead = here().by("A.DEAD").at("127.0.0.1(" + portWithoutListener() + ")");
+        ClientChannel dead = here().by("A.DEAD").at("127.0.0.1(" + FreePorts.one() + ")");
         start(ClientChannelTable.of(dead, here()).write(directory.resolve("ccdt.json")).toString(), spec -> { });
         assertDelivers("second entry");
     }
 
     @Test
     void aTableComesByHttpAndIsReadAgainWhenThePortRecovers() throws Exception {
-        int later = portWithoutListener();
+        int later = FreePorts.one();
         String[] table = {ClientChannelTable.of(here()).json()};
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.createContext("/", exchange -> {

@@ -7,9 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.github.backstop.testing.FreePorts;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -26,17 +24,11 @@ class FailoverTest {
         site.close();
     }
 
-    private static int portWithoutListener() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     @Test
     void whenAllEntriesAreUnreachableThePortRecoversAndGoesOnAtWhicheverComesBack() throws Exception {
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
         int first = site.queueManager().port();
-        int second = portWithoutListener();
+        int second = FreePorts.one();
         ListenerPortMXBean port = site.start(PORT, bean, spec -> {
             spec.setConnectionNameList("127.0.0.1(" + first + "),127.0.0.1(" + second + ")");
             spec.setRecoveryRetries("120");

@@ -22,6 +22,7 @@ import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.requeue.SourceQueue;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestXid;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import jakarta.resource.spi.ActivationSpec;
@@ -41,10 +42,7 @@ class MoverQueueManagerTest extends MoverFixture {
 
     @Test
     void movesAndOperatorActionsFollowTheConsumer() throws Exception {
-        int firstPort;
-        try (EmbeddedQueueManager first = EmbeddedQueueManager.named("FIRST").start()) {
-            firstPort = first.port();
-        }
+        int firstPort = FreePorts.one();
         ListenerPortMXBean port = site.start("list", bean, spec -> {
             spec.setConnectionNameList("127.0.0.1(" + firstPort + "),127.0.0.1(" + site.queueManager().port() + ")");
             spec.setBackoutThreshold("2");
@@ -65,10 +63,7 @@ class MoverQueueManagerTest extends MoverFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void recoveryFinishesABranchOnTheSecondQueueManager(boolean firstIsBackBeforeTheScan) throws Exception {
-        int firstPort;
-        try (EmbeddedQueueManager first = EmbeddedQueueManager.named("FIRST").start()) {
-            firstPort = first.port();
-        }
+        int firstPort = FreePorts.one();
         site.send("in doubt");
         try (XAConnection connection = new MqConnections(ConnectionSettings.of(site.adapter(), null)).xaConnection()) {
             connection.start();

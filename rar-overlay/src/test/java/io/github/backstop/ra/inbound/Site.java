@@ -17,6 +17,7 @@ import io.github.backstop.ra.server.PendingBranches;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
@@ -50,7 +51,7 @@ final class Site implements AutoCloseable {
     private EmbeddedQueueManager queueManager;
 
     Site(String mqsc) {
-        this(mqsc, EmbeddedQueueManager.named("QM1").mqsc(mqsc).start());
+        this(mqsc, EmbeddedQueueManager.named("QM1").mqsc(mqsc).port(FreePorts.one()).start());
     }
 
     /** @param mqsc of a queue manager that is started again */

@@ -12,6 +12,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestXid;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
@@ -55,7 +56,7 @@ class BranchCompleterTest {
 
     @BeforeEach
     void begin() throws Exception {
-        queueManager = EmbeddedQueueManager.named("QM1").mqsc("DEFINE QLOCAL(OUT)").start();
+        queueManager = EmbeddedQueueManager.named("QM1").mqsc("DEFINE QLOCAL(OUT)").port(FreePorts.one()).start();
         wire = new Wire(queueManager.port());
         adapter.setConnectionNameList("127.0.0.1(" + wire.port() + ")");
         adapter.setUserName("orders");

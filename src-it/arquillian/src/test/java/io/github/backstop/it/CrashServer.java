@@ -3,11 +3,10 @@ package io.github.backstop.it;
 
 import com.sun.enterprise.connectors.ConnectorRegistry;
 import com.sun.enterprise.transaction.jts.ResourceRecoveryManagerImpl;
+import io.github.backstop.testing.FreePorts;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,8 +73,8 @@ final class CrashServer {
     private static String domain(String template, Path log) throws IOException {
         return template.replaceAll("<transaction-service [^>]*>", "<transaction-service automatic-recovery=\"true\" "
                         + "tx-log-dir=\"" + log + "\"/>")
-                .replaceAll("(network-listener address=\"127.0.0.1\" port=)\"[^\"]*\"", "$1\"" + freePort() + "\"")
-                .replaceAll("(iiop-listener address=\"127.0.0.1\" port=)\"[^\"]*\"", "$1\"" + freePort() + "\"");
+                .replaceAll("(network-listener address=\"127.0.0.1\" port=)\"[^\"]*\"", "$1\"" + FreePorts.one() + "\"")
+                .replaceAll("(iiop-listener address=\"127.0.0.1\" port=)\"[^\"]*\"", "$1\"" + FreePorts.one() + "\"");
     }
 
     private static void factory(GlassFish server, String name, String queueManager, String port) throws Exception {
@@ -91,12 +90,6 @@ final class CrashServer {
         System.out.println(command + ": " + result.getExitStatus() + " " + result.getOutput());
         if (result.getExitStatus() == CommandResult.ExitStatus.FAILURE) {
             System.exit(1);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -3,10 +3,7 @@ package io.github.backstop.it;
 
 import io.github.backstop.it.brokers.JmsBroker;
 import io.github.backstop.it.brokers.SeparateBrokers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.github.backstop.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,20 +56,12 @@ final class Providers {
     }
 
     static Provider openMq() {
-        int port = freePort();
+        // Payara wants to know the port before its broker has one
+        int port = FreePorts.one();
         return new Provider(new OpenMqBroker(port), new ProviderAdapter.OfTheServer(port),
                 Map.of("delegateClass", "com.sun.messaging.jms.ra.ResourceAdapter", "delegateProperties",
                         "brokerType=REMOTE;connectionURL=mq://127.0.0.1:" + port + ";userName=guest;password=guest"),
                 Map.of(), Map.of("sendUndeliverableMsgsToDMQ", "false",
                         "endpointExceptionRedeliveryAttempts", "100"));
-    }
-
-    // Payara wants to know the port before its broker has one
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.adminit;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -32,7 +33,7 @@ final class Fleet {
     EmbeddedQueueManager queueManager;
     Postgres database;
     HaProxy proxy;
-    private final Map<String, Integer> httpPorts = Map.of("one", Program.freePort(), "two", Program.freePort());
+    private final Map<String, Integer> httpPorts = Map.of("one", FreePorts.one(), "two", FreePorts.one());
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     Fleet() throws IOException {

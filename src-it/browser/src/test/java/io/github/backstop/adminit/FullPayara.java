@@ -3,10 +3,8 @@ package io.github.backstop.adminit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +46,7 @@ final class FullPayara {
         Path domain = server.domains.resolve("domain1/config/domain.xml");
         String xml = Files.readString(domain).replaceFirst("<hazelcast-config-specific-configuration", LOCAL + "$0");
         for (String port : List.of("4848", "8080", "8181", "8686", "3700", "3820", "3920", "7676", "4900")) {
-            int free = freePort();
+            int free = FreePorts.one();
             server.ports.put(port, free);
             xml = xml.replaceAll("(port=|value=)\"" + port + "\"", "$1\"" + free + "\"");
         }
@@ -97,13 +95,5 @@ final class FullPayara {
 
     void close() throws Exception {
         asadmin("stop-domain", "--domaindir", domains.toString(), "domain1");
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException none) {
-            throw new UncheckedIOException(none);
-        }
     }
 }

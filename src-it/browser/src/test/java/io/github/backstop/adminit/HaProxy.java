@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.adminit;
 
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ final class HaProxy implements AutoCloseable {
     static final String ADDRESS = "127.0.0.3";
     private static final Path DEBIAN = Path.of("/usr/sbin/haproxy");
 
-    private final int port = Program.freePort();
+    private final int port = FreePorts.one();
     private final SSLContext trust;
     private final Program program;
 

@@ -3,6 +3,7 @@ package io.github.backstop.adminit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.FreePorts;
 import jakarta.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ final class Keycloak implements AutoCloseable {
 
     /** @param certificate with which it serves https; it must be for {@link #HOST} */
     Keycloak(Path directory, Optional<Certificate> certificate) throws IOException, GeneralSecurityException {
-        int port = Program.freePort();
+        int port = FreePorts.one();
         url = (certificate.isPresent() ? "https://" : "http://") + HOST + ":" + port;
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .sslContext(certificate.isPresent() ? certificate.get().trust() : SSLContext.getDefault()).build();
@@ -53,7 +54,7 @@ final class Keycloak implements AutoCloseable {
                 "DBUS_SYSTEM_BUS_ADDRESS", "unix:path=" + directory.resolve("no-bus")),
                 Stream.concat(Stream.of("sh", Path.of(System.getProperty("it.keycloak"), "bin", "kc.sh"), "start",
                         "--cache=local", "--db=dev-mem", "--http-host=" + HOST, "--http-management-host=" + HOST,
-                        "--http-management-port=" + Program.freePort(), "--hostname=" + url,
+                        "--http-management-port=" + FreePorts.one(), "--hostname=" + url,
                         "--bootstrap-admin-client-id=test", "--bootstrap-admin-client-secret=" + SECRET), listener)
                         .toArray());
     }

@@ -2,6 +2,7 @@
 package io.github.backstop.adminit;
 
 import com.sun.net.httpserver.HttpServer;
+import io.github.backstop.testing.FreePorts;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -20,7 +21,7 @@ final class Monitoring implements AutoCloseable {
     private final List<String> notifications = new CopyOnWriteArrayList<>();
     private final HttpServer receiver =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    private final String address = "127.0.0.1:" + Program.freePort();
+    private final String address = "127.0.0.1:" + FreePorts.one();
     private final Program prometheus;
 
     Monitoring(Path directory, int one, int two) throws IOException {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.adminit;
 
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ final class Postgres implements AutoCloseable {
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
     private final Path directory = Files.createTempDirectory("backstop-postgres");
-    private final int port = Program.freePort();
+    private final int port = FreePorts.one();
     private Program server;
 
     Postgres() throws IOException {

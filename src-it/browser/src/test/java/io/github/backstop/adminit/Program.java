@@ -5,17 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +19,6 @@ final class Program implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofMinutes(10);
     static final Path JDK = Path.of(System.getProperty("java.home"));
-    private static final Set<Integer> PORTS_GIVEN = ConcurrentHashMap.newKeySet();
 
     private final Process process;
     private final Path log;
@@ -37,16 +31,6 @@ final class Program implements AutoCloseable {
         builder.environment().putAll(environment);
         process = builder.start();
         Runtime.getRuntime().addShutdownHook(atExit);
-    }
-
-    /** Below the ports that systems give to connections, and apart from those of the server tests. */
-    static int freePort() {
-        return await("a free port").ignoreExceptions().until(() -> {
-            try (ServerSocket socket = new ServerSocket(ThreadLocalRandom.current().nextInt(10_000, 15_000), 1,
-                    InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            }
-        }, PORTS_GIVEN::add);
     }
 
     String output() throws IOException {

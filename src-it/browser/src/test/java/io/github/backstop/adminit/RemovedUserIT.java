@@ -10,6 +10,7 @@ import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
 import com.unboundid.ldap.sdk.OperationType;
+import io.github.backstop.testing.FreePorts;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ class RemovedUserIT {
         InMemoryDirectoryServerConfig config = new InMemoryDirectoryServerConfig("dc=example");
         config.setSchema(null);
         config.setListenerConfigs(InMemoryListenerConfig.createLDAPConfig("ldap", InetAddress.getLoopbackAddress(),
-                Program.freePort(), null));
+                FreePorts.one(), null));
         config.addAdditionalBindCredentials("cn=search", "aliased");
         config.setAuthenticationRequiredOperationTypes(OperationType.SEARCH);
         InMemoryDirectoryServer directory = new InMemoryDirectoryServer(config);

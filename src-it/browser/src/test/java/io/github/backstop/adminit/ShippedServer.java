@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.adminit;
 
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class ShippedServer implements AutoCloseable {
     private static final int WILDFLY_HTTP = 8080;
     private static final int WILDFLY_MANAGEMENT = 9990;
 
-    final int port = Program.freePort();
+    final int port = FreePorts.one();
     final Path home;
 
     private final int queueManagerPort;

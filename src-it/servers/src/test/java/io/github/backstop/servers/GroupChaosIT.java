@@ -9,6 +9,7 @@ import io.github.backstop.qmgr.ClientChannel;
 import io.github.backstop.qmgr.ClientChannelTable;
 import io.github.backstop.servers.booking.Booking;
 import io.github.backstop.servers.booking.GroupBooking;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import static io.github.backstop.servers.ServerContract.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.servers.probe.RejectingBean;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

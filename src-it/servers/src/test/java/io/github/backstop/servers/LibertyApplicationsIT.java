@@ -3,6 +3,7 @@ package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import io.github.backstop.testing.FreePorts;
+
 class LibertyMigrationIT extends MigrationContract {
 
     @Override

@@ -6,6 +6,7 @@ import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.qmgr.security.KeyStores;
+import io.github.backstop.testing.FreePorts;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.servers.outages.Entities;
 import io.github.backstop.servers.outages.ShopBean;
+import io.github.backstop.testing.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;

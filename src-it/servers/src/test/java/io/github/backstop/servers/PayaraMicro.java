@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import io.github.backstop.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 

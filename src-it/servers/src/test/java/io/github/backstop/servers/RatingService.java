@@ -3,6 +3,7 @@ package io.github.backstop.servers;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.servers.migrated.RelayBean;
+import io.github.backstop.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.Variant;
 import io.github.backstop.qmgr.wire.SegmentType;
 import io.github.backstop.qmgr.wire.XaHeader;
+import io.github.backstop.testing.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -214,10 +215,9 @@ class ScratchProbesTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream terminal = new PrintStream(out, true, StandardCharsets.UTF_8);
         CompletableFuture<Integer> doctor;
-        int port;
-        try (EmbeddedQueueManager active = EmbeddedQueueManager.named("QM1").store(store)
+        int port = FreePorts.one();
+        try (EmbeddedQueueManager active = EmbeddedQueueManager.named("QM1").store(store).port(port)
                 .mqsc(QUEUES + "ALTER QMGR DEADQ(DLQ)").start()) {
-            port = active.port();
             CommandRun.on(active, "put DLQ other");
             doctor = CompletableFuture.supplyAsync(() -> Backstop.run(terminal, terminal, "doctor", "--scratch=IN,BOQ",
                     "--probe=dead-letter,failover", "--timeout=120", "--address=127.0.0.1(" + port + ")"));

@@ -3,8 +3,7 @@ package io.github.backstop.it.brokers.separate;
 
 import io.github.backstop.it.brokers.FaultyBroker;
 import io.github.backstop.it.brokers.JmsQueues;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.github.backstop.testing.FreePorts;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +34,7 @@ public final class ArtemisBroker implements FaultyBroker {
     private final JmsQueues queues;
 
     public ArtemisBroker() throws Exception {
-        port = freePort();
+        port = FreePorts.one();
         Configuration configuration = new ConfigurationImpl().setPersistenceEnabled(false).setSecurityEnabled(false)
                 .setJMXManagementEnabled(false).setMaxDiskUsage(-1)
                 .addAcceptorConfiguration("tcp", "tcp://127.0.0.1:" + port + "?protocols=CORE");
@@ -77,12 +76,6 @@ public final class ArtemisBroker implements FaultyBroker {
     }
 
     // Artemis does not tell which port it took
-    private static int freePort() throws java.io.IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     @Override
     public int port() {
         return port;
