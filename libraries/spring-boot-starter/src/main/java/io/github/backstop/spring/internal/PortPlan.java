@@ -30,6 +30,12 @@ record PortPlan(MQConnectionFactory factory, Map<String, Object> factoryValues, 
         requireOrdinary(container);
         FactoryChain chain = FactoryChain.of(container.getConnectionFactory());
         Map<String, String> properties = read(container, chain);
+        if (container.dropsFailedMessages() && properties.get("destinationType").endsWith("Topic")
+                && ports.properties().forPort(name).isEmpty()) {
+            throw new StaysOnSpringException("it is not transacted, and on a port a publication that keeps failing "
+                    + "would hold up all later ones; give the subscription a BOTHRESH, and set backstop.ports." + name
+                    + ".enabled=true");
+        }
         properties.put("listenerPort", name);
         Map<String, String> inherited = ports.properties().forAllPorts();
         try {

@@ -9,6 +9,7 @@ import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageListener;
 import jakarta.transaction.Status;
@@ -82,6 +83,30 @@ class StaysOnSpringTest {
         @SendTo("ALONE.OUT")
         public String echo(String text) {
             return text;
+        }
+    }
+
+    static class UntransactedSubscriber extends Simple {
+        @Override
+        void configure(DefaultJmsListenerContainerFactory factory) {
+            factory.setSessionTransacted(false);
+            factory.setPubSubDomain(true);
+            factory.setReplyPubSubDomain(false);
+        }
+    }
+
+    @Test
+    void anUntransactedSubscriberGetsAPortOnlyOnRequest() {
+        try (Site site = Site.with("ORDERS"); JMSContext client = site.client()) {
+            site.start(Map.of(), UntransactedSubscriber.class);
+            assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("ports.orders.enabled=true");
+            until(site.container("orders")::isRegisteredWithDestination);
+            Stream.of("poison", "1").forEach(text -> client.createProducer().send(client.createTopic("ORDERS"), text));
+            until(() -> site.depth("ORDERS.OUT") == 1);
+            site.application.close();
+
+            site.start(Map.of("backstop.ports.orders.enabled", "true"), UntransactedSubscriber.class);
+            Ports.awaitState("orders", "STARTED");
         }
     }
 
