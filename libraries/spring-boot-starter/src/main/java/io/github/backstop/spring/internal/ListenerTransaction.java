@@ -4,7 +4,9 @@ package io.github.backstop.spring.internal;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import java.util.function.Predicate;
 import org.springframework.jms.connection.JmsResourceHolder;
+import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
@@ -16,9 +18,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * @param factory the key under which a JmsTemplate finds the session
  * @param joins   whether a JmsTemplate sends in the delivery's transaction; on an untransacted container it never did
  * @param manager of the container, or null
+ * @param retries is given the failure to begin a transaction, and returns whether to try again
  */
 record ListenerTransaction(ConnectionFactory factory, boolean joins, PlatformTransactionManager manager,
-                           TransactionDefinition definition) {
+                           TransactionDefinition definition, Predicate<RuntimeException> retries) {
 
     /** The call of the listener. */
     interface Call {
@@ -44,7 +47,7 @@ record ListenerTransaction(ConnectionFactory factory, boolean joins, PlatformTra
             call.run();
             return true;
         }
-        TransactionStatus status = manager.getTransaction(definition);
+        TransactionStatus status = begin();
         try {
             call.run();
         } catch (JMSException | RuntimeException | Error failure) {
@@ -58,5 +61,17 @@ record ListenerTransaction(ConnectionFactory factory, boolean joins, PlatformTra
         boolean commits = !status.isRollbackOnly();
         manager.commit(status);
         return commits;
+    }
+
+    private TransactionStatus begin() {
+        while (true) {
+            try {
+                return manager.getTransaction(definition);
+            } catch (CannotCreateTransactionException failure) {
+                if (!retries.test(failure)) {
+                    throw failure;
+                }
+            }
+        }
     }
 }

@@ -10,12 +10,15 @@ import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -29,6 +32,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class PortContainer extends DefaultMessageListenerContainer {
     private static final long SUBSCRIBE_SECONDS = 5;
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final ListenerName listenerName;
     private final ListenerPorts ports;
@@ -259,8 +263,8 @@ final class PortContainer extends DefaultMessageListenerContainer {
 
     private final class Listener implements PortListener {
         private final String name;
-        private final ListenerTransaction transaction =
-                new ListenerTransaction(obtainConnectionFactory(), isTransacted(), manager(), definition);
+        private final ListenerTransaction transaction = new ListenerTransaction(obtainConnectionFactory(),
+                isTransacted(), manager(), definition, this::awaitRetry);
 
         Listener(String name) {
             this.name = name;
@@ -292,6 +296,28 @@ final class PortContainer extends DefaultMessageListenerContainer {
                 }
                 throw failure;
             }
+        }
+
+        /**
+         * Spring's container receives nothing while its transaction cannot begin. A port that does not pause in an
+         * outage would back out every waiting message instead, so it keeps the one that it has.
+         */
+        private boolean awaitRetry(RuntimeException failure) {
+            ListenerPortMXBean port = management().orElse(null);
+            if (port == null || Boolean.parseBoolean(port.getSettings().get("outageDetection"))) {
+                return false;
+            }
+            Duration interval = Duration.ofSeconds(Long.parseLong(port.getSettings().get("recoveryInterval")));
+            logger.warn("The transaction of " + listenerName + " could not begin; retrying in " + interval.toSeconds()
+                    + " s: " + NestedExceptionUtils.getMostSpecificCause(failure));
+            long start = System.nanoTime();
+            while (port.getState().equals("STARTED") && !Thread.currentThread().isInterrupted()) {
+                if (System.nanoTime() - start >= interval.toNanos()) {
+                    return true;
+                }
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+            return false;
         }
 
         @Override

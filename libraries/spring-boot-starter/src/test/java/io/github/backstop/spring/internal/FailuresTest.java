@@ -11,16 +11,23 @@ import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.web.client.RestTemplate;
 
@@ -41,6 +48,24 @@ class FailuresTest {
         @Override
         void configure(DefaultJmsListenerContainerFactory factory) {
             factory.setExceptionListener(reported::add);
+        }
+    }
+
+    static class WithoutADatabase extends Simple {
+        final AtomicInteger refused = new AtomicInteger();
+        volatile boolean down = true;
+
+        @Override
+        void configure(DefaultJmsListenerContainerFactory factory) {
+            factory.setTransactionManager(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:") {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    if (down) {
+                        throw new SQLException("refusal " + refused.incrementAndGet(), "08001");
+                    }
+                    return super.getConnection();
+                }
+            }));
         }
     }
 
@@ -76,6 +101,26 @@ class FailuresTest {
         } finally {
             service.stop(0);
         }
+    }
+
+    /** The port has no outage detection either if its user may not put messages back. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nothingIsBackedOutWhileTheContainersTransactionCannotBegin(boolean detection) throws JMSException {
+        site.send("ORDERS", "1");
+        site.start(Map.of("backstop.outage-detection", String.valueOf(detection), "backstop.recovery-interval", "1",
+                "backstop.outage-pause", "1"), WithoutADatabase.class);
+        WithoutADatabase database = site.application.getBean(WithoutADatabase.class);
+        until(() -> detection ? Ports.port("orders").isPaused() : database.refused.get() >= 3);
+        AtomicBoolean stopped = new AtomicBoolean();
+        site.registry().stop(() -> stopped.set(true));
+        until(() -> stopped.get() && Ports.port("orders").getActiveSessions() == 0);
+        site.registry().start();
+        int before = database.refused.get();
+        until(() -> database.refused.get() > before || site.depth("ORDERS") == 0);
+        database.down = false;
+
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
     }
 
     @Test
