@@ -52,6 +52,8 @@ final class StarterProperties {
             PortProperties.RECOVERY_RETRIES.name(), String.valueOf(Integer.MAX_VALUE));
 
     static final String HEALTH_DOWN = "backstop.health.down";
+    private static final String SHUTDOWN_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
+    private static final long LONGEST_DRAIN = 3600;
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("backstop");
     private static final ConfigurationPropertyName PORTS = ROOT.append("ports");
     private static final ConfigurationPropertyName JOURNAL = ROOT.append("journal");
@@ -74,10 +76,20 @@ final class StarterProperties {
     /** Returns what the ports inherit, by the adapter's names. */
     Map<String, String> forAllPorts() {
         Map<String, String> values = read(List.of(ROOT), OF_A_PORT.and(OF_THE_HOST));
-        if (PortProperties.PROFILE.parse(values.getOrDefault(PortProperties.PROFILE.name(), "NONE")) == Profile.NONE) {
+        if (!hasProfile()) {
             DEFAULTS.forEach(values::putIfAbsent);
         }
+        // Spring destroys the listener's beans when the port has stopped, so the port must wait as long as Spring.
+        long shutdown = binder.bind(SHUTDOWN_TIMEOUT, Duration.class).orElse(Duration.ZERO).toSeconds();
+        if (shutdown > PortProperties.DRAIN_TIMEOUT.defaultValue()) {
+            values.putIfAbsent(PortProperties.DRAIN_TIMEOUT.name(), String.valueOf(Math.min(shutdown, LONGEST_DRAIN)));
+        }
         return values;
+    }
+
+    boolean hasProfile() {
+        return PortProperties.PROFILE.parse(read(List.of(ROOT), PropertyTable.of(PortProperties.PROFILE))
+                .getOrDefault(PortProperties.PROFILE.name(), "NONE")) != Profile.NONE;
     }
 
     /** Returns what is set for all consumers. Unlike {@link #forAllPorts}, none of it is ever left out. */

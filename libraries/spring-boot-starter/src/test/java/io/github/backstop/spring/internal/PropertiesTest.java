@@ -13,6 +13,8 @@ import java.util.Map;
 import org.json.JSONArray;
 import org.json.JSONObject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -90,6 +92,16 @@ class PropertiesTest {
         assertThat(properties.forPort("DEV.QUEUE.1"))
                 .isEqualTo(Map.of("redeliveryDelay", "2000", "poolTimeout", "500", "keepOrder", "false"));
         assertThat(properties.forPort("A_B")).isEqualTo(Map.of("description", "x"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5m, '', 300", "2h, '', 3600", "5s, '',", "5m, 10, 10"})
+    void aPortWaitsForItsDeliveriesAsLongAsSpringsShutdown(String shutdown, String given, String drainTimeout) {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new MapPropertySource("file",
+                Map.of("spring.lifecycle.timeout-per-shutdown-phase", shutdown, "backstop.drain-timeout", given)));
+
+        assertThat(new StarterProperties(environment).forAllPorts().get("drainTimeout")).isEqualTo(drainTimeout);
     }
 
     @Test
