@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * replicas, and their restart would not end it. Boot leaves DEGRADED out of the application's status.
  */
 final class PortsHealth {
-    static final List<String> DEFAULT = List.of("POISON", "SEQUENTIAL_FAILURES", "NO_PLACE_FOR_MESSAGE", "STALLED");
+    /** Only limits that the application has set: a listener that runs for long must not fail a probe that it passed. */
+    static final List<String> DEFAULT = List.of("POISON", "SEQUENTIAL_FAILURES");
+    private static final List<String> WITH_PROFILE =
+            List.of("POISON", "SEQUENTIAL_FAILURES", "NO_PLACE_FOR_MESSAGE", "STALLED");
     private static final List<String> CAUSES = Stream.concat(Arrays.stream(StoppedBy.values()).map(Enum::name),
             Stream.of("STALLED", "PAUSED", "RECOVERING", "NONE")).toList();
 
@@ -26,8 +29,8 @@ final class PortsHealth {
 
     PortsHealth(ListenerPorts ports) {
         this.ports = ports;
-        down = ports.properties().healthDown().orElse(DEFAULT).stream().map(name -> name.toUpperCase(Locale.ROOT))
-                .toList();
+        down = ports.properties().healthDown().orElse(ports.properties().hasProfile() ? WITH_PROFILE : DEFAULT)
+                .stream().map(name -> name.toUpperCase(Locale.ROOT)).toList();
         if (!CAUSES.containsAll(down)) {
             throw new InvalidPropertyException(StarterProperties.HEALTH_DOWN, String.join(",", down),
                     "some of " + CAUSES);

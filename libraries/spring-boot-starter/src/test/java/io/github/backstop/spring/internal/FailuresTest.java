@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -178,6 +179,21 @@ class FailuresTest {
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS.BOQ) PUT(ENABLED)");
         assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
         assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).containsExactly("poison");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, DEGRADED", "production, DOWN"})
+    void aListenerThatRunsForLongTakesTheApplicationDownOnlyWithTheProfile(String profile, String expected) {
+        site.start(Map.of("backstop.profile", profile, "backstop.hung-delivery-threshold", "1"), Simple.class);
+        Semaphore finish = new Semaphore(0);
+        application().work = text -> finish.acquireUninterruptibly();
+        site.send("ORDERS", "1");
+        until(() -> Ports.port("orders").isStalled());
+        String health = new PortsHealth(site.application.getBean(ListenerPorts.class))
+                .report((status, details) -> status);
+        finish.release();
+
+        assertThat(health).isEqualTo(expected);
     }
 
     /** Spring's test framework keeps several contexts of one application open. */
