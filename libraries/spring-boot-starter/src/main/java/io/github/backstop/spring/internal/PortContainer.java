@@ -36,6 +36,7 @@ final class PortContainer extends DefaultMessageListenerContainer {
 
     private final ListenerName listenerName;
     private final ListenerPorts ports;
+    private final boolean concurrencyGiven;
     private final TransactionDefinition definition;
     private final Object changes = new Object(); // held while a port is opened or closed; a stop never takes it
     private volatile Running running; // null without a port
@@ -45,7 +46,9 @@ final class PortContainer extends DefaultMessageListenerContainer {
     /** @param first completed when the port's first attempt to start has ended */
     private record Running(PortPlan plan, HostedPort port, CompletableFuture<Void> first, AtomicBoolean hasStarted) { }
 
-    PortContainer(DefaultMessageListenerContainer made, ListenerName listenerName, ListenerPorts ports) {
+    PortContainer(DefaultMessageListenerContainer made, ListenerName listenerName, ListenerPorts ports,
+            boolean concurrencyGiven) {
+        this.concurrencyGiven = concurrencyGiven;
         this.listenerName = listenerName;
         this.ports = ports;
         ReflectionUtils.shallowCopyFieldState(made, this);
@@ -60,6 +63,10 @@ final class PortContainer extends DefaultMessageListenerContainer {
 
     Optional<ListenerPortMXBean> management() {
         return Optional.ofNullable(running).map(now -> now.port().management());
+    }
+
+    boolean hasConcurrency() {
+        return concurrencyGiven || getMaxConcurrentConsumers() > 1;
     }
 
     PlatformTransactionManager manager() {

@@ -77,7 +77,7 @@ record PortPlan(MQConnectionFactory factory, Map<String, Object> factoryValues, 
         properties.put("destinationType", topic ? "jakarta.jms.Topic" : "jakarta.jms.Queue");
         properties.put("messageSelector", Objects.toString(container.getMessageSelector(), ""));
         properties.put("clientId", ""); // only one connection may have it, and only a named subscription needs it
-        if (container.getMaxConcurrentConsumers() > 1 && (!topic || container.isSubscriptionShared())) {
+        if (container.hasConcurrency() && (!topic || container.isSubscriptionShared())) {
             properties.put("maximumSessions", String.valueOf(container.getMaxConcurrentConsumers()));
         }
         if (topic && (container.isSubscriptionDurable() || container.isSubscriptionShared())) {

@@ -55,6 +55,23 @@ class PropertiesTest {
         }
     }
 
+    static class WithAndWithoutAConcurrency extends WithATopic {
+        @JmsListener(destination = "OTHERS")
+        public void other(String text) {
+            seen.add(text);
+        }
+    }
+
+    @Test
+    void sessionsForAllApplyOnlyToAListenerWithoutAConcurrency() {
+        try (Site site = Site.with("ORDERS", "OTHERS")) {
+            site.start(Map.of("backstop.maximum-sessions", "4", "concurrency", "1"), WithAndWithoutAConcurrency.class);
+            assertThat(Ports.awaitState("orders", "STARTED").getMaximumSessions()).isOne();
+            assertThat(Ports.awaitState("OTHERS", "STARTED").getMaximumSessions()).isEqualTo(4);
+            assertThat(Ports.port("shop-news").getMaximumSessions()).as("each publication comes once").isOne();
+        }
+    }
+
     @Test
     void theProductionProfileAddsTheRest() {
         try (Site site = Site.with("ORDERS")) {
