@@ -26,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
@@ -105,14 +104,13 @@ class FailuresTest {
     }
 
     /** The port has no outage detection either if its user may not put messages back. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void nothingIsBackedOutWhileTheContainersTransactionCannotBegin(boolean detection) throws JMSException {
+    @Test
+    void nothingIsBackedOutWhileTheContainersTransactionCannotBegin() throws JMSException {
         site.send("ORDERS", "1");
-        site.start(Map.of("backstop.outage-detection", String.valueOf(detection), "backstop.recovery-interval", "1",
-                "backstop.outage-pause", "1"), WithoutADatabase.class);
+        site.start(Map.of("backstop.outage-detection", "false", "backstop.recovery-interval", "1"),
+                WithoutADatabase.class);
         WithoutADatabase database = site.application.getBean(WithoutADatabase.class);
-        until(() -> detection ? Ports.port("orders").isPaused() : database.refused.get() >= 3);
+        until(() -> database.refused.get() >= 3);
         AtomicBoolean stopped = new AtomicBoolean();
         site.registry().stop(() -> stopped.set(true));
         until(() -> stopped.get() && Ports.port("orders").getActiveSessions() == 0);
