@@ -95,7 +95,7 @@ class SharedJobsTest extends FleetIncident {
                 .containsExactly(JobState.DONE, 130, 0);
         eventually().until(() -> jobs.status(job.id()).processed() == 130);
         assertThat(processed).hasSize(130).doesNotHaveDuplicates();
-        assertThat(audit(job)).containsAll(ids);
+        assertThat(audit(job)).as("outcomes, and no announcements").containsExactlyInAnyOrderElementsOf(ids);
     }
 
     /** A kill rolls a delivery back and records no failure. With BOTHRESH(1) that returns the message. */
@@ -215,7 +215,7 @@ class SharedJobsTest extends FleetIncident {
         eventually().until(this::redrive, new RedriveStatus("", 60, 60, 0, 70, "DONE")::equals);
         assertThat(bodies("OTHER")).hasSize(60).doesNotHaveDuplicates().startsWith("order 1");
         assertThat(depth("DLQ")).isEqualTo(10);
-        assertThat(audit(job)).containsAll(ids);
+        assertThat(audit(job)).as("outcomes, and no announcements").containsExactlyInAnyOrderElementsOf(ids);
     }
 
     @Test

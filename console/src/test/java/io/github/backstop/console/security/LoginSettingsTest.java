@@ -49,6 +49,16 @@ class LoginSettingsTest {
     }
 
     @Test
+    void readsAClientSecretInUtf16() throws Exception {
+        Path file = Files.writeString(directory.resolve("secret"), "\ufeffs3cret\r\n", StandardCharsets.UTF_16LE);
+
+        LoginSettings settings = LoginSettings.of(Servers.properties("oidc.issuer=https://id.example",
+                "oidc.clientId=a", "oidc.clientSecretFile=" + file));
+
+        assertThat(settings.provider().orElseThrow().clientSecret()).contains("s3cret");
+    }
+
+    @Test
     void readsARolesFileInTheEncodingsOfWindows() throws Exception {
         for (Charset charset : List.of(StandardCharsets.UTF_16, StandardCharsets.ISO_8859_1)) {
             Path file = Files.writeString(directory.resolve("roles"), "# für\r\nviewer user Jürg: *\r\n", charset);

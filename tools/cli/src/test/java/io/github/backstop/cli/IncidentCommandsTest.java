@@ -65,6 +65,7 @@ class IncidentCommandsTest {
         "job-resume j1, POST /api/jobs/j1/resume", "job-undo j1, POST /api/jobs/j1/undo",
         "stop P --server a@b, POST /api/ports/P/stop?server=a%40b", "servers, GET /api/fleet/servers",
         "fleet, GET /api/fleet/ports", "fleet lp/b, GET /api/fleet/ports/lp/b",
+        "ports --fleet, GET /api/fleet/ports?missing=true", "retire lp/b, POST /api/retire-port?port=lp%2Fb",
         "delete-failed a b --confirm 2, POST /api/jobs/delete?confirm=2 id=a&id=b",
         "edit-resend a, POST /api/failed-message/edit-and-resend?id=a new body",
         "queue-work P browse Q --json, POST /api/ports/P/queue-work?verb=browse&queue=Q&format=json",
