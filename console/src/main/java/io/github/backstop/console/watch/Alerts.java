@@ -80,7 +80,7 @@ final class Alerts {
         Stream<Trouble> retired = recorded.keySet().stream().filter(key -> knowsAll
                 && key.kind() != Trouble.Kind.BACKED_OUT && !names.contains(key.subject())).map(Troubles::retired);
         Map<Trouble.Key, Observation> seen = new LinkedHashMap<>();
-        Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), retired)
+        Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), queuesOfMissing(view), retired)
                 .flatMap(troubles -> troubles).forEach(trouble -> seen.putIfAbsent(trouble.key(),
                         new Observation(trouble, isReported(trouble), Optional.ofNullable(observed.get(trouble.key()))
                                 .filter(last -> last.trouble().present() == trouble.present()
@@ -101,6 +101,12 @@ final class Alerts {
         troubles.stream().filter(trouble -> trouble.present() != isReported(trouble))
                 .map(Trouble::port).distinct().forEach(port -> ports.pollQueues(port, settings.after().dividedBy(2)));
         return troubles.stream();
+    }
+
+    /** An operator can empty the backout queue of a port that no server polls any more. */
+    private Stream<Trouble> queuesOfMissing(FleetView view) {
+        return view.missing().stream().map(FleetPort::name).flatMap(port -> Stream
+                .ofNullable(fleet.known().queues().get(port)).flatMap(report -> Troubles.ofQueues(port, report)));
     }
 
     private void record(List<Trouble> steady, Instant now) {

@@ -3,6 +3,7 @@ package io.github.backstop.console.watch;
 
 import io.github.backstop.console.fleet.FleetPort;
 import io.github.backstop.console.fleet.PortCondition;
+import io.github.backstop.console.fleet.QueueReport;
 import io.github.backstop.console.ports.PortSignals;
 import io.github.backstop.console.watch.Trouble.Kind;
 import java.util.Locale;
@@ -51,14 +52,21 @@ final class Troubles {
 
     /** Ports that share a queue give the same key for it. */
     static Stream<Trouble> ofQueues(PortSignals port) {
-        return port.queues().stream().filter(queue -> !queue.place().equals("INPUT")).map(queue -> {
-            String name = queue.baseQueue() + (queue.queueManager().isEmpty() ? "" : " on " + queue.queueManager());
-            String text = queue.depth() == 0 ? "Queue " + name + " holds no failed messages any more."
-                    : String.format(Locale.ENGLISH, "Queue %s holds %,d%s failed message%s.", name, queue.depth(),
-                            queue.capped() ? " or more" : "", queue.depth() == 1 ? "" : "s");
-            return new Trouble(new Trouble.Key(Kind.BACKED_OUT, name), queue.depth() > 0, port.view().name(), text, "",
-                    queue.depth());
-        });
+        return port.queues().stream().filter(queue -> !queue.place().equals("INPUT")).map(queue ->
+                backedOut(port.view().name(), queue.baseQueue(), queue.queueManager(), queue.depth(), queue.capped()));
+    }
+
+    static Stream<Trouble> ofQueues(String missingPort, QueueReport report) {
+        return report.queues().stream()
+                .map(queue -> backedOut(missingPort, queue.queue(), queue.queueManager(), queue.count(), false));
+    }
+
+    private static Trouble backedOut(String port, String queue, String queueManager, long depth, boolean capped) {
+        String name = queue + (queueManager.isEmpty() ? "" : " on " + queueManager);
+        String text = depth == 0 ? "Queue " + name + " holds no failed messages any more."
+                : String.format(Locale.ENGLISH, "Queue %s holds %,d%s failed message%s.", name, depth,
+                        capped ? " or more" : "", depth == 1 ? "" : "s");
+        return new Trouble(new Trouble.Key(Kind.BACKED_OUT, name), depth > 0, port, text, "", depth);
     }
 
     private static Optional<FleetPort.Share> share(FleetPort port, Predicate<PortCondition> test) {

@@ -61,16 +61,27 @@ class BrokenPortTest extends Incident {
         });
     }
 
+    private void awaitKnownQueues(int ports) {
+        eventually().until(() -> {
+            console.fleet.known().refresh();
+            return console.fleet.view().ports().stream().flatMap(port -> port.known().stream())
+                    .filter(port -> !port.queues().backout().isEmpty()).count() == ports;
+        });
+    }
+
+    private void clear(String queue) {
+        eventually().ignoreExceptions().until(() -> { // refused while a poll has the queue open
+            queueManager.mqsc("CLEAR QLOCAL(" + queue + ")");
+            return depth(queue) == 0;
+        });
+    }
+
     @Test
     void aPortThatIsNotDeployedAgainIsTheFirstRowUntilItIsRetired() throws Exception {
         adapter.setQueueWatchInterval("86400");
         startedPort("ORDERS", 5);
         startedPort("REFUNDS", 5);
-        eventually().until(() -> {
-            console.fleet.known().refresh(); // no page is opened, and no regular poll is due
-            return console.fleet.view().ports().stream().flatMap(port -> port.known().stream())
-                    .filter(port -> !port.queues().backout().isEmpty()).count() == 2;
-        });
+        awaitKnownQueues(2); // no page is opened, and no regular poll is due
         undeploy("REFUNDS");
         sender.put("REFUNDS", 200, i -> Sender.text("refund"));
         sender.put("SHARED", 40, i -> Sender.text("failed"));
@@ -96,14 +107,14 @@ class BrokenPortTest extends Incident {
         assertThat(console.send("GET /failed-messages")).contains("\"total\":0");
         assertThat(Scrapes.readiness("MISSING", console.fleet)).isEqualTo(503);
         assertThat(Scrapes.readiness("REFUSED", console.fleet)).isEqualTo(200);
-        awaitEvents("missing firing LP.REFUNDS");
+        awaitEvents("missing firing LP.REFUNDS", "backed_out firing SHARED on QM1");
 
         assertThat(console.send("POST /retire-port?port=LP.ORDERS")).contains("stays listed");
         assertThat(console.send("POST /retire-port?port=LP.REFUNDS")).contains("is retired");
         assertThat(console.send("POST /retire-port?port=LP.REFUNDS")).startsWith("404");
         assertThat(overviewWith("1 port, started")).doesNotContain("LP.REFUNDS");
         assertThat(Scrapes.readiness("MISSING", console.fleet)).isEqualTo(200);
-        awaitEvents("missing firing LP.REFUNDS", "missing resolved LP.REFUNDS");
+        awaitEvents("missing firing LP.REFUNDS", "backed_out firing SHARED on QM1", "missing resolved LP.REFUNDS");
         assertThat(console.notice("GET /ports")).isNull();
         assertThat(depth("REFUNDS")).isEqualTo(200);
     }
@@ -167,12 +178,25 @@ class BrokenPortTest extends Incident {
         startedPort("ORDERS", 5);
         awaitEvents("backed_out firing BOQ on QM1");
 
-        eventually().ignoreExceptions().until(() -> { // refused while a poll has the queue open
-            queueManager.mqsc("CLEAR QLOCAL(BOQ)");
-            return depth("BOQ") == 0;
-        });
+        clear("BOQ");
 
         awaitEvents("backed_out firing BOQ on QM1", "backed_out resolved BOQ on QM1");
+    }
+
+    @Test
+    void theEndOfBackedOutMessagesIsReportedWhileTheirPortIsMissing() throws Exception {
+        sender.put("SHARED", Sender.text("failed"));
+        startedPort("ORDERS", 5);
+        startedPort("REFUNDS", 5);
+        awaitEvents("backed_out firing SHARED on QM1");
+        awaitKnownQueues(2);
+        undeploy("REFUNDS");
+        awaitEvents("backed_out firing SHARED on QM1", "missing firing LP.REFUNDS");
+
+        clear("SHARED");
+
+        awaitEvents("backed_out firing SHARED on QM1", "missing firing LP.REFUNDS",
+                "backed_out resolved SHARED on QM1");
     }
 
     @Test
