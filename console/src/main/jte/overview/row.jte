@@ -45,6 +45,8 @@
     @elseif(!row.queues().cause().isEmpty())
       <span class="clip"><a href="${failures.href()}"><bdi>${Format.unqualified(row.queues().cause())}</bdi></a>
         <span class="quiet">${Format.number(row.queues().causeCount())} of ${Format.number(row.failed())}</span></span>
+    @elseif(row.isStandby())
+      <span class="quiet">Another consumer has the queue to itself</span>
     @endif
     @if(row.retrying() > 0)
       <a href="${Link.port(row.name()).href()}#retrying">${Format.number(row.retrying())} waiting for a retry</a>

@@ -37,6 +37,10 @@
     </p>
   @endif
   @template.port.trouble(page)
+  @if(row.isStandby())
+    <p id="standby" class="notice idle" data-key="standby"><b>Another consumer has the queue to itself.</b>
+      A standby takes over when the queue is free.</p>
+  @endif
   @if(!row.headline().isEmpty() && row.isExplained())
     <section class="notice stack ${row.tone()}">
       <h2 class="toned">${page.brief(row.headline())}</h2>

@@ -4,6 +4,8 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.ibm.mq.MQQueue;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.fleet.TestServer;
 import io.github.backstop.console.ports.Ports;
 import io.github.backstop.console.signals.Scrapes;
@@ -169,6 +171,19 @@ class BrokenPortTest extends Incident {
 
         overviewWith("badge warn\">Stopped", "1 message waits", "stopped by an operator");
         awaitEvents("stopped firing LP.ORDERS", "stalled firing LP.ORDERS");
+    }
+
+    @Test
+    void aStandbySaysWhatItWaitsFor() throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) DEFSOPT(EXCL)");
+        MQQueue held = sender.connection().accessQueue("ORDERS", CMQC.MQOO_INPUT_EXCLUSIVE);
+        activate("ORDERS", spec -> { });
+
+        overviewWith("badge started\">Standby", "Another consumer has the queue to itself");
+        assertThat(console.page("LP.ORDERS")).contains("takes over when the queue is free");
+        assertThat(console.send("GET /ports")).contains("\"state\":\"STARTED\"", "\"standby\":true");
+        assertThat(Scrapes.of(new Ports(MBEANS), console.fleet)).contains("port_standby{port=\"LP.ORDERS\"} 1");
+        held.close();
     }
 
     @Test

@@ -141,6 +141,11 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
         return port().isStarted() || reason.equalsIgnoreCase(headline()) ? "" : reason;
     }
 
+    /** Returns whether the row's state is that of a server that waits for an exclusive queue. */
+    public boolean isStandby() {
+        return state().equals("Standby");
+    }
+
     public boolean isBlocked() {
         return isExplained() && port().hasMessageInItsWay() && handled.isEmpty();
     }
