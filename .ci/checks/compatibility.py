@@ -14,7 +14,7 @@ import tempfile
 from pathlib import Path
 from xml.etree import ElementTree
 
-from lint import module_class_path
+from lint import joint_class_path
 from tools import JAVA, ROOT, WORK, findings, output, report, tool
 
 FIRST_MODULES = ["mq-formats", "listener-port", "queue-manager", "queue-manager-junit5", "reports",
@@ -55,8 +55,7 @@ def classes(tree: Path, names: list[str]) -> list[Path]:
 
 
 def class_path(names: list[str]) -> list[str]:
-    return list(dict.fromkeys(entry for name in names
-                              for entry in module_class_path(module(ROOT, name)).split(os.pathsep) if entry))
+    return joint_class_path([module(ROOT, name) for name in names])
 
 
 def japicmp(old: list[Path], new: list[Path], dependencies: list[str]) -> list[str]:

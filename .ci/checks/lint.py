@@ -43,12 +43,18 @@ def module_class_path(module: Path) -> str:
     return os.pathsep.join([str(module / "target" / "classes"), dependencies])
 
 
+def joint_class_path(modules: list[Path]) -> list[str]:
+    return list(dict.fromkeys(entry for module in modules
+                              for entry in module_class_path(module).split(os.pathsep) if entry))
+
+
 def main() -> None:
     files = [name for name in new_files() if name.startswith(tuple(sys.argv[1:]) or "")]
     problems = checkstyle(files)
-    for module in sorted({name.partition("/src/main/java/")[0] for name in files if "/src/main/java/" in name}):
-        sources = [name for name in files if name.startswith(f"{module}/src/main/java/")]
-        problems += error_prone(sources, module_class_path(ROOT / module))
+    if sources := [name for name in files if "/src/main/java/" in name]:
+        # One compilation, because Error Prone starts slowly. The build has checked what each module may use.
+        modules = sorted({name.partition("/src/main/java/")[0] for name in sources})
+        problems += error_prone(sources, os.pathsep.join(joint_class_path([ROOT / module for module in modules])))
     report(f"lint of {len(files)} new files", problems)
 
 
