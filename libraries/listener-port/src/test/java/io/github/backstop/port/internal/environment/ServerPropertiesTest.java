@@ -50,7 +50,8 @@ class ServerPropertiesTest {
 
     @Test
     void knowsEverySettingThatTheManualNames() throws IOException {
-        Pattern setting = Pattern.compile("(?<=`)backstop\\.[a-z]+\\.[a-zA-Z.]*[a-zA-Z](?=[`=])");
+        // Spring Boot binds "backstop.ports", and a server has no such settings.
+        Pattern setting = Pattern.compile("(?<=`)backstop\\.(?!ports\\.)[a-z]+\\.[a-zA-Z.]*[a-zA-Z](?=[`=])");
         List<String> named = new ArrayList<>();
         try (Stream<Path> files = Files.list(Path.of("../../docs"))) {
             for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
