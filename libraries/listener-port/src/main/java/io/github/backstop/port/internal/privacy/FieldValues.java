@@ -15,7 +15,7 @@ final class FieldValues implements Mask {
     private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
     /** A comma or a space can be part of a value, as in "Lima, Ana". It ends one only before the next field. */
     private static final Pattern NEXT_FIELD = Pattern.compile(
-            "(?:[,;&]\\s{0,80}+\\\\?[\"']?[\\p{L}_$@][\\p{L}\\d_.$@%-]{0,80}+\\\\?[\"']?\\s?[=:]"
+            "(?:[,;&]\\s{0,80}+\\\\?[\"']?[\\p{L}_$@][\\p{L}\\d_.$@%\\[\\]-]{0,80}+\\\\?[\"']?\\s?[=:]"
             + "|,\\s{0,80}+\"|[,;&]?[\\r\\n]| [\\p{L}_][\\w.-]{0,80}+=|</"
             + "| at [\\w$/]{1,80}+\\.[\\w.$/<>]{1,200}+\\(|; caused by |; wrapped in )");
 
@@ -30,7 +30,7 @@ final class FieldValues implements Mask {
         String tag = "(?:[\\w.-]++:)?" + quoted + "(?:\\s[^<>]*+(?<!/))?>";
         element = Pattern.compile("<" + tag, FLAGS);
         tags = Pattern.compile("<(/?)" + tag, FLAGS);
-        member = Pattern.compile("(?<![\\w</-])" + quoted + "(?:\\\\?[\"'])?\\s*+[:=]\\s*+", FLAGS);
+        member = Pattern.compile("(?<![\\w</-])" + quoted + "(?:\\\\?[\"'])?]?\\s*+[:=]\\s*+", FLAGS);
         key = Pattern.compile("(?<!\\w)" + quoted + "(?!\\w)[\\w ,\":()]{0,200}?\\)=(?=\\()", FLAGS);
     }
 

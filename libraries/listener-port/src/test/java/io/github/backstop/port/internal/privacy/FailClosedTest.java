@@ -35,6 +35,8 @@ class FailClosedTest {
             C{name='O'Neill', n=1}                          | C{name='*******', n=1}
             name=Ana Lima town=Lyon                         | name=******** town=Lyon
             a=7&to=bertha%40example.org&name=A+B&n=1        | a=7&to=********************&name=***&n=1
+            c%5Bname%5D=Ana+Lima&c%5Bn%5D=1                 | c%5Bname%5D=********&c%5Bn%5D=1
+            c[name]=Ana Lima&c[n]=1                         | c[name]=********&c[n]=1
             card=3530+1113+3330+0000&n=1                    | card=*******************&n=1
             q=%7B%22name%22%3A%22J%C3%B6%22%7D              | q=%7B%22name%22%3A%22*******%22%7D
             Key (name)=(Ana Lima) already exists            | Key (name)=(********) already exists
