@@ -119,6 +119,11 @@ public final class DeliveryLoop {
     }
 
     private void startFinders(PooledSession first, boolean xa) throws JMSException, MQException {
+        if (factory.isLocal() && access.exclusive() && delaysMessages() && settings().retryFor().isZero()) {
+            // A host may have added the delay itself, and its application may rely on one active instance.
+            throw access.refusal("with a redeliveryDelay, the port would not keep the queue to itself",
+                    "SHARE DEFSOPT(SHARED)");
+        }
         type = type.forQueue(this, access, xa && !factory.isLocal());
         heap().watch(this);
         units.decide(xa);

@@ -111,6 +111,18 @@ class StaysOnSpringTest {
     }
 
     @Test
+    void anUntransactedListenerKeepsItsExclusiveQueue() {
+        try (Site site = Site.with("ORDERS")) {
+            site.queueManager.mqsc("ALTER QLOCAL(ORDERS) DEFSOPT(EXCL)");
+            site.send("ORDERS", "1");
+            site.start(Map.of(), FailuresTest.Untransacted.class);
+
+            until(() -> site.depth("ORDERS.OUT") == 1);
+            assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("keep the queue to itself");
+        }
+    }
+
+    @Test
     void eachListenerWithoutAPortIsNamedAndStillWorks() {
         String[] queues = {"JTA", "WRAPPED", "SIMPLE", "ALONE", "SWITCHED.OFF"};
         try (Site site = Site.with(queues)) {
