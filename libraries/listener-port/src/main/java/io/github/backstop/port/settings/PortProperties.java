@@ -178,7 +178,7 @@ public final class PortProperties {
             .choice("engine", RequeueEngine.AUTO, "Who moves poison messages, and which consumer is used. IBM: "
                     + "IBM's client and consumer, with BOTHRESH and BOQNAME. BACKSTOP: the port, with Backstop's "
                     + "consumer. AUTO: like IBM, but the port moves if backoutThreshold or backoutRequeueQueue is "
-                    + "set; like BACKSTOP with redeliveryDelay or messageRetention=false.")
+                    + "set; like BACKSTOP with retryFor, redeliveryDelay or messageRetention=false.")
             .withInteraction("With a wrapped adapter or nonASFTimeout, this selects only who moves. IBM's client "
                     + "always acts on BOTHRESH, so set BOTHRESH(0) if the port should move later or never.");
 
