@@ -13,7 +13,7 @@ import jakarta.jms.MessageListener;
  */
 final class LoadedMessage implements MessageListener {
 
-    private final Fetch.Bean bean;
+    private Fetch.Bean bean; // null after the delivery
     private final boolean xa;
     private boolean backedOut;
 
@@ -31,6 +31,8 @@ final class LoadedMessage implements MessageListener {
             if (!listener.backedOut) {
                 throw e; // the session is replaced
             }
+        } finally {
+            listener.bean = null; // IBM's client keeps a session that broke within a branch, and with it this listener
         }
         try {
             session.jms().setMessageListener(null);

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -232,6 +233,24 @@ class EstateTest {
         soon().until(() -> port.getCommitted() == 4);
 
         soon().until(() -> LiveObjects.of(DeliveryLoop.class), live -> live <= before);
+    }
+
+    @Test
+    void aCutDuringAGetLeavesNothingOfThePortInMemory() throws Exception {
+        long before = LiveObjects.of(DeliveryLoop.class);
+        AtomicInteger cuts = new AtomicInteger();
+        TestBean bean = TestBean.forgetful("bean", (message, transaction) -> { });
+        bean.whenBegun(() -> {
+            if (cuts.incrementAndGet() <= 3) {
+                wire.cut();
+            }
+        });
+        ListenerPortMXBean port = start("port", bean, EstateTest::production);
+
+        site.send("good");
+
+        soon().until(() -> port.getCommitted() == 1);
+        soon().until(() -> LiveObjects.of(DeliveryLoop.class), live -> live <= before + 1);
     }
 
     @Test
