@@ -70,7 +70,7 @@ final class PortRequeue implements Requeue {
 
     private volatile RequeueRule rule;
     private volatile String inquiryFailure = "";
-    private volatile boolean inquiryFoundChannelFull;
+    private volatile MQException inquiryCause; // null until an inquiry has failed
     private volatile String lastMovedId;
 
     PortRequeue(Activation activation, MqConnections connections, Origin origin, Clock clock) {
@@ -240,10 +240,7 @@ final class PortRequeue implements Requeue {
     }
 
     private MoveOutcome noBackoutQueue(MessageReference message, String what) {
-        if (inquiryFoundChannelFull) {
-            return MoveOutcome.FAILED;
-        }
-        activation.consumerFailed("message " + message + ", which " + what + ", cannot be moved, as queue "
+        notMoved(inquiryCause, "message " + message + ", which " + what + ", cannot be moved, as queue "
                 + origin.queue() + " could not be asked for its backout queue");
         return MoveOutcome.FAILED;
     }
@@ -256,7 +253,7 @@ final class PortRequeue implements Requeue {
                         ? connection.call(manager -> QueueInquiry.rule(manager, origin.queue().name()))
                         : NO_RULE);
             } catch (MQException e) {
-                inquiryFoundChannelFull = MqFailure.of(e).isChannelFull();
+                inquiryCause = e;
                 notInquired(MqFailure.of(e).text());
             }
         }
@@ -340,6 +337,12 @@ final class PortRequeue implements Requeue {
     private void failed(String messageId, MQException e) {
         MqFailure failure = MqFailure.of(e);
         AdapterMessage.NOT_MOVED.log(origin.port(), messageId, failure.text());
+        notMoved(e, "message " + messageId + " cannot be moved: " + failure.text());
+    }
+
+    /** Stops the port with this reason, unless the cause can pass by itself. */
+    private void notMoved(MQException e, String reason) {
+        MqFailure failure = MqFailure.of(e);
         if (failure.isChannelFull()) {
             return; // The message is found again. A port that reconnected might lose its own place on the channel.
         } else if (failure.isQueueInUse()) {
@@ -348,7 +351,7 @@ final class PortRequeue implements Requeue {
             activation.connectionLost(e);
         } else {
             // it would come again and again, held back each time
-            activation.consumerFailed("message " + messageId + " cannot be moved: " + failure.text());
+            activation.consumerFailed(reason);
         }
     }
 
