@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /**
  * The connections for work beside deliveries, such as moves and inquiries. All ports with the same settings and queue
@@ -48,10 +49,10 @@ public final class SideConnections {
         key = new SidePool.Key(this.connections.settings(), queueManagerId);
     }
 
-    /** Runs a call of IBM's base classes. */
+    /** Runs a call of IBM's base classes. A connection that was idle for long must first answer. */
     public <T> T call(Call<MQQueueManager, T, MQException> call) throws MQException {
         return ContextLoader.<T, MQException>callAsAdapter(() ->
-                run(BASE, () -> connections.baseConnection(key.queueManagerId()), call));
+                run(BASE, () -> borrowBase(lease -> lease.wasLongIdle()), call));
     }
 
     /**
@@ -59,11 +60,17 @@ public final class SideConnections {
      * with a port's own, and the queue watch must then still see that the port's messages wait.
      */
     public Loan lend() throws MQException {
+        SidePool<MQQueueManager>.Lease lease = borrowBase(kept -> kept.isReused());
+        return new Loan(lease.connection(), !lease.isReused(), lease::giveBack);
+    }
+
+    private SidePool<MQQueueManager>.Lease borrowBase(Predicate<SidePool<MQQueueManager>.Lease> mustAnswer)
+            throws MQException {
         while (true) {
             SidePool<MQQueueManager>.Lease lease = BASE.borrow(key,
                     () -> connections.baseConnection(key.queueManagerId()));
-            if (!lease.isReused() || answers(lease.connection())) {
-                return new Loan(lease.connection(), !lease.isReused(), lease::giveBack);
+            if (!mustAnswer.test(lease) || answers(lease.connection())) {
+                return lease;
             }
             abandon(key.settings());
             OwnThreads.start("close", "side", lease::discard);
@@ -88,7 +95,7 @@ public final class SideConnections {
     /** Runs a call that needs a JMS session, which it may only use for browsing. */
     public <T> T browse(Call<Session, T, JMSException> call) throws JMSException {
         return ContextLoader.<T, JMSException>callAsAdapter(() ->
-                run(JMS, this::openBrowsing, browsing -> call.on(browsing.session())));
+                run(JMS, () -> JMS.borrow(key, this::openBrowsing), browsing -> call.on(browsing.session())));
     }
 
     private Browsing openBrowsing() throws JMSException {
@@ -102,10 +109,10 @@ public final class SideConnections {
         }
     }
 
-    private <C, T, E extends Exception> T run(SidePool<C> pool, SidePool.Opener<C, E> opener, Call<C, T, E> call)
-            throws E {
+    private <C, T, E extends Exception> T run(SidePool<C> pool, SidePool.Opener<SidePool<C>.Lease, E> borrow,
+                                              Call<C, T, E> call) throws E {
         for (boolean first = true; true; first = false) {
-            SidePool<C>.Lease lease = pool.borrow(key, opener);
+            SidePool<C>.Lease lease = borrow.open();
             boolean usable = false;
             try {
                 T result = call.on(lease.connection());

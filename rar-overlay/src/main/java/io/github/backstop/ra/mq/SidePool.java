@@ -38,6 +38,7 @@ final class SidePool<C> {
         private final Group group;
         private C connection;
         private boolean reused;
+        private boolean longIdle;
 
         private Lease(Group group) {
             this.group = group;
@@ -50,6 +51,11 @@ final class SidePool<C> {
         /** Returns whether the connection was idle before, so that it may have broken unnoticed. */
         boolean isReused() {
             return reused;
+        }
+
+        /** Returns whether it was idle for longer than {@link #IDLE}, as only the last of several ports' can be. */
+        boolean wasLongIdle() {
+            return longIdle;
         }
 
         void giveBack() {
@@ -129,8 +135,10 @@ final class SidePool<C> {
         group.lent++;
         Lease lease = new Lease(group);
         if (!group.idle.isEmpty()) {
-            lease.connection = group.idle.removeLast().connection(); // so that the others grow idle
+            Idle<C> last = group.idle.removeLast(); // so that the others grow idle
+            lease.connection = last.connection();
             lease.reused = true;
+            lease.longIdle = System.nanoTime() - last.sinceNanos() >= IDLE.toNanos();
         }
         return lease;
     }
