@@ -30,7 +30,7 @@ final class AsfFinder implements Finder {
     @Override
     public void start() throws JMSException {
         open(loop.source().destination(), loop.source().selector());
-        new ConsumerWatch(loop, () -> consumer != null && thread.hasEnded(),
+        new ConsumerWatch(loop, () -> consumer != null && thread.hasEnded() && !loop.isMuted(),
                 "IBM's connection consumer ended without reporting an error").start();
         loop.consumerLogin().guard(this::reopen);
     }

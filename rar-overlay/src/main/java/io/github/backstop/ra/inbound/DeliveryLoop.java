@@ -56,6 +56,7 @@ public final class DeliveryLoop {
     private final AtomicLong backouts = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile QueueAccess access = QueueAccess.UNRESTRICTED;
+    private volatile long lastTakenNanos = System.nanoTime();
 
     // guarded by this, so that a close waits for an open that has timed out
     private final List<Finder> started = new ArrayList<>();
@@ -133,6 +134,9 @@ public final class DeliveryLoop {
             requireOpen();
             finder.start();
             started.add(finder);
+        }
+        if (type.loadsSessions()) { // the other finders notice a broken connection in their own calls
+            new MutedConnectionCheck(this).watch();
         }
     }
 
@@ -249,6 +253,16 @@ public final class DeliveryLoop {
         return sessions.isIdle();
     }
 
+    /** Returns whether every session is free, and no finder has taken one in that time. */
+    boolean isIdleFor(Duration time) {
+        return sessions.isIdle() && System.nanoTime() - lastTakenNanos > time.toNanos();
+    }
+
+    /** Returns whether IBM's client would no longer report a broken connection. */
+    public boolean isMuted() {
+        return reports.isMuted();
+    }
+
     public boolean isOpen() {
         return !reports.isClosing();
     }
@@ -363,6 +377,7 @@ public final class DeliveryLoop {
 
     /** As {@link #awaitSession}. Pass the session to {@link #dispatch} or {@link #giveBack}. */
     public PooledSession takeSession() throws JMSException {
+        lastTakenNanos = System.nanoTime();
         return sessions.take();
     }
 

@@ -6,6 +6,7 @@ import io.github.backstop.port.Delegate;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.overlay.TimeLimits;
@@ -66,9 +67,11 @@ public final class InboundEngine implements Delegate {
             TimeLimits.awaitOpen(opening, activation);
             source.checkPlaces(activation);
             loop = fresh;
+            source.lives().leftFullChannel = false;
         } catch (ExecutionException e) {
             close(fresh);
-            if (MqConnections.isPausedLogin(e.getCause())) {
+            if (MqConnections.isPausedLogin(e.getCause())
+                    || (source.lives().leftFullChannel && MqFailure.of(e.getCause()).isChannelFull())) {
                 activation.notAttempted();
             }
             throw source.notStarted(e.getCause());

@@ -29,6 +29,7 @@ public final class ProviderReports implements ExceptionListener {
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean lost = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean muted;
 
     public ProviderReports(MessageSource source, Activation activation) {
         this.source = source;
@@ -66,6 +67,18 @@ public final class ProviderReports implements ExceptionListener {
         return lost.get();
     }
 
+    /** Returns whether IBM's client has used up its one report of a broken connection, on a refused session. */
+    boolean isMuted() {
+        return muted;
+    }
+
+    /** The shared connections are intact, and keep their places on the channel. */
+    void replaceMutedConnection() {
+        source.lives().leftFullChannel = true;
+        reconnect(new JMSException("a full channel refused a session, so IBM's consumer needs a new connection; "
+                + "raise the channel's MAXINST or SHARECNV"), true);
+    }
+
     @Override
     public void onException(JMSException exception) {
         if (closing.get() || wasForLackOfHeap(exception)) {
@@ -73,8 +86,10 @@ public final class ProviderReports implements ExceptionListener {
         }
         MqFailure failure = MqFailure.of(exception);
         // The client also reports a session that a full channel has refused, although the connection is intact.
-        boolean sessionRefused = failure.isChannelFull() && CONNECTION_EVENT.equals(exception.getErrorCode());
-        if (failure.kind() == MqFailure.Kind.HARMLESS || sessionRefused) {
+        if (failure.isChannelFull() && CONNECTION_EVENT.equals(exception.getErrorCode())) {
+            muted = true;
+            AdapterMessage.PROVIDER_ERROR.log(source.port(), failure.text());
+        } else if (failure.kind() == MqFailure.Kind.HARMLESS) {
             AdapterMessage.PROVIDER_ERROR.debug(source.port(), failure.text());
         } else {
             died(failure, exception);

@@ -20,6 +20,7 @@ final class SessionPool {
     private final BooleanSupplier gate;
     private int out = 1;
     private int room; // for sessions that are not open
+    private boolean opening; // one at a time, so that a burst opens no more than it needs
     private boolean closed;
 
     /** @param gate whether the port lets messages in */
@@ -45,15 +46,25 @@ final class SessionPool {
         return removed;
     }
 
-    /** Returns a free session, or nothing if the caller is to open one. Either way one more is out. */
+    /**
+     * Returns a free session, or nothing if the caller is to open one and then call {@link #endOpening}. Either way one
+     * more is out.
+     */
     synchronized Optional<PooledSession> take() throws JMSException {
         awaitIdle();
         out++;
         if (idle.isEmpty()) {
             room--;
+            opening = true;
         }
         // the one used last, so that the others stay cold
         return Optional.ofNullable(idle.pollLast());
+    }
+
+    /** Lets the next session be opened. */
+    synchronized void endOpening() {
+        opening = false;
+        notifyAll();
     }
 
     synchronized int free() {
@@ -76,7 +87,7 @@ final class SessionPool {
      * @throws JMSException if the pool closes instead
      */
     synchronized void awaitIdle() throws JMSException {
-        while (!closed && ((idle.isEmpty() && room == 0) || !gate.getAsBoolean())) {
+        while (!closed && ((idle.isEmpty() && (room == 0 || opening)) || !gate.getAsBoolean())) {
             try {
                 wait();
             } catch (InterruptedException e) {

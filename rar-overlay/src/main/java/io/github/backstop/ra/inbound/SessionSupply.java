@@ -41,7 +41,8 @@ final class SessionSupply {
     /** Takes over the session that has probed the queue, and watches the pool until {@link #close}. */
     void start(PooledSession first) throws JMSException {
         int most = loop.settings().maximumSessions();
-        staying = loop.type().needsAllSessions() ? most : 1;
+        // A refused session makes IBM's consumer reconnect, and a non-durable subscription would lose publications.
+        staying = loop.type().needsAllSessions() || loop.source().destination().isNonDurable() ? most : 1;
         loop.type().prepare(first);
         pool.add(first);
         for (int i = 1; i < staying; i++) {
@@ -70,21 +71,36 @@ final class SessionSupply {
         return pool.free() == open.get();
     }
 
+    /** Takes whichever is first: a new session, or one that becomes free. A login can hang for minutes. */
     PooledSession take() throws JMSException {
-        Optional<PooledSession> session = Optional.empty();
+        Optional<PooledSession> session = pool.take();
         while (session.isEmpty()) {
-            session = pool.take().or(this::openAnother);
+            startOpening();
+            session = pool.take();
         }
         return session.get();
     }
 
+    private void startOpening() {
+        boolean started = false;
+        try {
+            OwnThreads.start("session", loop.source().port(), this::openAnother);
+            started = true;
+        } finally {
+            if (!started) {
+                loop.closeIf(pool.drop());
+            }
+        }
+    }
+
     /** After a refusal the port goes on with the sessions that it has. They notice a lost connection themselves. */
-    private Optional<PooledSession> openAnother() {
+    private void openAnother() {
         PooledSession session = null;
         Duration pause = PAUSE_AFTER_REFUSAL;
         try {
             session = newSession();
             open.incrementAndGet();
+            pool.add(session);
         } catch (JMSException | RuntimeException e) {
             boolean login = RefusedLogins.isRefusal(e);
             pause = login ? PoisonFilter.retry : pause; // a port that works must not lock the account
@@ -92,6 +108,8 @@ final class SessionSupply {
                 InboundMessage.FEWER_SESSIONS.log(loop.source().port(), MqFailure.explain(e), open.get(),
                         loop.settings().maximumSessions());
             }
+        } catch (Error e) {
+            loop.reports.sessionFailed(e);
         } finally {
             if (session == null) {
                 int room = pool.removeRoom() + 1;
@@ -99,10 +117,10 @@ final class SessionSupply {
                 if (!loop.isOpen()) {
                     nextTry.cancel();
                 }
-                loop.closeIf(pool.drop());
             }
+            pool.endOpening();
+            loop.closeIf(pool.drop());
         }
-        return Optional.ofNullable(session);
     }
 
     /** A session that never rests in the pool, as with nonASFTimeout, is checked here. */
@@ -155,15 +173,38 @@ final class SessionSupply {
             } finally {
                 loop.closeIf(pool.drop());
             }
-        } else if (MqConnections.tryLogin(loop.connection()).isEmpty()) {
-            replace(session);
-        } else { // an idle session still works after a password change, unlike its replacement
-            loop.closeIf(pool.giveBack(session));
-            loop.reports.reconnectForNewSecret();
+        } else {
+            renew(session);
         }
     }
 
+    /** An idle session still works on a full channel and after a password change, so its successor opens first. */
+    private void renew(PooledSession session) {
+        PooledSession successor;
+        try {
+            if (loop.type().loadsSessions()) { // a full channel would mute the port's own connection
+                loop.source().connections().withoutClientId().connection().close();
+            }
+            successor = ContextLoader.callAsAdapter(connection::newSession);
+        } catch (JMSException | RuntimeException | Error e) {
+            session.usedBuffers(); // the next try is after another poolTimeout
+            loop.closeIf(pool.giveBack(session));
+            if (RefusedLogins.isRefusal(e)) {
+                loop.reports.reconnectForNewSecret();
+            }
+            return;
+        }
+        replace(session, () -> {
+            loop.type().prepare(successor);
+            return successor;
+        });
+    }
+
     void replace(PooledSession session) {
+        replace(session, this::newSession);
+    }
+
+    private void replace(PooledSession session, ContextLoader.JmsCall<PooledSession> successor) {
         // Closing a consumer waits for the connection consumer's thread, which may be waiting for the replacement.
         boolean closesLast = loop.type().loadsSessions() && session.hasDirectConsumer();
         try {
@@ -171,7 +212,7 @@ final class SessionSupply {
                 connection.discard(session);
             }
             if (loop.isAdmitting()) {
-                pool.add(newSession());
+                pool.add(ContextLoader.callAsAdapter(successor));
             }
             if (closesLast) {
                 connection.discard(session);

@@ -13,6 +13,8 @@ public final class Succession {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     final HeapShortage heap = new HeapShortage();
+    /** Until the next life has started. Reason 2537 then means that the channel is still full, not that it stopped. */
+    volatile boolean leftFullChannel;
 
     // the port starts one life at a time, but not always on the same thread
     private volatile ProviderReports last;

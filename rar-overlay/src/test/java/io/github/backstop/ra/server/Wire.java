@@ -86,6 +86,11 @@ public final class Wire implements AutoCloseable {
         heldFrom = connection;
     }
 
+    /** Counts the connections that {@link #holdFrom} has left without an answer. */
+    public long held() {
+        return Math.max(0, accepted.get() - heldFrom);
+    }
+
     /** Counts how often the queue manager has begun to answer, on any connection. */
     public long roundTrips() {
         return roundTrips.get();
@@ -99,6 +104,11 @@ public final class Wire implements AutoCloseable {
     /** Swallows all bytes of the connections that are open now, as a firewall does that has lost its state. */
     public void silenceOpenConnections() {
         silenced.addAll(open);
+    }
+
+    /** Swallows what the client sends on one of the open connections. The oldest is 0. */
+    public void silence(int connection) {
+        silenced.add(clients.get(connection));
     }
 
     /** Replaces a text in passing bytes with another of the same length. */
