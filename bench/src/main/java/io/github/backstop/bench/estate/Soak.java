@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Benchmark 14: a million messages with poison, cuts, pauses and redeployments, in which nothing may accumulate. IBM's
- * client keeps each broken XA connection, so only the last two fifths have cuts. They would hide any other growth.
+ * client keeps each session that breaks within a branch, so only the last two fifths have cuts. They would hide any
+ * other growth.
  */
 public final class Soak implements Benchmark {
     private static final int PARTS = 5;
