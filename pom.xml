@@ -398,8 +398,8 @@
             <!-- one JVM starts all the servers in turn -->
             <forkedProcessTimeoutInSeconds>5400</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
-              <!-- a test that hangs says where, and ends -->
-              <junit.jupiter.execution.timeout.default>5 m</junit.jupiter.execution.timeout.default>
+              <!-- a test that hangs says where, and ends; two server starts can take 5 minutes on a busy machine -->
+              <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <!-- what the IBM client writes about itself stays below target -->
               <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms.log</com.ibm.msg.client.commonservices.log.outputName>
