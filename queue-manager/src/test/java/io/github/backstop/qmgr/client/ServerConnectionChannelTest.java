@@ -257,8 +257,10 @@ class ServerConnectionChannelTest {
         stop.addParameter(CMQCFC.MQBACF_CONNECTION_ID,
                 administrator.pcf(inquiry)[0].getBytesParameterValue(CMQCFC.MQBACF_CONNECTION_ID));
         administrator.pcf(stop);
-        assertThatThrownBy(() -> administrator.pcf(stop)).isInstanceOfSatisfying(PCFException.class,
-                e -> assertThat(e.reasonCode).isEqualTo(CMQCFC.MQRCCF_CONNECTION_ID_ERROR));
+        // The command returns before the connection has ended.
+        Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> administrator.pcf(stop))
+                .isInstanceOfSatisfying(PCFException.class,
+                        e -> assertThat(e.reasonCode).isEqualTo(CMQCFC.MQRCCF_CONNECTION_ID_ERROR)));
         assertReason(CMQC.MQRC_CONNECTION_BROKEN, () -> put(other, 0));
     }
 }
