@@ -4,6 +4,7 @@ package io.github.backstop.ra;
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
 import io.github.backstop.ra.delegate.BrokerWatches;
+import io.github.backstop.ra.inbound.FinderThreads;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.overlay.TimeLimits;
@@ -122,6 +123,7 @@ final class ServerThreads implements AutoCloseable {
 
     @Override
     public void close() {
+        FinderThreads.awaitClosed();
         timer.shutdownNow();
     }
 }

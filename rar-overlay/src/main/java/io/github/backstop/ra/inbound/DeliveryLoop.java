@@ -6,7 +6,6 @@ import io.github.backstop.port.Activation;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -294,7 +293,7 @@ public final class DeliveryLoop {
     /** The connection stays open until the search has ended. */
     void onOwnThread(Search search, Runnable cleanUp) {
         pool.retain();
-        OwnThreads.start("finder", source.port(), () -> {
+        FinderThreads.start(this, () -> {
             try {
                 search.once();
             } catch (JMSException | MQException | RuntimeException | Error e) {

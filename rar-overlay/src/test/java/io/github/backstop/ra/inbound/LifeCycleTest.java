@@ -45,6 +45,18 @@ class LifeCycleTest {
     }
 
     @Test
+    void aStoppedAdapterHasClosedTheHandlesOfItsFinders() throws Exception {
+        ListenerPortMXBean port = site.start("life", good(), spec -> spec.setEngine("BACKSTOP"));
+        site.send("one");
+        Consumers.soon().until(() -> port.getCommitted() == 1);
+
+        site.deactivateAll();
+        site.adapter().stop();
+
+        assertThat(site.queueManager().queue("Q1").openInputCount()).isZero();
+    }
+
+    @Test
     void anInitialStateOfStoppedWaitsForTheOperator() throws Exception {
         TestBean bean = good();
         ListenerPortMXBean port = site.activate("life", bean, spec -> spec.setInitialState("STOPPED"));

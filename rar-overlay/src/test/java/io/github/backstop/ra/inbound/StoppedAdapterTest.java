@@ -31,7 +31,10 @@ class StoppedAdapterTest {
         Process server = ChildJvm.of(Server.class, home, List.of()).redirectOutput(log.toFile()).start();
         try {
             int status = server.waitFor();
-            assertThat(status).as(Files.readString(log)).isZero();
+            String output = Files.readString(log);
+            // A report shows only the start of a message, and the child's exception is at the end of its log.
+            String failure = output.substring(Math.max(0, output.indexOf("Exception in thread")));
+            assertThat(status).as("%s%nThe whole log:%n%s", failure, output).isZero();
         } finally {
             server.destroyForcibly().onExit().join();
         }
