@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -8,6 +9,8 @@ import jakarta.jms.JMSException;
 import jakarta.jms.QueueBrowser;
 import java.time.Duration;
 import java.util.OptionalInt;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One session promises the order of the queue, and a direct receive would pass a message that was backed out. So that
@@ -20,10 +23,13 @@ final class QueueOrder {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
     /** A look reads the whole queue, and may take a tenth of the session's time. */
     private static final int PAUSE_PER_LOOK = 10;
+    /** A look uses another connection, which may be silent while the port's own works. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final DeliveryLoop loop;
     private volatile long clearAt = -1; // the loop's number of backouts
     private volatile long nextLookNanos = System.nanoTime();
+    private volatile CountDownLatch looking = new CountDownLatch(0);
 
     QueueOrder(DeliveryLoop loop) {
         this.loop = loop;
@@ -36,13 +42,34 @@ final class QueueOrder {
             return true;
         }
         OptionalInt threshold = loop.units().threshold();
-        long start = System.nanoTime();
-        if (threshold.isEmpty() || start - nextLookNanos < 0) {
+        if (threshold.isEmpty() || looking.getCount() > 0 || System.nanoTime() - nextLookNanos < 0) {
             return false;
         }
+        try {
+            CountDownLatch done = new CountDownLatch(1);
+            OwnThreads.start("order", loop.source().port(), () -> {
+                try {
+                    look(threshold.getAsInt(), backouts);
+                } finally {
+                    done.countDown();
+                }
+            });
+            looking = done;
+            return done.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) && clearAt == backouts;
+        } catch (OutOfMemoryError noThread) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** A late result is still safe: a redelivery that the session hid from it has committed, or counts as a backout. */
+    private void look(int threshold, long backouts) {
+        long start = System.nanoTime();
         Duration pause = SHORTEST_PAUSE;
         try {
-            if (!hasRedeliveries(threshold.getAsInt())) {
+            if (!hasRedeliveries(threshold)) {
                 clearAt = backouts;
             }
         } catch (JMSException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
@@ -51,7 +78,6 @@ final class QueueOrder {
         }
         long end = System.nanoTime();
         nextLookNanos = end + Math.max(pause.toNanos(), (end - start) * PAUSE_PER_LOOK);
-        return clearAt == backouts;
     }
 
     /**

@@ -214,6 +214,20 @@ class EstateTest {
         }
     }
 
+    @Test
+    void aCheckOfTheOrderWithoutAnAnswerHoldsUpNoMessage() throws Exception {
+        TestBean bean = bean("bean");
+        ListenerPortMXBean port = start("port", bean, spec -> { });
+        wire.holdFrom(logins());
+        String[] backlog = Service.numbered("good", 200);
+
+        site.send(backlog);
+
+        soon().until(() -> port.getCommitted() == backlog.length);
+        assertThat(bean.bodies()).containsExactly(backlog);
+        assertThat(wire.held()).as("logins of the check").isPositive();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"1", "4"})
     void aCutLeavesNothingOfThePortsConsumerInMemory(String sessions) throws Exception {
