@@ -107,6 +107,23 @@ class RoundTripsTest {
     }
 
     @Test
+    void aSelectorDoesNotBrowseTheMessagesThatWait() throws Exception {
+        ListenerPortMXBean port = site.start("port", bean, Consumers.SELECTING.with(spec -> {
+            spec.setMaximumRetries("-1");
+            spec.setRedeliveryDelay("3600000");
+        }));
+        send("bad", 48);
+        soon().until(() -> port.getRolledBack() == 48);
+        countFromNow();
+        soon().until(() -> count(RoundTripsTest::waits) > 1); // so it has seen the last rollback
+
+        countFromNow();
+        soon().until(() -> count(RoundTripsTest::waits) > 1);
+
+        assertThat((long) calls().size()).isLessThan(12 * (count(RoundTripsTest::waits) + 1));
+    }
+
+    @Test
     void manyDelayedMessagesAreNotMarkedAgainAndAgain() throws Exception {
         site.queueManager().mqsc("ALTER QMGR MARKINT(200)");
         ListenerPortMXBean port = site.start("port", bean, spec -> {
