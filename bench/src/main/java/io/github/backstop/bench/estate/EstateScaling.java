@@ -74,6 +74,7 @@ public final class EstateScaling implements Benchmark {
 
     private static List<Figure> measure(Estate estate, Job job, int size, boolean timed)
             throws IOException, MQException {
+        Waits.pause(timed ? SETTLING : Duration.ZERO); // or the first reading of the heap would include the last job
         Figures figures = new Figures(estate);
         job.run(estate, size, figures, timed);
         estate.ask(Request.RESTART_ADAPTER);
@@ -97,7 +98,8 @@ public final class EstateScaling implements Benchmark {
         int connections = estate.connections();
         figures.add("idle connections", connections, Growth.COUNT);
         // The first seconds of a page use up what the budget has saved, and read the new messages' causes again.
-        keepOverviewOpen(estate, timed ? Duration.ofSeconds(20) : Duration.ZERO);
+        // After half a minute, the index asks once more for the queues that it found before the watch did.
+        keepOverviewOpen(estate, timed ? Duration.ofSeconds(40) : Duration.ZERO);
         double rate = keepOverviewOpen(estate, timed ? Duration.ofSeconds(WATCH_SECONDS) : REFRESH);
         figures.add("open overview, round trips a second", rate, Growth.COUNT);
         figures.add("threads", estate.ask(Request.THREADS), Growth.COUNT);
