@@ -39,10 +39,10 @@ public final class FinderThreads {
     public static void awaitClosed() {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         try {
-            for (Map.Entry<Thread, DeliveryLoop> finder : RUNNING.entrySet()) {
+            for (Map.Entry<Thread, DeliveryLoop> finder : Map.copyOf(RUNNING).entrySet()) {
                 if (!finder.getValue().isOpen()) {
                     TimeUnit.NANOSECONDS.timedJoin(finder.getKey(), deadline - System.nanoTime());
-                    RUNNING.remove(finder.getKey());
+                    RUNNING.remove(finder.getKey()); // so that a hung one delays no later stop
                 }
             }
         } catch (InterruptedException e) {
