@@ -138,7 +138,7 @@ public final class KnownPorts {
     /** Forgets the port. A server that still runs it records it again. Returns false if it was not known. */
     synchronized boolean retire(String port) {
         refresh();
-        boolean found = database.durably(connection -> KnownPortRows.retire(connection, port)) > 0;
+        boolean found = database.transaction(connection -> KnownPortRows.retire(connection, port)) > 0;
         refresh();
         return found;
     }

@@ -46,7 +46,7 @@ public final class Announcement {
     private Optional<Long> announce() {
         try {
             if (database.isRecording()) {
-                return Optional.of(database.durably(
+                return Optional.of(database.transaction(
                         connection -> database.announce(connection, List.of(coming(intent.messageIds())))));
             }
         } catch (JournalUnavailableException down) {

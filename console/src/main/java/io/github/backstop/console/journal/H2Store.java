@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Properties;
 
 /** An embedded H2 file. It opens no socket, and a file lock that ends with the process keeps other servers out. */
@@ -14,9 +15,16 @@ final class H2Store implements Store {
     private static final int ALREADY_OPEN = 90_020;
     private static final int MAX_SERVERS = 16;
 
-    /** H2's own shutdown hook would close the file before the last entries are written. */
+    /** Below this percentage of live data, a compaction copies up to so many bytes of it. */
+    private static final int LEAST_FILL_RATE = 40;
+    private static final int MOST_COPIED = 16 << 20;
+
+    /**
+     * H2's own shutdown hook would close the file before the last entries are written. With a write delay, H2 can
+     * write a chunk that does not list the one before it, and after a crash such a file does not open.
+     */
     private static final String OPTIONS = ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH"
-            + ";DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;LOCK_TIMEOUT=30000";
+            + ";DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;LOCK_TIMEOUT=30000;WRITE_DELAY=0";
 
     private final Path directory;
     private volatile Path file;
@@ -75,10 +83,18 @@ final class H2Store implements Store {
         return H2Loader.driver().connect("jdbc:h2:retry:" + file + OPTIONS, new Properties());
     }
 
+    /** Without a write delay H2 has no thread for this, and SQL compacts a file only while closing it. */
     @Override
-    public void checkpoint() throws SQLException {
+    public void compact() throws SQLException {
         try (Connection connection = connect()) {
+            Object store = connection;
+            for (String getter : List.of("getSession", "getDatabase", "getStore", "getMvStore")) {
+                store = store.getClass().getMethod(getter).invoke(store);
+            }
+            store.getClass().getMethod("compact", int.class, int.class).invoke(store, LEAST_FILL_RATE, MOST_COPIED);
             Sql.execute(connection, "checkpoint");
+        } catch (ReflectiveOperationException e) {
+            throw new SQLException(name() + " could not be compacted: " + (e.getCause() == null ? e : e.getCause()), e);
         }
     }
 

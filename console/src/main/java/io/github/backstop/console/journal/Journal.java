@@ -137,7 +137,7 @@ public final class Journal implements AutoCloseable {
                 "delete from backstop_entry where message_id = ? and kind <> 'ACTION'", messageId));
         String text = "erased the history (" + erased + (erased == 1 ? " entry)" : " entries)");
         audit(new OperatorAction(operator, "", "", text, List.of(messageId)));
-        flush(); // also makes the deletion durable
+        flush();
         return erased;
     }
 

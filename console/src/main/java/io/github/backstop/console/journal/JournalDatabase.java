@@ -48,17 +48,6 @@ final class JournalDatabase {
         }
     }
 
-    /** As {@link #transaction}, and the result survives a crash of this process. */
-    <T> T durableTransaction(Work<T> work) {
-        T result = transaction(work);
-        try {
-            store.checkpoint();
-        } catch (SQLException e) {
-            throw new JournalUnavailableException(e);
-        }
-        return result;
-    }
-
     /** Makes other servers wait at this call until the transaction ends. */
     void lock(Connection connection) throws SQLException {
         store.lock(connection);
@@ -83,14 +72,12 @@ final class JournalDatabase {
         });
     }
 
-    /** Runs a transaction whose result survives a crash of this process. */
-    <T> T durably(Work<T> work) throws SQLException {
-        T result = run(connection -> {
+    /** Runs a transaction of the writer. */
+    <T> T write(Work<T> work) throws SQLException {
+        return run(connection -> {
             migrations.supportedVersion(connection); // another server may have been upgraded meanwhile
             return work.run(connection);
         });
-        store.checkpoint();
-        return result;
     }
 
     private <T> T run(Work<T> work) throws SQLException {
@@ -118,12 +105,12 @@ final class JournalDatabase {
         }
     }
 
-    /** Opens and migrates the database, or checks that an open one still answers. */
+    /** Opens and migrates the database, or checks that an open one still answers and compacts it. */
     void open() throws SQLException {
         try {
             if (isOpen()) {
                 run(migrations::supportedVersion);
-                store.checkpoint();
+                store.compact();
             } else {
                 run(connection -> {
                     store.lock(connection);

@@ -138,7 +138,7 @@ final class JournalWriter {
                 return;
             }
             busySince = clock.instant();
-            retention.written(database.durably(connection -> inserts.insert(connection, batch)));
+            retention.written(database.write(connection -> inserts.insert(connection, batch)));
             backlog.written();
             left -= batch.entries().size();
         }

@@ -45,9 +45,7 @@ public final class LoginTable {
                 row.content(), row.version(), row.expires(), row.id(), row.version())) == 1;
     }
 
-    /** A crash must not bring a login back, so this waits for the disk. */
     public void remove(String id) {
-        database.durableTransaction(
-                connection -> Sql.update(connection, "delete from backstop_login where id = ?", id));
+        database.transaction(connection -> Sql.update(connection, "delete from backstop_login where id = ?", id));
     }
 }

@@ -54,14 +54,9 @@ public final class SharedDatabase {
         return database.transaction(work::run);
     }
 
-    /** Returns once the result would survive a crash of this process. */
-    public <T> T durably(Work<T> work) {
-        return database.durableTransaction(work::run);
-    }
-
-    /** As {@link #durably}, and one server at a time. */
+    /** As {@link #transaction}, and one server at a time. */
     public <T> T exclusively(Work<T> work) {
-        return durably(connection -> {
+        return transaction(connection -> {
             database.lock(connection);
             return work.run(connection);
         });

@@ -4,7 +4,7 @@ package io.github.backstop.console.journal;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** A database product, and the way to its connections. */
+/** A database product, and the way to its connections. A commit survives the end of this process. */
 interface Store {
 
     /** Names the database for operators, without credentials. */
@@ -18,8 +18,8 @@ interface Store {
     /** Makes other servers wait with migrations and pruning until this transaction ends. */
     default void lock(Connection connection) throws SQLException { }
 
-    /** Returns once what was committed would survive the end of this process. */
-    default void checkpoint() throws SQLException { }
+    /** Makes unused space reusable, if the database does not do that itself. Call it about twice a minute. */
+    default void compact() throws SQLException { }
 
     /** Lets go of the database. The next {@link #connect} opens it again. */
     default void release() { }

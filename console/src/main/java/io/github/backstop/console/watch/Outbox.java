@@ -58,7 +58,7 @@ final class Outbox {
         Optional<Waiting> next = database.transaction(Outbox::claim);
         while (next.isPresent() && isDone(next.get())) {
             long id = next.get().id();
-            database.durably(connection ->
+            database.transaction(connection ->
                     Sql.update(connection, "delete from backstop_notification where id = ?", id));
             next = database.transaction(Outbox::claim);
         }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.journal;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,7 +37,29 @@ final class FaultyStore implements Store {
         if (down.get()) {
             throw new SQLException("connection refused");
         }
-        return real.connect();
+        return losingAnswers(real.connect());
+    }
+
+    /** Only the commit of an entry fails, because other threads commit all the time. */
+    private Connection losingAnswers(Connection connection) {
+        AtomicBoolean hasEntry = new AtomicBoolean();
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            Object result;
+            try {
+                result = method.invoke(connection, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+            if (method.getName().equals("prepareStatement")
+                    && arguments[0].toString().startsWith("insert into backstop_entry")) {
+                hasEntry.set(true);
+            } else if (method.getName().equals("commit") && hasEntry.get() && failAfterCommit.getAndSet(false)) {
+                throw new SQLException("connection reset");
+            }
+            return result;
+        };
+        return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Connection.class},
+                handler);
     }
 
     @Override
@@ -48,11 +73,8 @@ final class FaultyStore implements Store {
     }
 
     @Override
-    public void checkpoint() throws SQLException {
-        if (failAfterCommit.getAndSet(false)) {
-            throw new SQLException("connection reset");
-        }
-        real.checkpoint();
+    public void compact() throws SQLException {
+        real.compact();
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
         links.get(server).down.set(down);
     }
 
-    /** Makes the server's next durable commit succeed, and its answer get lost. */
+    /** Makes the server's next commit of an entry succeed, and its answer get lost. */
     public void loseAnswer(String server) {
         links.get(server).failAfterCommit.set(true);
     }

@@ -72,7 +72,7 @@ class SharedTablesTest {
 
             assertHasTheJobs(journal, 2);
             assertHasTheLogin(journal);
-            journal.database().durably(connection -> {
+            journal.database().transaction(connection -> {
                 Sql.execute(connection, TO_FIRST_TABLES);
                 return null;
             });

@@ -109,7 +109,7 @@ final class JobKeeper implements AutoCloseable {
             List<JobItem> items = trash.toPurge(expired.id(), later.stream().map(StoredJobs.Job::id).toList());
             JobDefinition job = JobDefinition.ofAll(JobRequest.Action.DELETE, OPERATOR, items, now);
             JobPosition start = JobPosition.start(job, items);
-            database.durably(connection -> stored.stopKeeping(connection, expired) && !items.isEmpty()
+            database.transaction(connection -> stored.stopKeeping(connection, expired) && !items.isEmpty()
                     ? Optional.of(stored.create(connection, job, start, items)) : Optional.<StoredJobLog>empty())
                     .ifPresent(log -> local.start(job, start, log));
         } catch (PortRefusedException e) {

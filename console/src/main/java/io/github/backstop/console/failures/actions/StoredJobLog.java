@@ -38,7 +38,7 @@ final class StoredJobLog implements JobLog {
 
     @Override
     public boolean save(Checkpoint checkpoint) {
-        boolean owned = database.durably(connection -> {
+        boolean owned = database.transaction(connection -> {
             Optional<Lease> lease = Sql.query(connection,
                     "select revision, audit_mark from backstop_job where id = ? and owner = ? for update",
                     row -> new Lease(row.getLong(1), Optional.ofNullable(row.getObject(2, Long.class))), job, owner)
@@ -85,7 +85,7 @@ final class StoredJobLog implements JobLog {
 
     /** Lets another server take over at once. */
     void release() {
-        database.durably(connection -> Sql.update(connection, "update backstop_job set owner = '', renewed_at = "
+        database.transaction(connection -> Sql.update(connection, "update backstop_job set owner = '', renewed_at = "
                 + Sql.ago(StoredJobs.LEASE) + " where id = ? and owner = ?", job, owner));
     }
 

@@ -66,7 +66,7 @@ final class StoredJobs {
 
     /** Throws for a redrive if another one of its port is running. */
     StoredJobLog create(JobDefinition job, JobPosition start, List<JobItem> items) {
-        return database.durably(connection -> create(connection, job, start, items));
+        return database.transaction(connection -> create(connection, job, start, items));
     }
 
     StoredJobLog create(Connection connection, JobDefinition job, JobPosition start, List<JobItem> items)
@@ -154,14 +154,14 @@ final class StoredJobs {
         String update = "update backstop_job set " + changes + "owner = ?, server = ?, renewed_at = current_timestamp, "
                 + "revision = 0, audit_mark = null, note = '' where id = ? and " + condition;
         Object[] all = Stream.concat(Stream.of(values), Stream.of(owner, database.serverName(), job.id())).toArray();
-        return database.durably(connection -> isOnlyRedrive(connection, job) && Sql.update(connection, update, all) > 0
-                ? find(connection, job.id()) : Optional.<Job>empty())
+        return database.transaction(connection -> isOnlyRedrive(connection, job)
+                && Sql.update(connection, update, all) > 0 ? find(connection, job.id()) : Optional.<Job>empty())
                 .map(claimed -> new Claim(claimed, new StoredJobLog(database, job.id(), owner, true)));
     }
 
     /** Ends a job that nobody runs, or else asks its server to. */
     void cancel(String id, Instant now) {
-        database.durably(connection -> Sql.update(connection, "update backstop_job set state = 'CANCELLED', "
+        database.transaction(connection -> Sql.update(connection, "update backstop_job set state = 'CANCELLED', "
                 + "owner = '', ended_at = ? where id = ? and " + EXPIRED, now, id) > 0
                 || Sql.update(connection, "update backstop_job set cancelled = true where id = ? and state = 'RUNNING'",
                         id) > 0);
