@@ -125,15 +125,15 @@ public final class Wire implements AutoCloseable {
                     end(client);
                     continue;
                 }
+                client.setTcpNoDelay(true); // while no cut can close it, or the exception would end the wire
                 open.add(client);
                 clients.add(client);
                 if (accepted.getAndIncrement() >= heldFrom) {
                     continue;
                 }
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-                open.add(server);
-                client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
+                open.add(server);
                 AtomicBoolean asked = new AtomicBoolean();
                 daemon(() -> pass(client, server, () -> asked.set(true)));
                 daemon(() -> pass(server, client, () -> roundTrips.addAndGet(asked.getAndSet(false) ? 1 : 0)));
