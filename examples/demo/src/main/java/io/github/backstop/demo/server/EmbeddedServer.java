@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import org.glassfish.embeddable.CommandResult;
 import org.glassfish.embeddable.GlassFish;
 import org.glassfish.embeddable.GlassFishException;
@@ -20,6 +21,9 @@ import org.glassfish.embeddable.GlassFishRuntime;
 /** Payara or GlassFish, whichever is on the class path, inside this JVM. It listens on the loopback address only. */
 public final class EmbeddedServer implements AutoCloseable {
 
+    /** The server binds its ports late. Meanwhile the system could give a port of its own range to any connection. */
+    private static final int FIRST_PORT = 8200;
+    private static final int PORTS = 400;
     private static final boolean PAYARA =
             EmbeddedServer.class.getResource("/fish/payara/security/jacc/provider/PolicyProviderImpl.class") != null;
 
@@ -36,10 +40,10 @@ public final class EmbeddedServer implements AutoCloseable {
 
     /** @param workDirectory receives its configuration; @param httpPort 0 = any free port */
     public static EmbeddedServer start(Path workDirectory, int httpPort) throws GlassFishException {
-        int port = httpPort == 0 ? freePort() : httpPort;
+        int port = httpPort == 0 ? freePort(0) : httpPort;
         // read by the placeholders in domain.xml
         System.setProperty("backstop.http.port", String.valueOf(port));
-        System.setProperty("backstop.iiop.port", String.valueOf(freePort()));
+        System.setProperty("backstop.iiop.port", String.valueOf(freePort(port)));
         GlassFishProperties properties = new GlassFishProperties();
         Path domain = copy(PAYARA ? "domain.xml" : "glassfish-domain.xml", workDirectory);
         properties.setConfigFileURI(domain.toUri().toString());
@@ -109,11 +113,18 @@ public final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException none) {
-            throw new UncheckedIOException(none);
+    private static int freePort(int taken) {
+        return ThreadLocalRandom.current().ints(PORTS, FIRST_PORT, FIRST_PORT + PORTS)
+                .filter(port -> port != taken && isFree(port)).findFirst()
+                .orElseThrow(() -> new IllegalStateException("no free port from " + FIRST_PORT + " on"));
+    }
+
+    private static boolean isFree(int port) {
+        try {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            return true;
+        } catch (IOException inUse) {
+            return false;
         }
     }
 }
