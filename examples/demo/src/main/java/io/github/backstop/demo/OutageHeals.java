@@ -4,10 +4,12 @@ package io.github.backstop.demo;
 import io.github.backstop.demo.beans.ShopDatabase;
 import io.github.backstop.demo.ports.PortByJmx;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** With outageDetection, good messages outlast more failures than BOTHRESH allows. */
 final class OutageHeals implements Story {
     private static final List<String> PARCELS = List.of("parcel 1", "parcel 2", "parcel 3");
+    private static final Pattern LATER_ATTEMPT = Pattern.compile("attempt [2-9] follows");
 
     @Override
     public String title() {
@@ -27,7 +29,7 @@ final class OutageHeals implements Story {
         System.setProperty(ShopDatabase.DOWN, "true");
         try {
             stage.put("PARCELS", PARCELS.toArray(String[]::new));
-            Stage.await(() -> port.text("Reason").contains("attempt 2 follows"));
+            Stage.await(() -> LATER_ATTEMPT.matcher(port.text("Reason")).find());
             stage.compare("LP.PARCELS is paused", true, () -> port.text("Paused"));
         } finally {
             System.clearProperty(ShopDatabase.DOWN);

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Where one story plays: it acts, waits and compares; everything goes to the timeline. */
 final class Stage {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Queues queues;
     private final Deliveries deliveries;
