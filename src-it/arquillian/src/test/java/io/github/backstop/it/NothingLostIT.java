@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.it;
 
+import static io.github.backstop.it.TestQueues.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -72,7 +73,7 @@ class NothingLostIT {
         assertThat(port.state()).isEqualTo("STARTED");
         assertThat(goodDeliveries(queue)).as("good messages delivered in the end").containsExactlyInAnyOrderElementsOf(
                 sent.stream().filter(text -> text.startsWith("good")).toList());
-        assertThat(port.number("Committed")).isEqualTo(sent.size());
+        soon().untilAsserted(() -> assertThat(port.number("Committed")).isEqualTo(sent.size()));
     }
 
     private static List<String> goodDeliveries(String queue) {

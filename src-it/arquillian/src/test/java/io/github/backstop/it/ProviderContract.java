@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.it;
 
+import static io.github.backstop.it.TestQueues.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +11,6 @@ import io.github.backstop.it.brokers.BrokerMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.core.ConditionFactory;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,10 +68,6 @@ abstract class ProviderContract {
         site.close();
     }
 
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(30));
-    }
-
     final List<String> texts(String queue) {
         return broker.browse(queue).stream().map(BrokerMessage::text).toList();
     }
@@ -90,8 +86,8 @@ abstract class ProviderContract {
         soon().untilAsserted(() -> assertThat(texts("STOPS")).containsExactly("throw", "good 2"));
 
         port.start();
-        await().until(() -> Book.deliveriesOf("STOPS", "throw") == 4);
-        await().until(port::state, "STOPPED"::equals);
+        soon().until(() -> Book.deliveriesOf("STOPS", "throw") == 4);
+        soon().until(port::state, "STOPPED"::equals);
         assertThat(port.number("LastFailedDeliveryCount")).isEqualTo(4);
 
         Book.mend("STOPS");
@@ -301,6 +297,7 @@ abstract class ProviderContract {
         TestQueues.awaitStarted(new PortByJmx(queue));
         broker.send(queue, List.of("throw", "good"));
         soon().until(() -> Book.deliveriesOf(queue, "good") == 1);
+        soon().untilAsserted(() -> assertThat(texts(queue + ".BOQ")).containsExactly("throw"));
         soon().untilAsserted(() -> assertThat(texts(queue)).isEmpty());
 
         assertThat(Book.deliveriesOf(queue, "throw")).isEqualTo(3);

@@ -69,8 +69,12 @@ class SignalsIT {
         assertThat(get("backstop/metrics").statusCode()).as("without a login").isEqualTo(401);
         HttpResponse<String> metrics = viewer.get("metrics", "Authorization", viewer.basic());
         assertThat(metrics.headers().firstValue("Content-Type").orElse("")).startsWith("application/openmetrics-text");
-        assertThat(metrics.body()).contains("backstop_port_state{port=\"SIGNALS\",backstop_port_state=\"stopped\"} 1\n",
-                "backstop_port_stops_total{port=\"SIGNALS\",stopped_by=\"poison\"} 1\n").endsWith("# EOF\n");
+        assertThat(metrics.body()).contains("backstop_port_state{port=\"SIGNALS\",backstop_port_state=\"stopped\"} 1\n")
+                .endsWith("# EOF\n");
+        // a listener counts the stop, after the state has changed
+        await().atMost(PATIENCE).untilAsserted(() ->
+                assertThat(viewer.get("metrics", "Authorization", viewer.basic()).body())
+                        .contains("backstop_port_stops_total{port=\"SIGNALS\",stopped_by=\"poison\"} 1\n"));
 
         // reading the ports makes them poll their queues
         await().atMost(PATIENCE).untilAsserted(() -> {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.it;
 
+import static io.github.backstop.it.TestQueues.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -127,7 +128,7 @@ abstract class WrappedContract extends ProviderContract {
         port.start();
 
         await().atMost(Duration.ofMinutes(1)).until(() -> texts("RESTARTED").isEmpty());
-        await().untilAsserted(() -> assertThat(Book.texts("RESTARTED")).containsExactlyInAnyOrderElementsOf(sent));
+        soon().untilAsserted(() -> assertThat(Book.texts("RESTARTED")).containsExactlyInAnyOrderElementsOf(sent));
         assertThat(texts("RESTARTED.BOQ")).isEmpty();
     }
 
@@ -237,7 +238,7 @@ abstract class WrappedContract extends ProviderContract {
         jms.send("WATCHED", List.of("waits"));
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(messages.depths("QueueDepths"))
                 .containsEntry("WATCHED.BOQ", 2L).containsEntry("WATCHED.DLQ", 0L));
-        await().untilAsserted(() -> assertThat(messages.depths("WatchedQueues")).containsEntry("WATCHED", 1L));
+        soon().untilAsserted(() -> assertThat(messages.depths("WatchedQueues")).containsEntry("WATCHED", 1L));
     }
 
     /** Of each kind, and as it was. */
@@ -413,7 +414,8 @@ abstract class WrappedContract extends ProviderContract {
                 .containsEntry("backstop_message", "cannot work with throw")
                 .containsKeys("backstop_messageId", "backstop_timestamp", "backstop_at", "backstop_times",
                         "backstop_bean", "backstop_server");
-        assertThat(new PortByJmx("TELLS").text("LastMovedMessageId")).isEqualTo(told.get("backstop_messageId"));
+        soon().untilAsserted(() -> assertThat(new PortByJmx("TELLS").text("LastMovedMessageId"))
+                .isEqualTo(told.get("backstop_messageId")));
     }
 
     @Test
@@ -517,7 +519,10 @@ abstract class WrappedContract extends ProviderContract {
 
     @Test
     void withoutTheOptionNothingOfTheFailureTravels() {
+        PortByJmx port = new PortByJmx("MOVES");
+        long moved = port.number("Moved");
         jms.send("MOVES", List.of("throw quietly"));
+        soon().until(() -> port.number("Moved") > moved); // another test counts on from here
         await().atMost(Duration.ofSeconds(30)).until(() -> texts("MOVES.BOQ").contains("throw quietly"));
         assertThat(jms.browse("MOVES.BOQ")).filteredOn(message -> message.text().equals("throw quietly"))
                 .extracting(BrokerMessage::properties).singleElement().satisfies(properties ->
