@@ -551,6 +551,8 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
             <servers.payara7>${payara7-micro.version}</servers.payara7>
             <servers.client>${ibm-mq-client.version}</servers.client>
             <servers.next.client>${ibm-mq-client.next.version}</servers.next.client>
+            <!-- the JDK gives a busy server only ten seconds to answer -->
+            <sun.tools.attach.attachTimeout>60000</sun.tools.attach.attachTimeout>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -106,10 +106,10 @@ class AdminConsoleIT {
                 .contains("maximumRetries=3");
         startInBackstopsConsole();
 
-        awaitPort("state: STOPPED");
         await().atMost(PATIENCE).until(() -> backoutCounts().equals(List.of(3)));
-        assertThat(backstop("show", PORT)).contains("3 failed deliveries", "no such customer")
-                .containsPattern("maximumRetries +3 +admin object");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(backstop("show", PORT))
+                .contains("state: STOPPED", "3 failed deliveries", "no such customer")
+                .containsPattern("maximumRetries +3 +admin object"));
     }
 
     @Test

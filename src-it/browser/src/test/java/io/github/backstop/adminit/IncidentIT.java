@@ -214,7 +214,12 @@ class IncidentIT {
         awaitJob("Done", "50");
         assertThat(depth("PAYMENTS.BOQ")).isEqualTo(before - 50);
         browser.click(By.linkText("Audit of this job"));
-        browser.awaitText(ROWS, ids.toArray(String[]::new));
+        browser.awaitText("h1", "History");
+        // the journal is written in the background, and this page does not refresh itself
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            browser.reload();
+            assertThat(String.join("\n", browser.texts(ROWS))).contains(ids.toArray(String[]::new));
+        });
     }
 
     @Test

@@ -79,8 +79,9 @@ abstract class ConsoleContract extends DeadLettersContract {
         assertThat(operator.attempt(delete).exitCode()).isEqualTo(1);
         String job = new JSONObject(operator.run(delete + " --confirm 2 --json")).getString("id");
         assertThat(queues.depth("INVOICES.BOQ")).isZero();
-        assertThat(operator.run("history --kind ACTION --job " + job)).contains(USER,
-                (String) left.query("/messages/0/messageId"), (String) left.query("/messages/1/messageId"));
+        await().atMost(LONGEST).untilAsserted(() -> assertThat(operator.run("history --kind ACTION --job " + job))
+                .contains(USER, (String) left.query("/messages/0/messageId"),
+                        (String) left.query("/messages/1/messageId")));
     }
 
     private void onlyOperatorsFindAndRead(String order, String body) throws Exception {

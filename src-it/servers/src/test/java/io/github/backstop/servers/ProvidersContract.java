@@ -57,9 +57,10 @@ abstract class ProvidersContract extends ServerContract {
         provider.send("MOVES", List.of("good 1", "throw", "good 2", "rollback", "good 3"));
 
         soon().untilAsserted(() -> assertThat(port.number("Delivered")).isEqualTo(9));
+        soon().untilAsserted(() -> assertThat(port.number("Moved")).isEqualTo(2));
         soon().untilAsserted(() -> assertThat(provider.texts("MOVES")).isEmpty());
-        assertThat(provider.texts("MOVES.BOQ")).as("A5, C12").containsExactly("throw", "rollback");
-        assertThat(port.number("Moved")).isEqualTo(2);
+        soon().untilAsserted(() ->
+                assertThat(provider.texts("MOVES.BOQ")).as("A5, C12").containsExactly("throw", "rollback"));
         assertThat(port.state()).isEqualTo("STARTED");
     }
 

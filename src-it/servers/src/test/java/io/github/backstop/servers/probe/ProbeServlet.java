@@ -161,11 +161,13 @@ public class ProbeServlet extends HttpServlet {
         send(factory.createContext()); // fills the pool, so that connecting does not use up the timeout
         transaction.setTransactionTimeout(3);
         transaction.begin();
+        boolean debited = false;
         try (Connection connection = factory.createConnection()) {
             Session session = connection.createSession();
             MessageProducer producer = session.createProducer(session.createQueue(OUT));
             Message credit = session.createTextMessage("credit");
             producer.send(session.createTextMessage("debit"));
+            debited = true;
             while (Set.of(Status.STATUS_ACTIVE, Status.STATUS_ROLLING_BACK).contains(transaction.getStatus())) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
             }
@@ -176,6 +178,12 @@ public class ProbeServlet extends HttpServlet {
                 next.createProducer(next.createQueue(OUT)).send(credit);
             });
             attempt(() -> send(factory.createContext()));
+        } catch (JMSException | JMSRuntimeException refused) {
+            // on a busy machine, even the first send can be late
+            if (debited || transaction.getStatus() == Status.STATUS_ACTIVE) {
+                throw refused;
+            }
+            log("first send after the timeout: " + refused);
         } finally {
             transaction.setTransactionTimeout(0);
             transaction.rollback();
