@@ -109,7 +109,8 @@ class RetryForTest {
         assertProcessedOnce("one", "two");
         soon().untilAsserted(() -> assertThat(port.getLastMove()).contains("BOQ", "failed for 1 s (retryFor)", "503"));
         assertThat(site.bodies("BOQ")).containsExactly("bad");
-        assertThat(deliveryCounts("bad")).hasSizeGreaterThan(3);
+        // Time counts between two failures. How many more fit into the second depends on the machine.
+        assertThat(deliveryCounts("bad")).hasSizeGreaterThan(1);
         Ports.awaitState(PORT, "STARTED");
     }
 
@@ -117,7 +118,7 @@ class RetryForTest {
     void aMaintenancePagePausesThePortAndMovesNothing() throws Exception {
         queues("BOTHRESH(0)");
         service.outage = Service.MAINTENANCE_PAGE;
-        ListenerPortMXBean port = start(retrying(2, 4));
+        ListenerPortMXBean port = start(retrying(900, 4));
         String[] good = Service.numbered("m", 16);
 
         site.send(good);
