@@ -5,12 +5,15 @@ import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.overlay.TimeLimits;
 import jakarta.jms.JMSException;
 import jakarta.jms.QueueBrowser;
 import java.time.Duration;
 import java.util.OptionalInt;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /**
  * One session promises the order of the queue, and a direct receive would pass a message that was backed out. So that
@@ -29,7 +32,7 @@ final class QueueOrder {
     private final DeliveryLoop loop;
     private volatile long clearAt = -1; // the loop's number of backouts
     private volatile long nextLookNanos = System.nanoTime();
-    private volatile CountDownLatch looking = new CountDownLatch(0);
+    private volatile Future<Void> looking = CompletableFuture.completedFuture(null);
 
     QueueOrder(DeliveryLoop loop) {
         this.loop = loop;
@@ -42,21 +45,16 @@ final class QueueOrder {
             return true;
         }
         OptionalInt threshold = loop.units().threshold();
-        if (threshold.isEmpty() || looking.getCount() > 0 || System.nanoTime() - nextLookNanos < 0) {
+        if (threshold.isEmpty() || !looking.isDone() || System.nanoTime() - nextLookNanos < 0) {
             return false;
         }
         try {
-            CountDownLatch done = new CountDownLatch(1);
-            OwnThreads.start("order", loop.source().port(), () -> {
-                try {
-                    look(threshold.getAsInt(), backouts);
-                } finally {
-                    done.countDown();
-                }
-            });
-            looking = done;
-            return done.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) && clearAt == backouts;
-        } catch (OutOfMemoryError noThread) {
+            FutureTask<Void> look = new FutureTask<>(() -> look(threshold.getAsInt(), backouts), null);
+            OwnThreads.start("order", loop.source().port(), look);
+            looking = look;
+            return TimeLimits.completes(look, PATIENCE) && clearAt == backouts;
+        } catch (ExecutionException | OutOfMemoryError e) {
+            AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
