@@ -58,7 +58,7 @@ public enum AdapterMessage {
     NO_PLACE("BSTP0155W", "port %s: neither a backout queue nor a dead-letter queue is named: a persistent message "
             + "that fails %s will stop the port; ALTER QLOCAL('%s') BOQNAME(...), or ALTER QMGR DEADQ(...)"),
     PLACES_NOT_CHECKED("BSTP0156I", "port %s: where messages that fail too often go was not checked, as queue %s could "
-            + "not be asked: %s; give the user +inq on it"),
+            + "not be asked: %s; if that was refused (2035), give the user +inq on it"),
     QUEUE_IN_DOUBT("BSTP0157I", "port %s: which queue %s is could not be asked: %s; it counts as the same as those of "
             + "other ports; give the user +inq on it and on the queue manager"),
     QUEUE_FILLS("BSTP0158W", "port %s: queue %s (%s) has %s messages, the oldest since %s; see why in the console, "
