@@ -53,7 +53,7 @@ public final class Wire implements AutoCloseable {
 
     /** Ends all connections, as both ends see it at once. */
     public void cut() {
-        open.forEach(this::end);
+        List.copyOf(open).forEach(this::end); // a client may connect again before the last one has ended
     }
 
     /** Ends one of the open connections. The oldest is 0. */
@@ -121,12 +121,12 @@ public final class Wire implements AutoCloseable {
         try {
             while (true) {
                 Socket client = listener.accept();
+                client.setTcpNoDelay(true); // while no cut can close it, or the exception would end the wire
+                open.add(client); // before the check, so that a refusal and a cut cannot both miss it
                 if (refusing) {
                     end(client);
                     continue;
                 }
-                client.setTcpNoDelay(true); // while no cut can close it, or the exception would end the wire
-                open.add(client);
                 clients.add(client);
                 if (accepted.getAndIncrement() >= heldFrom) {
                     continue;
