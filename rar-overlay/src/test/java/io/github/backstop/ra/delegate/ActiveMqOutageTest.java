@@ -22,8 +22,10 @@ class ActiveMqOutageTest extends ActiveMqFixture {
     private volatile boolean down;
     private final TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
         String body = message.getBody(String.class);
-        if (down || body.equals("bad")) {
-            throw down ? new IllegalStateException(new ConnectException()) : new ArithmeticException("no price");
+        if (down) {
+            throw new IllegalStateException(new ConnectException());
+        } else if (body.equals("bad")) {
+            throw new ArithmeticException("no price");
         }
         processed.add(body);
     });

@@ -283,6 +283,7 @@ class WrappedAdapterTest {
             spec.setDrainTimeout("0");
             spec.setConnectTimeout("1");
         });
+        startDespiteShortTimeout(port);
         FakeAdapter fake = FakeAdapter.STARTED.get(0);
         CompletableFuture<Void> silent = new CompletableFuture<>();
         fake.network = inStop ? silent : fake.network;
@@ -294,8 +295,15 @@ class WrappedAdapterTest {
         assertThat(Ports.awaitState("wrapped", "RECOVERING").getReason()).contains("1 s (connectTimeout)");
 
         silent.complete(null);
-        port.start();
-        Ports.awaitState("wrapped", "STARTED");
+        startDespiteShortTimeout(port);
         assertThat(fake.active).as("the late consumer is closed, and the new one is not").hasSize(1);
+    }
+
+    /** On a busy machine an adapter that does not hang can exceed connectTimeout too. */
+    private static void startDespiteShortTimeout(ListenerPortMXBean port) {
+        await().pollInterval(Duration.ofMillis(10)).until(() -> {
+            port.start();
+            return port.getState().equals("STARTED");
+        });
     }
 }

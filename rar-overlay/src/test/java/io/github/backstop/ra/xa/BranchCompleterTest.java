@@ -250,10 +250,13 @@ class BranchCompleterTest {
 
     @Test
     void recoveryCannotRollBackACommitThatTheServerHasForgotten() throws Exception {
-        commitDuringOutage();
+        resource.prepare(xid);
+        wire.refuse(true); // for good, as an attempt of the first completer can outlast its stop
+        wire.cut();
+        resource.commit(xid, false);
         completer.stop(adapter);
         completer = new BranchCompleter(new HostServer(decisions(), false));
-        endOutage();
+        adapter.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
         connect();
         resource.rollback(xid);
         awaitLog("BSTP0436I");
