@@ -156,13 +156,23 @@ class FailuresTest {
     }
 
     @Test
-    void anUntransactedListenersFailureIsKeptAndHoldsNobodyUp() throws JMSException {
+    void anUntransactedListenersFailureIsKept() throws JMSException {
         site.start(Map.of(), Untransacted.class);
         site.send("ORDERS", "poison", "1");
 
         assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).containsExactly("poison");
-        assertThat(application().seen).containsExactly("poison", "1", "poison", "poison");
+        assertThat(application().seen).containsExactlyInAnyOrder("poison", "poison", "poison", "1");
         assertThat(site.logged("BSTP4311I")).hasSize(1);
+    }
+
+    @Test
+    void anUntransactedListenersFailureHoldsNobodyUp() {
+        site.queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)"); // it stays, so the next one must pass it
+        site.start(Map.of(), Untransacted.class);
+        site.send("ORDERS", "poison", "1");
+
+        until(() -> site.depth("ORDERS.OUT") == 1 && site.depth("ORDERS") == 1);
+        assertThat(application().seen).startsWith("poison").containsOnlyOnce("1");
     }
 
     @Test
@@ -171,7 +181,7 @@ class FailuresTest {
         site.start(Map.of("backstop.recovery-interval", "1"), Untransacted.class);
         site.send("ORDERS", "poison");
         until(() -> !site.logged("BSTP0015E").isEmpty());
-        assertThat(site.logged("BSTP0154W")).isNotEmpty();
+        until(() -> !site.logged("BSTP0154W").isEmpty());
 
         site.send("ORDERS", "1");
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS.BOQ) PUT(ENABLED)");

@@ -39,6 +39,7 @@ class PropertiesTest {
     @Test
     void aValueForAllIsLeftOutWhereItCannotApplyAndAPortsOwnWins() {
         try (Site site = Site.with("ORDERS")) {
+            site.client().close(); // loads IBM's client, as a start waits only five seconds for a subscription
             site.start(Map.of("backstop.outage-detection", "true", "backstop.outage-pause", "2",
                     "backstop.maximum-retries", "7", "backstop.ports.orders.maximumRetries", "9",
                     "backstop.maximum-retrys", "1", "backstop.ports.order.retry-for", "60"), WithATopic.class);

@@ -128,7 +128,9 @@ final class Site implements AutoCloseable {
 
     /** Waits until the queue is empty, and returns what the other one then holds. */
     List<String> onceEmpty(String queue, String other) throws JMSException {
-        until(() -> queueManager.queue(queue).browse().isEmpty());
+        // a commit reaches one queue after the other
+        until(() -> queueManager.queue(queue).browse().isEmpty()
+                && queueManager.queue(other).browse().stream().allMatch(message -> message.available()));
         try (JMSContext context = client(); QueueBrowser browser = context.createBrowser(context.createQueue(other))) {
             List<String> texts = new ArrayList<>();
             for (Enumeration<?> all = browser.getEnumeration(); all.hasMoreElements();) {
