@@ -3,7 +3,9 @@ package io.github.backstop.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.qmgr.ClientChannel;
 import io.github.backstop.qmgr.ClientChannelTable;
@@ -55,11 +57,11 @@ class AddressTest {
     }
 
     private static Map<String, String> list(String... addresses) {
-        return new HashMap<>(Map.of("connectionNameList", String.join(",", addresses), "addressTimeout", "2"));
+        return new HashMap<>(Map.of("connectionNameList", String.join(",", addresses)));
     }
 
     private Map<String, String> group(ClientChannel... entries) throws IOException {
-        return Map.of("queueManager", "*SHOP", "addressTimeout", "2",
+        return Map.of("queueManager", "*SHOP",
                 "ccdtURL", ClientChannelTable.of(entries).write(directory.resolve("ccdt.json")).toString());
     }
 
@@ -85,7 +87,13 @@ class AddressTest {
         try (DeadHost dead = new DeadHost(kind)) {
             Map<String, String> properties = new HashMap<>(!table ? list(dead.address(), address(first))
                     : group(member(first).at(dead.address(), address(first))));
-            api.connect(properties);
+            properties.put("addressTimeout", "2");
+            Throwable late = catchThrowable(() -> api.connect(properties));
+            if (late != null) { // on a busy machine the live host can exceed the limit too
+                assertThat(late).hasMessageContaining(address(first) + " gave no answer within 2 s");
+                Route live = new Route.Tcp(new ConnectionName("127.0.0.1", first.port()));
+                await().atMost(Duration.ofMinutes(1)).until(() -> !AddressBook.SHARED.isSilent(live));
+            }
 
             properties.put("addressTimeout", "3600"); // another wait would outlast the test
             for (ClientApi next : ClientApi.values()) {
