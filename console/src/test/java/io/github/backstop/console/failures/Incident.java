@@ -11,6 +11,7 @@ import io.github.backstop.console.journal.JournalEntry;
 import io.github.backstop.port.internal.fleet.RefusedPorts;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.Ports;
@@ -168,8 +169,10 @@ abstract class Incident {
         return queueManager.queue(queue).depth();
     }
 
+    /** Waits for the commit too, because the queue's view includes what a unit of work holds. */
     void awaitDepth(String queue, int expected) {
-        eventually().until(() -> queueManager.queue(queue).browse().size(), size -> size == expected);
+        eventually().until(() -> queueManager.queue(queue).browse(),
+                found -> found.size() == expected && found.stream().allMatch(QueuedMessage::available));
         journal.flush();
     }
 
