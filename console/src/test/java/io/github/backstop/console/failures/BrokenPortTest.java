@@ -12,6 +12,7 @@ import io.github.backstop.console.signals.Scrapes;
 import io.github.backstop.console.testing.PrivacyRules;
 import io.github.backstop.console.testing.WebhookReceiver;
 import io.github.backstop.console.watch.Watch;
+import io.github.backstop.port.management.ListenerPortMXBean;
 import jakarta.json.JsonObject;
 import jakarta.resource.ResourceException;
 import java.nio.file.Files;
@@ -105,7 +106,8 @@ class BrokenPortTest extends Incident {
                 assertThat(answer).startsWith("404").contains("no listener port LP.REFUNDS. The port is missing"));
         assertThat(console.send("GET /ports/LP.REFUND")).startsWith("404").doesNotContain("missing");
         assertThat(console.send("GET /fleet/ports?missing=true")).contains("\"LP.REFUNDS\",\"state\":\"MISSING\"");
-        assertThat(console.send("GET /failed-messages?scope=fleet")).contains("\"total\":40", "\"warnings\":[]");
+        eventually().untilAsserted(() -> assertThat(console.send("GET /failed-messages?scope=fleet"))
+                .contains("\"total\":40", "\"warnings\":[]"));
         assertThat(console.send("GET /failed-messages")).contains("\"total\":0");
         assertThat(Scrapes.readiness("MISSING", console.fleet)).isEqualTo(503);
         assertThat(Scrapes.readiness("REFUSED", console.fleet)).isEqualTo(200);
@@ -145,19 +147,21 @@ class BrokenPortTest extends Incident {
             return new IllegalStateException("late");
         };
         adapter.setQueueWatchInterval("1"); // the last event comes from a regular poll
-        activate("ORDERS", spec -> spec.setMaximumRetries("-1"));
+        ListenerPortMXBean port = startedPort("ORDERS", -1);
         sender.put("ORDERS", 4, i -> Sender.text("order"));
 
         overviewWith("1 port: 1 not flowing", "badge warn\">Not flowing", "1 delivery running for", "3 messages wait");
         assertThat(console.page("LP.ORDERS")).contains("1 delivery running for", "will not end them");
         assertThat(console.send("GET /fleet/ports")).contains("\"condition\":\"Not flowing\"");
         assertThat(List.of(console.send("GET /ports"), console.send("GET /ports/LP.ORDERS")))
-                .allSatisfy(port -> assertThat(port).contains("\"problem\":\"1 delivery running for"));
+                .allSatisfy(answer -> assertThat(answer).contains("\"problem\":\"1 delivery running for"));
         awaitEvents("stalled firing LP.ORDERS");
 
         fixed = true;
         release.complete(null);
         awaitDepth("BOQ", 1);
+        // the watch would report any delivery that takes a second as another stall
+        eventually().until(() -> port.getCommitted() == 3 && port.getActiveSessions() == 0);
         overviewWith("1 port, started");
         awaitEvents("stalled firing LP.ORDERS", "stalled resolved LP.ORDERS", "backed_out firing BOQ on QM1");
     }
@@ -243,8 +247,10 @@ class BrokenPortTest extends Incident {
     void theWebhookObeysTheMasksAndKeepsExceptionsOutOfItsText() throws Exception {
         rules.set("mask card-numbers");
         failure = body -> new IllegalStateException("<!channel> cannot book " + body);
-        startedPort("ORDERS", 1);
+        ListenerPortMXBean port = startedPort("ORDERS", 1);
         sender.put("ORDERS", Sender.text("4111111111111111"));
+        // the watch would report a delivery that takes a second as a stall
+        eventually().until(() -> port.getState().equals("STOPPED"));
 
         awaitEvents("stopped firing LP.ORDERS");
         JsonObject body = chat.accepted.get(0);

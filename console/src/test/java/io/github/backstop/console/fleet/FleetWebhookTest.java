@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ class FleetWebhookTest {
     private final WebhookReceiver chat = new WebhookReceiver();
     private final List<Watch> watches = new ArrayList<>();
     private Instant now = Instant.now();
+    private boolean connected = true;
     private TestServer one;
     private TestServer two;
     private FakePort onOne;
@@ -60,19 +62,38 @@ class FleetWebhookTest {
         chat.close();
     }
 
-    /** Ten seconds pass for the servers' watches at each look. */
+    private void cut(String server, boolean down) {
+        POSTGRES.cut(server, down);
+        connected = !down;
+    }
+
+    /**
+     * Ten seconds pass for the servers' watches at each look. Servers hear of each other in real time, so a view that
+     * is a moment old would count as half a minute old after three looks.
+     */
     private void look() {
+        eventually().until(() -> agree(one.fleet.view(), two.fleet.view()) || !connected);
         now = now.plusSeconds(10);
-        Stream.of(one, two).forEach(server -> server.fleet.view());
         watches.forEach(watch -> watch.runAt(now));
     }
 
+    private static boolean agree(FleetView first, FleetView second) {
+        return first.problem().isEmpty() && second.problem().isEmpty() && states(first).equals(states(second));
+    }
+
+    private static List<?> states(FleetView view) {
+        return view.ports().stream().map(port -> List.of(port.name(), port.servers(), port.started())).toList();
+    }
+
+    private static ConditionFactory eventually() {
+        return Awaitility.await().atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO);
+    }
+
     private void await(ThrowingRunnable assertion) {
-        Awaitility.await().atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> {
-                    look();
-                    assertion.run();
-                });
+        eventually().untilAsserted(() -> {
+            look();
+            assertion.run();
+        });
     }
 
     private void awaitEvents(String... events) {
@@ -126,7 +147,7 @@ class FleetWebhookTest {
     @Test
     void theRowOfADeadServersPortStaysAndTheOthersCountTheServer() throws Exception {
         watches.remove(1).close();
-        POSTGRES.cut("two", true);
+        cut("two", true);
         await(() -> assertThat(two.fleet.view().problem()).isNotEmpty());
         POSTGRES.sql("update backstop_server set seen_at = seen_at - interval '1 minute' where name = 'two'");
 
@@ -137,18 +158,18 @@ class FleetWebhookTest {
         assertThat(one.overview(new Caller("paula", new PortRoles(List.of(), List.of("invoices")))).rows())
                 .extracting(PortRow::state).containsExactly("Missing");
 
-        POSTGRES.cut("two", false);
+        cut("two", false);
         awaitEvents("missing firing invoices", "missing resolved invoices");
     }
 
     @Test
     void withoutTheDatabaseAServerReportsItsOwnPauseAndTheEndIsReportedOnce() {
-        POSTGRES.cut("one", true);
+        cut("one", true);
         await(() -> assertThat(one.fleet.view().problem()).isNotEmpty());
         onOne.with("Paused", true).with("State", "RECOVERING");
         awaitEvents("paused firing orders");
 
-        POSTGRES.cut("one", false);
+        cut("one", false);
         await(() -> assertThat(two.overview()).contains("Paused"));
         awaitEvents("paused firing orders");
         onOne.with("Paused", false).with("State", "STARTED");
