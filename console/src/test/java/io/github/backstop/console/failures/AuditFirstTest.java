@@ -90,6 +90,7 @@ class AuditFirstTest extends Incident {
     }
 
     private List<String> audited(String start) {
+        journal.flush();
         return journal.history(HistoryQuery.latest(HistoryQuery.MAX_LIMIT).kinds(JournalEntry.Kind.ACTION)).stream()
                 .filter(entry -> entry.text().startsWith(start)).map(JournalEntry::messageId).toList();
     }

@@ -132,6 +132,7 @@ class FleetScopeTest extends FleetIncident {
     void theAuditIsFilteredByUserAndTime() {
         Stream.of("olga at 192.0.2.1", "olga", "olgas son").forEach(user ->
                 journal.audit(new OperatorAction(user, "", "", "did it", List.of())));
+        journal.flush();
 
         assertThat(one.send("GET /history?operator=olga")).contains("olga at 192", "\"olga\"").doesNotContain("son");
         assertThat(one.send("GET /history?operator=olga&from=2001-01-01T00:00:00Z")).contains("did it");

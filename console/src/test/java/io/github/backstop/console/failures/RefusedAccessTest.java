@@ -52,6 +52,7 @@ class RefusedAccessTest extends Incident {
 
         assertThat(watchForThirtySeconds()).singleElement().asString().contains("the login was refused")
                 .doesNotContain("BROWSE");
-        assertThat(refused(Verb.MQCONN)).as("one of the queue watch, and one of the index").isEqualTo(2);
+        eventually().untilAsserted(() ->
+                assertThat(refused(Verb.MQCONN)).as("one of the queue watch, and one of the index").isEqualTo(2));
     }
 }

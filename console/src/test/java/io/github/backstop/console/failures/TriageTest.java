@@ -112,6 +112,7 @@ class TriageTest extends Incident {
         MessageKey key = contents.read(row.id(), 0, VIEWER).journalKey();
         new JournalEntries(MBEANS, Clock.systemUTC()).failed("LP.ORDERS", "ORDERS", key, 1, new FailureCause(
                 "a.Refused", "x ".repeat(400) + "needle", "shop.Base.book(Base.java:7) at shop.Far.call(Far.java:1)"));
+        journal.flush();
 
         for (String text : List.of("NEEDLE", "Base.book", "Far.call", "OrderBean")) {
             assertThat(list(MessageQuery.ALL.withContent("", "", text), VIEWER)).as(text)

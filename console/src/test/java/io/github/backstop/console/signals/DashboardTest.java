@@ -94,6 +94,12 @@ class DashboardTest {
         await().atMost(Duration.ofMinutes(2)).ignoreExceptions()
                 .until(() -> !query("rate(backstop_port_commits_total[5m]) > 0").isEmpty());
 
+        // A scrape that takes over a second fails, and leaves every series without a value until the next one.
+        await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).ignoreException(IndexOutOfBoundsException.class)
+                .untilAsserted(() -> assertHasData(dashboard));
+    }
+
+    private void assertHasData(JsonObject dashboard) {
         assertThat(dashboard.getJsonArray("panels").getValuesAs(JsonObject.class).stream()
                 .flatMap(panel -> panel.getJsonArray("targets").getValuesAs(JsonObject.class).stream()))
                 .hasSizeGreaterThan(10).allSatisfy(target -> assertThat(query(target.getString("expr"))).isNotEmpty()
