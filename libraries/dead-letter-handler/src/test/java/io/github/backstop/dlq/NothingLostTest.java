@@ -49,8 +49,9 @@ class NothingLostTest {
 
     /** Once the queue manager has noticed that nobody is there any longer. */
     private void eachMessageIsThereOnce() {
-        await().atMost(Duration.ofSeconds(60)).until(() -> Stream.of("DLQ", "ORDERS")
-                .flatMap(queue -> site.on(queue).stream()).allMatch(QueuedMessage::available));
+        await().atMost(Duration.ofSeconds(60)).until(() -> site.queueManager().queue("DLQ").openInputCount() == 0
+                && Stream.of("DLQ", "ORDERS").flatMap(queue -> site.on(queue).stream())
+                        .allMatch(QueuedMessage::available));
         assertThat(Stream.concat(site.on("DLQ").stream().map(message -> text(message, 172)),
                 site.on("ORDERS").stream().map(message -> text(message, 0))))
                 .containsExactlyInAnyOrderElementsOf(all());

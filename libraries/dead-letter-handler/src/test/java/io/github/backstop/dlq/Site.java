@@ -111,7 +111,7 @@ final class Site implements AutoCloseable, AfterEachCallback {
 
     /** What the handler has said of messages, without ids. */
     String report() {
-        return String.join("\n", said);
+        return String.join("\n", List.copyOf(said)); // a handler may be adding to it
     }
 
     @Override
