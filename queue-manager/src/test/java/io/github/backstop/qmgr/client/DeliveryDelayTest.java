@@ -31,7 +31,8 @@ class DeliveryDelayTest {
     void aDelayedMessageArrivesWhenItIsDueAndAfterOthers() throws Exception {
         Queues queues = MQ.queues();
         try (JmsClient client = MQ.connect()) {
-            Session session = client.session(Session.AUTO_ACKNOWLEDGE);
+            // The transaction holds the first message back if the second send takes longer than the delay.
+            Session session = client.transacted();
             MessageProducer producer = session.createProducer(session.createQueue(queues.source()));
             producer.setDeliveryDelay(DELAY);
             Message delayed = session.createTextMessage("delayed");
@@ -39,6 +40,7 @@ class DeliveryDelayTest {
             producer.send(delayed);
             producer.setDeliveryDelay(0);
             producer.send(session.createTextMessage("at once"));
+            session.commit();
             assertThat(delayed.getJMSDeliveryTime()).isGreaterThanOrEqualTo(sent + DELAY);
             assertThat(text(consumer(session, queues).receive(JmsClient.PATIENCE))).isEqualTo("at once");
             Message received = consumer(session, queues).receive(JmsClient.PATIENCE);
@@ -46,6 +48,7 @@ class DeliveryDelayTest {
             assertThat(received.getJMSMessageID()).isEqualTo(delayed.getJMSMessageID());
             assertThat(received.getJMSDeliveryTime()).isEqualTo(delayed.getJMSDeliveryTime());
             assertThat(System.currentTimeMillis()).isGreaterThanOrEqualTo(sent + DELAY);
+            session.commit();
         }
     }
 

@@ -127,12 +127,17 @@ class TopicObjectTest {
         try (JmsClient client = MQ.connect()) {
             Session session = client.session(Session.AUTO_ACKNOWLEDGE);
             Topics topics = new Topics(session, queues);
-            MessageProducer producer = session.createProducer(topics.topic("later"));
+            // The transaction holds the publication back if subscribing takes longer than the delay.
+            Session publishing = client.transacted();
+            MessageProducer producer = publishing.createProducer(topics.topic("later"));
             producer.setDeliveryDelay(1_000);
+            long sent = System.currentTimeMillis();
             producer.send(session.createTextMessage("delayed"));
             MessageConsumer subscriber = session.createConsumer(topics.topic("later"));
-            assertThat(subscriber.receiveNoWait()).isNull();
-            assertThat(JmsClient.text(subscriber.receive(JmsClient.PATIENCE))).isEqualTo("delayed");
+            publishing.commit();
+            Message received = subscriber.receive(JmsClient.PATIENCE);
+            assertThat(JmsClient.text(received)).isEqualTo("delayed");
+            assertThat(System.currentTimeMillis()).as("not early").isGreaterThanOrEqualTo(sent + 1_000);
         }
     }
 }

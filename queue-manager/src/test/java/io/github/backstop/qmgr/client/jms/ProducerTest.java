@@ -130,7 +130,6 @@ class ProducerTest {
         producer.send(sent);
         MessageConsumer consumer = MQ.session().createConsumer(MQ.queue());
 
-        assertThat(consumer.receiveNoWait()).isNull();
         Message received = consumer.receive(Jms.PATIENCE);
         assertThat(Jms.text(received)).isEqualTo("later");
         assertThat(System.currentTimeMillis() - before).isGreaterThanOrEqualTo(300);
