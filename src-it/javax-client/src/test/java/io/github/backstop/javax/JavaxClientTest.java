@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 @QueueManagerTest(mqsc = "DEFINE QLOCAL(ORDERS) BOTHRESH(3) BOQNAME(ORDERS.BACKOUT)\nDEFINE QLOCAL(ORDERS.BACKOUT)")
 class JavaxClientTest {
 
-    private static final long PATIENCE = 10_000;
+    private static final long PATIENCE = JavaxClient.PATIENCE;
 
     private QueueManagerAddress address;
     private MQConnectionFactory factory;
@@ -146,8 +146,8 @@ class JavaxClientTest {
         Session sender = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
         send(sender, "x");
 
-        assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo("x1");
-        assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo("x2");
+        assertThat(received.poll(PATIENCE, TimeUnit.MILLISECONDS)).isEqualTo("x1");
+        assertThat(received.poll(PATIENCE, TimeUnit.MILLISECONDS)).isEqualTo("x2");
         orders.awaitEmpty();
     }
 
