@@ -12,6 +12,7 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +42,17 @@ class RecreatedAdapterTest {
 
     private void start(Consumer<BackstopActivationSpec> values) throws Exception {
         site.activate(PORT, bean, values.andThen(activated -> spec = activated));
-        Ports.awaitState(PORT, spec.getInitialState() == null ? "STARTED" : spec.getInitialState());
+        ListenerPortMXBean port = Ports.awaitState(PORT, spec.getInitialState() == null ? "STARTED" : "STOPPED");
+        patiently().until(() -> !port.isStarting()); // it is also stopped before it has read its initialState
+    }
+
+    private void awaitLog(String beginning) {
+        patiently().untilAsserted(() -> assertThat(log.lines()).anyMatch(line -> line.startsWith(beginning)));
+    }
+
+    /** The port is in JMX before the adapter knows it as its own. */
+    private void awaitRestored() {
+        awaitLog("BSTP0107I port recreated");
     }
 
     private static void onAThreadOfItsOwn(Runnable action) throws InterruptedException {
@@ -62,11 +73,10 @@ class RecreatedAdapterTest {
         start(values -> { });
         recreate();
 
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
         Ports.awaitState(PORT, "STARTED");
         site.send("after");
         patiently().until(() -> bean.bodies().contains("after"));
-        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP0107I port recreated"));
     }
 
     @Test
@@ -75,7 +85,7 @@ class RecreatedAdapterTest {
         Ports.port(PORT).stop();
         recreate();
 
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
         patiently().until(() -> Ports.port(PORT).getStoppedBy().equals("OPERATOR"));
     }
 
@@ -85,7 +95,7 @@ class RecreatedAdapterTest {
         Ports.port(PORT).start();
         recreate();
 
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
         Ports.awaitState(PORT, "STARTED");
     }
 
@@ -97,7 +107,7 @@ class RecreatedAdapterTest {
         fresh.setPort(String.valueOf(site.queueManager().port()));
         fresh.start(site.server());
 
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
         Ports.awaitState(PORT, "STARTED");
         assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP0118W port recreated"));
     }
@@ -106,19 +116,19 @@ class RecreatedAdapterTest {
     void thePortClosesWhenTheApplicationEndsThoughNobodyTellsTheAdapter() throws Exception {
         start(values -> { });
         recreate();
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
 
         bean.undeploy();
 
         patiently().until(() -> Ports.all().isEmpty());
-        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP0109I port recreated"));
+        awaitLog("BSTP0109I port recreated");
     }
 
     @Test
     void theServersOwnActivationTakesThePlaceOfOurs() throws Exception {
         start(values -> { });
         recreate();
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
 
         fresh.endpointActivation(bean, spec);
         Ports.awaitState(PORT, "STARTED");
@@ -160,7 +170,7 @@ class RecreatedAdapterTest {
         assertThatThrownBy(left::start).hasMessageContaining("deploy the application again");
 
         startAnother();
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
         Ports.awaitState(PORT, "STARTED");
         assertThat(Ports.port(PORT).getAdvice()).isEmpty();
     }
@@ -181,15 +191,18 @@ class RecreatedAdapterTest {
         spec.setMaximumRetries("3");
         fresh.stop();
         fresh.start(site.server());
-        patiently().until(() -> !Ports.all().isEmpty());
+        awaitRestored();
         Ports.awaitState(PORT, "STARTED");
     }
 
     @Test
     void aServerThatActivatesTheBeanWhileItWaitsHasItActivatedOnce() throws Exception {
         start(values -> { });
-        recreate();
+        stopTheAdapter();
+        Semaphore threads = site.server().limitThreads(0); // or its wait would end after a second
+        startAnother();
         fresh.endpointActivation(bean, spec);
+        threads.release(100);
 
         Ports.awaitState(PORT, "STARTED");
         site.send("once");
