@@ -88,7 +88,7 @@ class ChangedPasswordTest {
             Files.writeString(secret, "the new one\n");
         }
 
-        soon().until(() -> port.getCommitted() == 1 && site.depth("BOQ") == 1 && port.getState().equals("STARTED"));
+        soon().until(() -> port.getCommitted() == 1 && site.depth("Q1") == 0 && port.getState().equals("STARTED"));
         assertThat(site.bodies("BOQ")).containsExactly("bad");
     }
 

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenHistoryEntry;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +94,12 @@ class ClusterStopTest {
         return Ports.awaitState("two", "STARTED");
     }
 
+    /** A port does not wait for that before it is stopped. */
+    private void awaitPublishedStop() {
+        patiently().until(() -> site.calls(Verb.MQPUT).stream()
+                .anyMatch(put -> new String(put.data(), StandardCharsets.ISO_8859_1).contains("POISON")));
+    }
+
     private static void awaitStoppedAsMember(String port) {
         patiently().untilAsserted(() -> assertThat(Ports.port(port).getState() + " by "
                 + Ports.port(port).getStoppedBy()).isEqualTo("STOPPED by MEMBER"));
@@ -120,12 +129,14 @@ class ClusterStopTest {
         Ports.awaitState("one", "STOPPED");
         String id = first.getLastFailedMessageId();
         patiently().until(() -> log.lines().stream().anyMatch(line -> line.startsWith("BSTP0170I port one")));
+        awaitPublishedStop();
 
         ListenerPortMXBean second = activateTwo();
         awaitStoppedAsMember("two");
         assertThat(second.getReason()).contains("(POISON, ", "3 failed deliveries of message " + id);
+        patiently().untilAsserted(() -> assertThat(second.getHistory()).first()
+                .extracting(OpenHistoryEntry::getId).isEqualTo("BSTP0033W"));
         assertThat(second.getStops()).containsEntry("MEMBER", 0L);
-        assertThat(second.getHistory().get(0).getId()).isEqualTo("BSTP0033W");
         assertThat(two.seen()).isEmpty();
 
         assertThat(site.receive("Q1").getBody(String.class)).isEqualTo("poison");
@@ -144,6 +155,7 @@ class ClusterStopTest {
         startOne();
         site.send("poison");
         Ports.awaitState("one", "STOPPED");
+        awaitPublishedStop();
 
         site.queueManager().mqsc("START CHANNEL(OTHER)");
 

@@ -111,7 +111,7 @@ class IbmReaderTest extends IbmSite {
         ListenerPortMXBean port = start("PATIENT", spec -> spec.setMaximumRetries("-1"));
         site.send("bad");
         soon().until(() -> port.isStalled() && site.backoutCounts("Q1").stream().anyMatch(count -> count > 3));
-        assertThat(port.getProblem()).contains("IBM's adapter");
+        soon().untilAsserted(() -> assertThat(port.getProblem()).contains("IBM's adapter"));
 
         site.queueManager().mqsc("ALTER QLOCAL(BOQ) PUT(ENABLED)");
         site.send("good");

@@ -74,7 +74,7 @@ class NonAsfDeliveryTest {
         assertThat(port.getStoppedBy()).isEqualTo("POISON");
         assertThat(bean.bodies()).as("C5").containsExactly("good", "poison", "poison", "poison");
         assertThat(site.backoutCounts("Q1")).containsExactly(3, 0);
-        assertThat(handles()).as("C21").isZero();
+        await().untilAsserted(() -> assertThat(handles()).as("C21").isZero());
 
         port.start();
         await().until(() -> bean.seen().size() == 5);

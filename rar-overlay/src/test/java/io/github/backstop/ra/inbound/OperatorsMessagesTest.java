@@ -51,6 +51,7 @@ class OperatorsMessagesTest {
         }), spec -> { });
         put(poison);
         Ports.awaitState("op", "STOPPED");
+        await().until(() -> port.getHistory().stream().anyMatch(entry -> entry.getId().equals("BSTP0012W")));
         site.send("good");
     }
 

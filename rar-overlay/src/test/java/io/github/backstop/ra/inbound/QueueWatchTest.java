@@ -33,8 +33,9 @@ class QueueWatchTest {
 
         site.send("poison");
 
-        await().atMost(Duration.ofSeconds(60)).until(() -> port.getQueueDepths().size() == 2
-                && port.getQueueDepths().get(0).getDepth() == 1);
+        // The depth counts a move before its commit, when the message cannot be browsed yet.
+        await().atMost(Duration.ofSeconds(60)).until(port::getQueueDepths, depths -> depths.size() == 2
+                && depths.get(0).getDepth() == 1 && !depths.get(0).getOldestPutTime().isEmpty());
         OpenQueueDepth backout = port.getQueueDepths().get(0);
         assertThat(backout.getPlace()).isEqualTo("BACKOUT");
         assertThat(backout.getQueue()).isEqualTo("BOQ.ALIAS");

@@ -70,8 +70,8 @@ class RequeueTest {
         site.send("poison");
 
         await().until(() -> site.depth("Q1") == 0);
-        assertThat(site.queueManager().queue("BOQ").browse()).as("cases 21, 23, 24").singleElement()
-                .matches(message -> message.available());
+        await().untilAsserted(() -> assertThat(site.queueManager().queue("BOQ").browse()).as("cases 21, 23, 24")
+                .singleElement().matches(message -> message.available()));
         assertThat(bean.bodies()).containsExactly("poison", "poison", "poison");
         await().until(() -> port.getMoved() == 1);
         assertThat(port.getState()).isEqualTo("STARTED");

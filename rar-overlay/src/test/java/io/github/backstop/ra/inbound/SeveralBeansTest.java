@@ -72,7 +72,7 @@ class SeveralBeansTest {
         patiently().until(() -> site.queueManager().queue("Q1").openInputCount() == 0);
         port.start();
         patiently().until(() -> red.bodies().size() == 2 && blue.bodies().size() == 2);
-        assertThat(port.getCommitted()).isEqualTo(4);
+        patiently().untilAsserted(() -> assertThat(port.getCommitted()).isEqualTo(4));
     }
 
     @Test
