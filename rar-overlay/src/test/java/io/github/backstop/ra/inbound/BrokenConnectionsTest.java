@@ -22,7 +22,8 @@ class BrokenConnectionsTest {
 
     @Test
     void theOwnConsumerLosesNothingAndMovesNothingTwiceAlsoWhereMessagesWait() throws Exception {
-        try (Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1)")) {
+        try (Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1)\nDEFINE CHANNEL(PORTS) CHLTYPE(SVRCONN)")) {
+            site.adapter().setChannel("PORTS"); // or the next sender could share a socket that is still being cut
             TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
                 if (message.getBody(String.class).startsWith("poison")) {
                     throw new IllegalStateException("sold out");
@@ -49,7 +50,7 @@ class BrokenConnectionsTest {
                 long before = port.getCommitted();
                 site.send(sent.toArray(String[]::new));
                 await().atMost(PATIENCE).until(() -> port.getCommitted() > before + MESSAGES / 10);
-                site.queueManager().mqsc("STOP CHANNEL('SYSTEM.DEF.SVRCONN') MODE(FORCE) STATUS(INACTIVE)");
+                site.queueManager().mqsc("STOP CHANNEL(PORTS) MODE(FORCE) STATUS(INACTIVE)");
             }
 
             await().atMost(PATIENCE).until(() -> site.depth("Q1") == 0 && site.depth("BOQ") == poison.size());

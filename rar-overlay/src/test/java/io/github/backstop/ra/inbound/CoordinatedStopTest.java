@@ -13,6 +13,7 @@ import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -181,12 +182,16 @@ class CoordinatedStopTest {
         site.send("later");
 
         soon().until(() -> port.getCommitted() == 1);
-        assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP1803I ports stays"));
+        soon().untilAsserted(() -> assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP1803I ports stays")));
     }
 
     @Test
     void deliveriesThatHangAreWaitedForTogether() throws Exception {
         startBusy(Consumers.ASF, 2);
+        // Otherwise one thread could be late by drainTimeout. Ports that stop in turn would still log in turn.
+        Consumer<Map<?, ?>> awaitBoth = transition -> soon().until(() -> logged(portLog, "BSTP0010I") == 2);
+        Ports.listen("slow", awaitBoth);
+        Ports.listen("fast", awaitBoth);
 
         site.adapter().stop();
 

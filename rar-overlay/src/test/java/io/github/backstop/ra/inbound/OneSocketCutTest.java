@@ -44,9 +44,9 @@ class OneSocketCutTest {
             });
             try {
                 site.send("1", "2", "3");
-                await().atMost(PATIENCE).until(() -> committed.isDone() && wire.connections() == 2);
-                wire.cut(socket);
-                await().atMost(PATIENCE).until(() -> receivers(wire) < 2);
+                await().atMost(PATIENCE).until(() -> committed.isDone() && wire.connections() == 2
+                        && receivers(wire).size() == 2);
+                cutUntilNoticed(wire, socket);
             } finally {
                 cut.complete(null);
             }
@@ -79,9 +79,7 @@ class OneSocketCutTest {
             try {
                 site.send("1", "2", "3");
                 await().atMost(PATIENCE).until(() -> bean.seen().size() == 3);
-                long before = receivers(wire);
-                wire.cut(0);
-                await().atMost(PATIENCE).until(() -> receivers(wire) < before);
+                cutUntilNoticed(wire, 0);
             } finally {
                 cut.complete(null);
             }
@@ -144,9 +142,16 @@ class OneSocketCutTest {
         }
     }
 
-    /** The client has a thread for each socket that it believes to be open. */
-    private static long receivers(Wire wire) {
+    /** The number of sockets would not tell, as the port connects again after a second. */
+    private static void cutUntilNoticed(Wire wire, int socket) {
+        List<String> before = receivers(wire);
+        wire.cut(socket);
+        await().atMost(PATIENCE).until(() -> !receivers(wire).containsAll(before));
+    }
+
+    /** The client has a thread for each socket that it believes to be open, and names it after the socket. */
+    private static List<String> receivers(Wire wire) {
         return Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
-                .filter(name -> name.startsWith("RcvThread") && name.contains("(" + wire.port() + ")")).count();
+                .filter(name -> name.startsWith("RcvThread") && name.contains("(" + wire.port() + ")")).toList();
     }
 }

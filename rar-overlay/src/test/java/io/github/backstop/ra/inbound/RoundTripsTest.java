@@ -100,9 +100,10 @@ class RoundTripsTest {
         soon().until(() -> !port.isStarting() && count(RoundTripsTest::waits) > 1);
 
         countFromNow();
-        soon().until(() -> calls().size() > 1);
+        soon().until(() -> count(RoundTripsTest::waits) > 1);
 
-        assertThat(calls()).allMatch(RoundTripsTest::waits);
+        // The connection of the start's check closes when it has been idle for five seconds.
+        assertThat(calls()).filteredOn(call -> call.object().equals("Q1")).allMatch(RoundTripsTest::waits);
         deliver(port, 1);
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ibm.mq.jakarta.connector.ResourceAdapterImpl;
 import com.ibm.mq.jakarta.connector.inbound.ActivationSpecImpl;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.resource.ResourceException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,6 +48,9 @@ class StandInTest {
         adapter.setHabit(habit);
         spec.setMaxPoolDepth(1);
         site.send("bad", "good");
+        if (habit.equals("EAGER")) { // the first delivery could end before the client has looked further
+            service.call = () -> soon().until(() -> site.calls(Verb.DELIVER).size() > 1);
+        }
         activate();
 
         soon().until(() -> site.depth("BOQ") == 1 && service.processed.contains("good"));
