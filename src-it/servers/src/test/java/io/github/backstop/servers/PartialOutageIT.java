@@ -38,7 +38,7 @@ class PartialOutageIT {
     /** No fault of a test lasts this long. */
     private static final String PATIENT = "retryFor=900 outagePause=30" + QUICK;
     /** The fault of its test lasts longer. */
-    private static final String IMPATIENT = "retryFor=5 outagePause=1 outagePauseLimit=1" + QUICK;
+    private static final String IMPATIENT = "retryFor=10 outagePause=1 outagePauseLimit=1" + QUICK;
     private static final String POISONED = "retryFor=3 outagePause=30" + QUICK;
     private static final List<String> TOTAL = List.of("PAGE", "PAGE.ORDERED", "CAST", "COLUMN");
 
@@ -167,7 +167,7 @@ class PartialOutageIT {
                             soon().untilAsserted(() -> assertThat(shop.port(port).text("PauseCause")).contains(cause)));
             // a second apart, so that is longer than retryFor
             soon().untilAsserted(() -> assertThat(shop.port("PAGE").text("Reason"))
-                    .containsPattern("attempt ([7-9]|\\d\\d+) follows"));
+                    .containsPattern("attempt (1[2-9]|[2-9]\\d) follows"));
             service.heal();
             changed.heal();
             shop.database.execute("alter table invoice drop column tax");
