@@ -191,7 +191,7 @@ final class Consumer {
         if (guarded.state().kind() == Kind.STOPPED) {
             guarded.deliveries.inARow().reset();
         }
-        if (begin.staysStopped()) {
+        if (begin.staysStopped() && !startedOnRequest) { // a start may have joined the first one
             stayStopped(begin.left());
             return null;
         }

@@ -37,6 +37,29 @@ class StartAndStopTest {
     }
 
     @Test
+    void anOperatorsStartCountsWhileThePortStillReadsItsInitialState() {
+        PortFixture fixture = new PortFixture("initialState", "STOPPED");
+        fixture.port.open();
+
+        fixture.start();
+
+        assertThat(fixture.states()).containsExactly(Kind.STARTED);
+    }
+
+    @Test
+    void aStopTakesThatStartBack() {
+        PortFixture fixture = new PortFixture("initialState", "STOPPED");
+        fixture.port.open();
+        fixture.port.start();
+
+        fixture.port.stop();
+        fixture.work.runAll();
+
+        assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.OPERATOR);
+        assertThat(fixture.delegate.attempts()).isZero();
+    }
+
+    @Test
     void isNotStartedBeforeTheDelegateHasAnOpenHandle() { // C21
         PortFixture fixture = new PortFixture();
 
