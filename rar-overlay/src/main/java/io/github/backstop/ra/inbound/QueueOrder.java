@@ -26,8 +26,8 @@ final class QueueOrder {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
     /** A look reads the whole queue, and may take a tenth of the session's time. */
     private static final int PAUSE_PER_LOOK = 10;
-    /** A look uses another connection, which may be silent while the port's own works. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** A look uses another connection, which may be silent while the port's own works. Tests lengthen this. */
+    static volatile Duration patience = Duration.ofSeconds(2);
 
     private final DeliveryLoop loop;
     private volatile long clearAt = -1; // the loop's number of backouts
@@ -52,7 +52,7 @@ final class QueueOrder {
             FutureTask<Void> look = new FutureTask<>(() -> look(threshold.getAsInt(), backouts), null);
             OwnThreads.start("order", loop.source().port(), look);
             looking = look;
-            return TimeLimits.completes(look, PATIENCE) && clearAt == backouts;
+            return TimeLimits.completes(look, patience) && clearAt == backouts;
         } catch (ExecutionException | OutOfMemoryError e) {
             AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
             return false;
