@@ -25,7 +25,8 @@ public enum AdapterMessage {
             + "back as it was"),
     NOT_RESTORED("BSTP0108E", "port %s: the server has made the adapter anew and not activated the bean, and the port "
             + "could not be put back: %s; %s"),
-    RESTORED_ENDED("BSTP0109I", "port %s: closed, as its application has ended"),
+    RESTORED_ENDED("BSTP0109I", "port %s: closed, as its application has ended or the server has activated its bean "
+            + "itself"),
     LEFT("BSTP0118W", "port %s: the adapter stops while the application stays; unless BSTP0107I follows, once the "
             + "adapter is back %s"),
     NO_THREAD("BSTP0110W", "port %s: the server had no thread for a message: %s; it stays on the queue and is tried "

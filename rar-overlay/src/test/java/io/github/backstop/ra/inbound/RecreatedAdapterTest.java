@@ -2,6 +2,7 @@
 package io.github.backstop.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -137,6 +138,23 @@ class RecreatedAdapterTest {
         fresh.endpointDeactivation(bean, spec);
 
         assertThat(Ports.all()).isEmpty();
+    }
+
+    @Test
+    void soDoesOneThatComesWhileThePortIsBeingPutBack() throws Exception {
+        start(values -> { });
+        stopTheAdapter();
+        bean.whenAskedForClass(() -> {
+            bean.whenAskedForClass(() -> { });
+            assertThatCode(() -> fresh.endpointActivation(bean, spec)).doesNotThrowAnyException();
+        });
+        startAnother();
+
+        awaitRestored();
+        awaitLog("BSTP0109I port recreated");
+        site.send("once");
+        patiently().until(() -> bean.bodies().contains("once"));
+        assertThat(Ports.port(PORT).getState()).isEqualTo("STARTED");
     }
 
     private void stopTheAdapter() throws InterruptedException {

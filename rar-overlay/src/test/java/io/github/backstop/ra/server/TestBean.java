@@ -39,6 +39,7 @@ public final class TestBean implements MessageEndpointFactory {
     private volatile Runnable beginning = () -> { };
     private volatile Runnable toBegin = () -> { };
     private volatile Making toMake = () -> { };
+    private volatile Runnable toNameClass = () -> { };
 
     private TestBean(String name, boolean transacted, boolean remembers, Handler handler) {
         this.name = name;
@@ -82,6 +83,11 @@ public final class TestBean implements MessageEndpointFactory {
     /** What the container does in createEndpoint; it may throw. */
     public void beforeMaking(Making action) {
         toMake = action;
+    }
+
+    /** Runs when the adapter asks for the bean's class, which it does early in an activation. */
+    public void whenAskedForClass(Runnable action) {
+        toNameClass = action;
     }
 
     void beginning() {
@@ -154,6 +160,7 @@ public final class TestBean implements MessageEndpointFactory {
 
     @Override
     public Class<?> getEndpointClass() {
+        toNameClass.run();
         return TestBean.class;
     }
 }

@@ -94,6 +94,10 @@ public final class PortLifecycle {
         return closing.size() < restored.size();
     }
 
+    boolean isActivatedByServer(MessageEndpointFactory factory) {
+        return stop.open().stream().anyMatch(bean -> !bean.isRestored() && bean.factory().equals(factory));
+    }
+
     CompletableFuture<Void> serverStops() {
         return stop.begin("the server is stopping", any -> true, any -> false);
     }

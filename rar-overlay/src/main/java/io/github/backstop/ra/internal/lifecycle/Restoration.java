@@ -99,8 +99,10 @@ final class Restoration {
         }
     }
 
+    /** The server may also have activated a bean just while it was being put back, which gave it two consumers. */
     private void watch() {
-        if (lifecycle.closeRestored(factory -> !LeftEndpoint.isAlive(factory))) {
+        if (lifecycle.closeRestored(
+                factory -> !LeftEndpoint.isAlive(factory) || lifecycle.isActivatedByServer(factory))) {
             later(this::watch);
         }
     }
