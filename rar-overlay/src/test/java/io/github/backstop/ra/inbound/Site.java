@@ -34,22 +34,15 @@ import java.io.PrintStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.assertj.core.api.Assertions;
-import org.awaitility.Awaitility;
 
 /** An embedded queue manager, a server without a server, and the adapter between them; the client is IBM's. */
 final class Site implements AutoCloseable {
     private record Activated(TestBean bean, BackstopActivationSpec spec) { }
-
-    static {
-        // The default of 10 s is too short for a first connection on a busy machine.
-        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
-    }
 
     private final String mqsc;
     private final TestServer server = new TestServer();
