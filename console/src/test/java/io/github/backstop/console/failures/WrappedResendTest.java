@@ -26,12 +26,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Behind a wrapped adapter a resent message is a copy with a new id, so only the port's counters tell its fate. */
 class WrappedResendTest {
 
+    /** @param restart when a port that shows a stop starts again by itself; empty for a started one */
     @ParameterizedTest
-    @CsvSource({"0, DONE, 30, 30", "30, STOPPED, 5, 10"})
+    @CsvSource({"0, DONE, 30, 30, ''", "30, STOPPED, 5, 10, ''",
+        "1, DONE, 30, 30, 2001-01-01T00:00:00Z", "1, STOPPED, 1, 10, 2999-01-01T00:00:00Z"})
     void theJobReadsTheOutcomesFromTheCounters(int failing, JobState end, int leastDone, int mostDone,
-            @TempDir Path directory) throws Exception {
+            String restart, @TempDir Path directory) throws Exception {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
-        jmx.registerMBean(new StandardMBean(new WrappedPort(failing), ListenerPortMXBean.class, true),
+        jmx.registerMBean(new StandardMBean(new WrappedPort(failing, restart), ListenerPortMXBean.class, true),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         try (Journal journal = Journal.inDirectory(directory, jmx);
                 FailureServices services = new FailureServices(jmx, journal, directory, Instant::now)) {
@@ -52,14 +54,21 @@ class WrappedResendTest {
         private final List<String> backedOut =
                 new CopyOnWriteArrayList<>(IntStream.range(0, 30).mapToObj(i -> "ID:" + (100 + i)).toList());
         private final int failing;
+        private final String restart;
 
-        WrappedPort(int failing) {
+        WrappedPort(int failing, String restart) {
             this.failing = failing;
+            this.restart = restart;
         }
 
         @Override
         public String getState() {
-            return "STARTED";
+            return restart.isEmpty() ? "STARTED" : "STOPPED";
+        }
+
+        @Override
+        public String getNextAttempt() {
+            return restart;
         }
 
         @Override

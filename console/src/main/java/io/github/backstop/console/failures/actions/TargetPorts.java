@@ -26,7 +26,16 @@ final class TargetPorts {
     }
 
     boolean areRunning() {
-        return ports.stream().anyMatch(port -> port.getState().equals("STARTED"));
+        return ports.stream().anyMatch(port -> switch (port.getState()) {
+            case "STARTED" -> true;
+            // A port that has restarted by itself delivers for some seconds before it shows that.
+            case "STOPPED" -> hasBegun(port.getNextAttempt());
+            default -> false;
+        });
+    }
+
+    private static boolean hasBegun(String attempt) {
+        return !attempt.isEmpty() && Instant.parse(attempt).isBefore(Instant.now());
     }
 
     boolean areIdle() {

@@ -8,6 +8,8 @@ import java.util.Map;
 public interface ListenerPortMXBean {
     String getState();
 
+    String getNextAttempt();
+
     String getDestination();
 
     long getCommitted();
