@@ -11,7 +11,7 @@
     <h1>Message</h1>
     <code class="quiet wrap">${visit.get("id")}</code>
     <a href="${Link.to("../history").with("messageId", visit.get("id")).href()}">History</a>
-    @template.port.actions(visit, visit.get("id"), page.place())
+    @if(page.refusal().isEmpty())@template.port.actions(visit, visit.get("id"), page.place())@endif
   </div>
   <div class="columns">
     <div>
@@ -23,11 +23,18 @@
           <p class="buttons quiet">Attempts: @for(String time : failure.times())@template.part.time(time)@endfor</p>
         </section>
       @endif
-      @template.part.body(visit, page.body(), @`@if(!page.complete())Only the start of the body is shown.@endif`)
+      @if(page.refusal().isEmpty())
+        @template.part.body(visit, page.body(), @`@if(!page.complete())Only the start of the body is shown.@endif`)
+      @endif
     </div>
     <section class="card">
-      <div class="heading"><h2>Headers and properties</h2></div>
-      @template.part.headers(page.headers())
+      @if(page.refusal().isEmpty())
+        <div class="heading"><h2>Headers and properties</h2></div>
+        @template.part.headers(page.headers())
+      @else
+        <div class="heading"><h2>Body and headers</h2></div>
+        <p class="padded quiet">They cannot be read: <bdi>${page.refusal().get()}</bdi></p>
+      @endif
     </section>
   </div>
 `)

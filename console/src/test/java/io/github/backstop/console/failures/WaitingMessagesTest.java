@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.explain.Explanations;
 import io.github.backstop.console.pages.failure.MessagePages;
+import io.github.backstop.console.pages.port.QueuedMessages;
 import io.github.backstop.console.signals.Scrapes;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
@@ -121,6 +122,29 @@ class WaitingMessagesTest extends Incident {
                 .startsWith("200");
         await().untilAsserted(() -> assertThat(console.send("GET /waiting-messages?port=" + PORT))
                 .contains("UnsupportedOperationException\":2"));
+    }
+
+    @Test
+    void theLinkOfATopicsMessageShowsItsFailure() throws Exception {
+        activate("ORDERS", spec -> {
+            spec.setQueueName(null);
+            spec.setDestination("rates");
+            spec.setDestinationType("jakarta.jms.Topic");
+            spec.setSubscriptionDurability("Durable");
+            spec.setSubscriptionName("rates");
+            spec.setClientId("shop");
+            spec.setRetryFor("86400");
+            spec.setRedeliveryDelay("3600000");
+        });
+        ListenerPortMXBean port = io.github.backstop.ra.server.Ports.awaitState(PORT, "STARTED");
+        queueManager.mqsc("DEFINE TOPIC(RATES) TOPICSTR('rates')\nDEFINE QALIAS(PUB) TARGTYPE(TOPIC) TARGET(RATES)");
+        sender.put("PUB", Sender.text("rate"));
+        String id = await().until(port::getWaitingMessages, list -> !list.isEmpty()).get(0).getMessageId();
+
+        await().untilAsserted(() -> assertThat(QueuedMessages.page(MBEANS, PORT, id))
+                .contains("Failed at delivery 1", "sold out", "cannot be read", ">History<")
+                .doesNotContain("Request refused", "data-action=\"delete\""));
+        assertThat(QueuedMessages.page(MBEANS, PORT, "ID:" + "01".repeat(24))).contains("Request refused");
     }
 
     @Test

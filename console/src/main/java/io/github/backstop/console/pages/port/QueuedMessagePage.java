@@ -4,6 +4,7 @@ package io.github.backstop.console.pages.port;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.pages.body.BodyView;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import io.github.backstop.fleet.internal.text.ShortText;
@@ -15,9 +16,13 @@ import java.util.Optional;
 import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.TabularData;
 
-/** A message that is read through its port: usually one that waits on the input queue. */
+/**
+ * A message that is read through its port: usually one that waits on the input queue.
+ *
+ * @param refusal why only its failure can be shown, as for a topic's message; usually empty
+ */
 public record QueuedMessagePage(Visit visit, String place, List<MessageContent.Header> headers, BodyView body,
-        boolean complete, Optional<LastFailure> failure) {
+        boolean complete, Optional<LastFailure> failure, Optional<String> refusal) {
 
     /** What the port remembers of the message's failed deliveries. */
     public record LastFailure(int deliveryCount, String cause, List<String> times) {
@@ -31,6 +36,16 @@ public record QueuedMessagePage(Visit visit, String place, List<MessageContent.H
     static QueuedMessagePage of(Visit visit, String place, Ports ports) {
         String port = visit.get("name");
         String id = visit.get("id");
+        try {
+            return read(visit, place, ports, port, id);
+        } catch (PortRefusedException refused) {
+            LastFailure failure = ports.failure(port, id).map(LastFailure::of).orElseThrow(() -> refused);
+            return new QueuedMessagePage(visit, place, List.of(), BodyView.of("", ""), false, Optional.of(failure),
+                    Optional.of(refused.getMessage()));
+        }
+    }
+
+    private static QueuedMessagePage read(Visit visit, String place, Ports ports, String port, String id) {
         CompositeData message = ports.message(port, place, id, visit.operator() ? BodyView.PREVIEW_BYTES : 0)
                 .orElseThrow(() -> new NoSuchElementException("Message " + id
                         + " has left this queue or is being delivered."));
@@ -43,7 +58,7 @@ public record QueuedMessagePage(Visit visit, String place, List<MessageContent.H
                 .map(row -> new MessageContent.Header((String) row.get("key"), Objects.toString(row.get("value"), "")))
                 .toList();
         return new QueuedMessagePage(visit, place, headers, body(visit, message), (Boolean) message.get("whole"),
-                ports.failure(port, id).map(LastFailure::of));
+                ports.failure(port, id).map(LastFailure::of), Optional.empty());
     }
 
     private static BodyView body(Visit visit, CompositeData message) {
