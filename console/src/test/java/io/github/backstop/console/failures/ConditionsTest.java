@@ -92,6 +92,15 @@ class ConditionsTest extends WatchedOrders {
         assertThat(cases().map(Case::condition)).contains(Condition.values());
     }
 
+    @Test
+    void theWebhookDoesNotBlameTheQueueManagerForAnUndefinedQueue() throws Exception {
+        deploy("recoveryRetries=99 queueName=NONE");
+        passUntil(() -> !chat.accepted.isEmpty());
+
+        assertThat(chat.accepted.get(0).getString("text")).contains("cannot read its queue")
+                .doesNotContain("queue manager");
+    }
+
     @ParameterizedTest
     @MethodSource("cases")
     void everyViewHasTheSameNameAndTheWebhookIsToldAtMostOnce(Case given) throws Throwable {
