@@ -4,7 +4,7 @@
 @param Visit visit
 @param PortView port
 <pre tabindex="0">${port.pause().cause()}</pre>
-@if(!port.attemptProblem().isEmpty())<p>The last attempt failed: <bdi>${port.attemptProblem()}</bdi></p>@endif
+@if(!port.pause().problem().isEmpty())<p>The last attempt failed: <bdi>${port.pause().problem()}</bdi></p>@endif
 <p><b>Next attempt:</b>
   @if(port.pause().nextAttempt().isEmpty())running now@else@template.part.time(port.pause().nextAttempt())@endif</p>
 @if(port.waitsAtMessage())

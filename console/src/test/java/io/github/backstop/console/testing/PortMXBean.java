@@ -37,6 +37,8 @@ public interface PortMXBean {
 
     String getPauseCause();
 
+    String getAttemptProblem();
+
     String getNextAttempt();
 
     long getOutages();

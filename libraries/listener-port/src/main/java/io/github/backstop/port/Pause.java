@@ -19,6 +19,7 @@ final class Pause {
     /** The messages that have failed in it, or just before it. */
     final Map<MessageKey, Suspect> failed = new LinkedHashMap<>();
     FailedDelivery last;
+    String problem = ""; // why the last attempt could not connect
     int attempt; // 0 while the outage is only suspected
     Instant nextAttempt; // null while an attempt runs
     long progressMillis; // when that attempt last did something

@@ -73,6 +73,11 @@ public final class PortOutages {
                 now.since, now.last.cause().line(), now.attempt - 1, Optional.ofNullable(now.nextAttempt))));
     }
 
+    /** Returns why the last attempt of the present pause could not connect, or an empty string. */
+    public String attemptProblem() {
+        return guarded.read(() -> pause == null ? "" : pause.problem);
+    }
+
     /** Returns how many pauses have begun since the port was opened, without waits that only kept the order. */
     public long count() {
         return guarded.read(() -> outages);
@@ -210,10 +215,12 @@ public final class PortOutages {
 
     /** The attempt could not connect. That uses up no recoveryRetries, as an outage may last any time. */
     void notConnected(String reason) {
-        awaitAttempt("; the last attempt failed: " + reason);
+        awaitAttempt(reason);
     }
 
-    private void awaitAttempt(String trouble) {
+    private void awaitAttempt(String problem) {
+        pause.problem = problem;
+        String trouble = problem.isEmpty() ? "" : "; the last attempt failed: " + problem;
         PortSettings settings = guarded.settings();
         boolean atMessage = strategy.waitsAtMessage();
         Duration wait;

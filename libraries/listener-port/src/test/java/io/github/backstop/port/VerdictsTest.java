@@ -190,7 +190,9 @@ class VerdictsTest {
                     port.port.outages().status().orElseThrow().nextAttempt().orElseThrow()));
             port.work.runAll();
         }
+        assertThat(port.port.outages().attemptProblem()).contains("no broker");
         assertThat(port.deliver("m", 2, DeliveryOutcome.ROLLED_BACK, UNKNOWN)).isTrue();
         assertThat(port.port.outages().record().states().of(MESSAGE).retry().orElseThrow().failedFor()).isZero();
+        assertThat(port.port.outages().attemptProblem()).isEmpty();
     }
 }

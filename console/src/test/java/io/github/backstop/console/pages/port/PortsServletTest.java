@@ -297,7 +297,7 @@ class PortsServletTest {
                 .contains(">Paused<", "Paused by an outage", "SQLException: &lt;db&gt; refused",
                         "2026-01-02T03:05:05Z", "data-action=\"try-now\"", "data-action=\"dismiss-outage\"")
                 .doesNotContain("Recovering", "last attempt failed"));
-        port.with("NextAttempt", "").with("Reason", "paused; the last attempt failed: 2059; attempt 6 follows");
+        port.with("NextAttempt", "").with("AttemptProblem", "2059");
         assertThat(get("/ports")).contains("running now", "The last attempt failed: <bdi>2059<");
     }
 

@@ -250,6 +250,7 @@ class FlowTest {
         PortReport hung = PortReport.of(ports.view("orders"), "1 delivery running for 7 min");
 
         assertThat(Flow.ofAll(List.of(hung, PortReport.of(ports.view("orders"), ""), hung)))
-                .isEqualTo("2 deliveries running for 7 min");
+                .isEqualTo("1 delivery running for 7 min; 2 servers run 2 deliveries in all");
+        assertThat(Flow.ofAll(List.of(hung, PortReport.of(ports.view("orders"), "")))).isEqualTo(hung.stall());
     }
 }

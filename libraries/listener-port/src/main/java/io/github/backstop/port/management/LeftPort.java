@@ -79,7 +79,7 @@ public final class LeftPort {
                 "getProblem", "", "isStalled", false, "getStalledBy", "", "isStarting", false));
         shown.putAll(Map.of("isPaused", false, "getPausedSince", "", "getPauseCause", "", "getNextAttempt", "",
                 "isStandby", false, "getCondition", Condition.STOPPED.name(), "getFailingCount", 0, "getFirstMove", "",
-                "getLongestDeliverySeconds", 0L));
+                "getLongestDeliverySeconds", 0L, "getAttemptProblem", ""));
         PortIdentity other = new PortIdentity(identity.name() + " of " + beans, beans, identity.destination());
         try {
             return register(server, identity.objectName(), shown);

@@ -96,6 +96,11 @@ public interface ListenerPortMXBean {
         return "";
     }
 
+    /** Why a paused port's last attempt could not connect; empty if it could. */
+    default String getAttemptProblem() {
+        return "";
+    }
+
     /**
      * When a port that is paused, or that starts again by itself after a stop, tries again: ISO-8601, UTC. Empty for
      * any other, and while a paused one is trying.

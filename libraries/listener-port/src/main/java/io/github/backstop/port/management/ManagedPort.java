@@ -119,6 +119,11 @@ final class ManagedPort implements ListenerPortMXBean {
     }
 
     @Override
+    public String getAttemptProblem() {
+        return port.outages().attemptProblem();
+    }
+
+    @Override
     public String getNextAttempt() {
         if (port.health().restartsByItself()) {
             return port.health().state().since().plus(port.snapshot().settings().recoveryInterval()).toString();

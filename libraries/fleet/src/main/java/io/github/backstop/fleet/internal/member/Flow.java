@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -22,7 +21,6 @@ import java.util.stream.Collectors;
  * sample to the next, so it needs no clock of a queue manager or of another server. Thread safe.
  */
 public final class Flow {
-    private static final Pattern RUNNING = Pattern.compile("^[\\d,]+ deliver(?:y|ies)(?= running)");
     private static final int POLLS_PER_QUIET_TIME = 3;
 
     /**
@@ -54,13 +52,15 @@ public final class Flow {
         return stalls.getOrDefault(port, "");
     }
 
-    /** Returns the stall that says most, with the running deliveries of all servers that report some. */
+    /** Returns the stall that says most, with the running deliveries of all stalled servers if they are several. */
     static String ofAll(List<PortReport> reports) {
-        long running = reports.stream().filter(report -> RUNNING.matcher(report.stall()).find())
-                .mapToLong(report -> report.figures().activeSessions()).sum();
+        List<PortReport> stalled = reports.stream().filter(report -> !report.stall().isEmpty()).toList();
+        int servers = stalled.stream().mapToInt(PortReport::servers).sum();
+        long running = stalled.stream().mapToLong(report -> report.figures().activeSessions()).sum();
         String stall = reports.stream().map(PortReport::stall)
                 .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())).orElse("");
-        return running == 0 ? stall : RUNNING.matcher(stall).replaceFirst(count(running, "delivery", "deliveries"));
+        return servers < 2 || running == 0 ? stall
+                : stall + "; " + servers + " servers run " + count(running, "delivery", "deliveries") + " in all";
     }
 
     /**

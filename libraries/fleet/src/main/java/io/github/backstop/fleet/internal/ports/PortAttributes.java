@@ -25,7 +25,7 @@ final class PortAttributes {
         "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
         "Stops", "Dispositions", "QueueDepths", "WatchedQueues", "Cluster", "Problem", "Stalled", "StalledBy",
         "Starting", "Paused", "PausedSince", "PauseCause", "NextAttempt", "Outages", "FailuresByCause",
-        "ProcessingTimes", "ProcessingMicros", "WaitingCauses", "Standby"};
+        "ProcessingTimes", "ProcessingMicros", "WaitingCauses", "Standby", "AttemptProblem"};
 
     private final Map<String, Object> values = new HashMap<>();
 
@@ -44,7 +44,7 @@ final class PortAttributes {
                 number("Moved"), text("LastMovedMessageId"), text("LastMove")), text("Cluster"), settings(),
                 text("Problem"), flag("Stalled"), text("StalledBy"), flag("Standby"), flag("Starting"),
                 new PauseView(flag("Paused"), text("PausedSince"), text("PauseCause"), text("NextAttempt"),
-                        number("Outages")),
+                        number("Outages"), text("AttemptProblem")),
                 new DeliveryFigures(counts("FailuresByCause"), counts("ProcessingTimes"), number("ProcessingMicros")),
                 WaitingCounts.of(counts("WaitingCauses")),
                 Condition.named(text("Condition")).orElseGet(this::conditionOfOtherRelease),

@@ -6,8 +6,6 @@ import io.github.backstop.port.internal.status.FailingMessages;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What the console knows of one listener port: the attributes of its MXBean at one moment. Texts are never null. */
 public record PortView(
@@ -44,8 +42,6 @@ public record PortView(
         FailingMessages failing,
         Duration longestDelivery) {
 
-    private static final Pattern ATTEMPT_PROBLEM = Pattern.compile("; the last attempt failed: (.*); attempt \\d+");
-
     /** @param stall why its messages do not flow, which the port itself cannot know; usually empty */
     public Condition conditionWith(String stall) {
         return condition.delivers() && !stall.isEmpty() ? Condition.NOT_FLOWING : condition;
@@ -59,12 +55,6 @@ public record PortView(
     /** It is paused because no message may pass one that waits for a retry. That need not be an outage. */
     public boolean waitsAtMessage() {
         return condition == Condition.RETRYING;
-    }
-
-    /** Why a paused port's last attempt could not connect; empty if it could. Only the reason has that. */
-    public String attemptProblem() {
-        Matcher problem = ATTEMPT_PROBLEM.matcher(reason);
-        return problem.find() ? problem.group(1) : "";
     }
 
     /** Whether other servers stop with it. */
