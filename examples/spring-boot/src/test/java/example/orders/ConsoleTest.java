@@ -41,6 +41,8 @@ class ConsoleTest {
             try {
                 until("the port", () -> get("fleet/ports").contains("ORDERS"));
                 assertThat(get("fleet/ports/ORDERS")).contains("orders@", "STARTED");
+                assertThat(get("ports/ORDERS")).contains("\"source\":\"resource adapter\"",
+                        "\"sourceLabel\":\"all ports\"", "\"sourceLabel\":\"this port\"");
                 until("the cause", () -> get("failure-groups?scope=fleet").contains("HttpClientErrorException"));
 
                 shop.prices.status = order -> 200;

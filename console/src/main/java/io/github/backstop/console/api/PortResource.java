@@ -99,7 +99,8 @@ public class PortResource {
         JsonObjectBuilder details = RecordJson.JSON.createObjectBuilder(RecordJson.object(state));
         // Released commands take all that follows the settings for settings.
         RecordJson.object(new PortWaiting(ports.waiting(port).first())).forEach(details::add);
-        PortSettings settings = new PortSettings(OpenRecords.list(Setting.class, ports.settings(port)));
+        PortSettings settings = new PortSettings(OpenRecords.list(Setting.class, ports.settings(port)).stream()
+                .map(setting -> setting.labelled(ports.sourceLabel(setting.source()))).toList());
         RecordJson.object(settings).forEach(details::add);
         return details.build();
     }

@@ -61,7 +61,7 @@ public final class Explanations {
             return answer((CompositeData) server.invoke(name, operation, new Object[] {map(typed)},
                     new String[] {TabularData.class.getName()}));
         } catch (InstanceNotFoundException unknown) {
-            return Answer.refused(port.isBlank() ? "No resource adapter of Backstop is started in this server."
+            return Answer.refused(port.isBlank() ? "Name a port: this server cannot explain values without one."
                     : "This server has no listener port " + port + ".");
         } catch (RuntimeMBeanException refused) {
             return Answer.refused(String.valueOf(refused.getTargetException().getMessage()));

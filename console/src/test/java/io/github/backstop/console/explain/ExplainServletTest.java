@@ -108,7 +108,7 @@ class ExplainServletTest {
     @Test
     void saysWhatWasRefusedAndWhatIsNotThere() throws Exception {
         assertThat(get(Map.of("port", "<x>"))).contains("no listener port &lt;x&gt;");
-        assertThat(get(Map.of("BOTHRESH", "1"))).contains("No resource adapter of Backstop is started");
+        assertThat(get(Map.of("BOTHRESH", "1"))).contains("Name a port: this server cannot explain");
         register("io.github.backstop:type=Explanation");
         assertThat(get(Map.of("BOTHRESH", "many"))).contains("BOTHRESH=many is not allowed: 0 to 999999999");
     }

@@ -60,6 +60,19 @@ class OtherServersPortTest extends FleetIncident {
     }
 
     @Test
+    void onlyAConsoleWithPortsOfItsOwnNamesSourcesInAServersWords() throws Exception {
+        await().until(() -> two.fleet.portsElsewhere().contains("LP.ORDERS"));
+        assertThat(two.tab("LP.ORDERS", "settings")).contains(">all ports<", ">this port<")
+                .doesNotContain("resource adapter", "activation spec");
+        assertThat(two.text(PORT)).containsPattern("(?m)^listenerPort .*  activation spec  .*  this port$");
+
+        two.deploy("LP.OWN", 0);
+
+        assertThat(two.tab("LP.ORDERS", "settings")).contains(">resource adapter<", ">activation spec<");
+        assertThat(two.send("GET " + PORT)).contains("\"sourceLabel\":\"activation spec\"");
+    }
+
+    @Test
     void itsPageHasTheLastFailureTheQueuesAndAnExplanation() throws Exception {
         startedPort("REFUNDS", 5);
         sender.put("REFUNDS", Sender.text("refund"));

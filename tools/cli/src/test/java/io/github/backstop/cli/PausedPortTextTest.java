@@ -52,6 +52,16 @@ class PausedPortTextTest {
     }
 
     @Test
+    void showNamesASourceAsTheConsoleDoes() {
+        assertThat(PortText.format(Verb.SHOW, """
+                name: A
+                settingsInForce:
+                name  value  source  meaning  sourceLabel
+                retryFor  900  resource adapter  How long.  all ports
+                """)).endsWith("retryFor  900    all ports");
+    }
+
+    @Test
     void theConditionEndsTheRowAndFailingMessagesHaveTheirMove() {
         String text = PortText.format(Verb.PORTS, """
                 name  state  condition  failingCount  firstMove

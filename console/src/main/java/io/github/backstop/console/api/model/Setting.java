@@ -5,9 +5,15 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A setting in force, and its source. */
 public record Setting(
-        @Schema(description = "Of the activation property.") String name,
+        @Schema(description = "Of the property.") String name,
         @Schema(description = "*** if it is confidential.") String value,
         @Schema(description = "Where it came from.",
                 enumeration = {"default", "resource adapter", "activation spec", "admin object", "profile"})
         String source,
-        @Schema(description = "One sentence.") String meaning) { }
+        @Schema(description = "One sentence.") String meaning,
+        @Schema(description = "The source as the console shows it.") String sourceLabel) {
+
+    public Setting labelled(String label) {
+        return new Setting(name, value, source, meaning, label);
+    }
+}

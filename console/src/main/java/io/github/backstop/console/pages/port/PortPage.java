@@ -25,9 +25,9 @@ public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> eve
     /** A setting in force, and where its value came from. */
     public record Setting(String name, String value, String source, String meaning) {
 
-        static Setting of(CompositeData data) {
+        static Setting of(CompositeData data, Ports ports) {
             return new Setting((String) data.get("name"), ShortText.cut((String) data.get("value")),
-                    (String) data.get("source"), (String) data.get("meaning"));
+                    ports.sourceLabel((String) data.get("source")), (String) data.get("meaning"));
         }
 
         public boolean isDefault() {
@@ -41,7 +41,7 @@ public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> eve
                 : visit.choice("tab", "INPUT", "BACKOUT", "DEAD_LETTER", "events", "settings");
         return new PortPage(visit, row, tab,
                 tab.equals("events") ? Arrays.stream(ports.history(row.name())).map(PortEvent::of).toList() : List.of(),
-                tab.equals("settings") ? Arrays.stream(ports.settings(row.name())).map(Setting::of)
+                tab.equals("settings") ? Arrays.stream(ports.settings(row.name())).map(data -> Setting.of(data, ports))
                         .sorted(Comparator.comparing(Setting::isDefault)).toList() : List.of(),
                 servers, onServers, waiting);
     }

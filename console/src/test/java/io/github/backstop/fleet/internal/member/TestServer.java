@@ -77,7 +77,7 @@ public final class TestServer implements AutoCloseable {
         return new TestServer(jmx, postgres.journal(name, jmx, directory), directory);
     }
 
-    FakePort deploy(String port, long committed) throws Exception {
+    public FakePort deploy(String port, long committed) throws Exception {
         return new FakePort(port, "STARTED").with("Committed", committed).with("Destination", "Q." + port).obeying()
                 .in(jmx);
     }
@@ -120,6 +120,10 @@ public final class TestServer implements AutoCloseable {
 
     public String page(String port) throws IOException {
         return html(new View("port/page", rows.page(visit(Link.port(port)))));
+    }
+
+    public String tab(String port, String tab) throws IOException {
+        return html(new View("port/page", rows.page(visit(Link.port(port).with("tab", tab)))));
     }
 
     public String page(String port, Caller caller) throws IOException {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -36,6 +37,8 @@ public final class Ports {
 
     private static final String DOMAIN_AND_TYPE = "io.github.backstop:type=ListenerPort,";
     private static final String TEXT = String.class.getName();
+    private static final Map<String, String> NEUTRAL_SOURCES =
+            Map.of("resource adapter", "all ports", "activation spec", "this port");
     private static final LogMessage UNREADABLE = LogMessage.ofConsole("BSTP0255W",
             "console: the port %s could not be read and is not shown (%s); are console and adapter of one release?");
 
@@ -229,6 +232,12 @@ public final class Ports {
     /** Name, value, source and meaning of each; those of the connection too. */
     public CompositeData[] settings(String portName) {
         return (CompositeData[]) attribute(portName, "SettingsInForce");
+    }
+
+    /** Returns a setting's source for readers. A console without ports of its own may serve Spring applications. */
+    public String sourceLabel(String source) {
+        String neutral = NEUTRAL_SOURCES.get(source);
+        return neutral != null && server.queryNames(name("*"), null).isEmpty() ? neutral : source;
     }
 
     /** The latest first. */
