@@ -67,7 +67,7 @@ class IncidentCommandsTest {
         "fleet, GET /api/fleet/ports", "fleet lp/b, GET /api/fleet/ports/lp/b",
         "ports --fleet, GET /api/fleet/ports?missing=true", "retire lp/b, POST /api/retire-port?port=lp%2Fb",
         "move-waiting P --cause a.B, POST /api/move-waiting?cause=a.B&port=P",
-        "waiting P --text 47, GET /api/waiting-messages?text=47&port=P",
+        "waiting P --text 47, GET /api/waiting-messages?text=47&port=P", "test-webhook, POST /api/test-webhook",
         "delete-failed a b --confirm 2, POST /api/jobs/delete?confirm=2 id=a&id=b",
         "edit-resend a, POST /api/failed-message/edit-and-resend?id=a new body",
         "queue-work P browse Q --json, POST /api/ports/P/queue-work?verb=browse&queue=Q&format=json",

@@ -44,6 +44,9 @@ class ServerFindingsTest {
         assertThat(rules(ServerFindings.of(payara))).isEmpty();
         assertThat(ServerFindings.recoveryPool(payara, "QM1")).isEmpty();
         assertThat(ServerFindings.recoveryPool(payara, "QM2")).isPresent();
+        assertThat(ServerFindings.of(payara)).filteredOn(found -> found.severity() == Finding.Severity.UNCHECKED)
+                .map(Finding::remedy).anySatisfy(remedy -> assertThat(remedy)
+                        .contains("ping-connection-pool", "disable-distributed-transaction-logging"));
     }
 
     @Test
