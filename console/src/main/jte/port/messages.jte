@@ -24,7 +24,7 @@
             <bdi>${Format.or(row.format(), "No format")}</bdi> · ${row.persistent() ? "persistent" : "non-persistent"}
             @if(!queue.place().equals("INPUT"))· from ${Format.or(row.origin(), "an unknown queue")}@endif
             @if(row.backoutCount() > 0)
-              · <span class="toned bad">backed out ${Format.count(row.backoutCount(), "time")}</span>
+              · <span class="toned bad">rolled back ${Format.count(row.backoutCount(), "time")}</span>
             @endif
           </td>
           <td>@template.port.actions(visit, row.id(), queue.place())</td>

@@ -103,7 +103,7 @@ export const portActions = {
   "move-group": async (button) => await confirmed({
     title: "Move all messages with this cause?",
     text: `The messages that ${button.port} retries with the cause ${button.cause}, on any server, get no further ` +
-      "retry. They leave their queue as if retryFor had passed.",
+      "retry. As at the end of retryFor, they go to the backout queue, or else to the dead-letter queue.",
     yes: "Move all",
   }) && onGroup("move", button),
   move,

@@ -240,7 +240,7 @@ class PortsServletTest {
         FakePort.full("orders").in(server);
 
         assertThat(part("/port/messages", "BACKOUT")).contains("from REFUNDS");
-        assertThat(part("/port/messages", "INPUT")).contains("ID:4711", "backed out 3 times", "12 bytes",
+        assertThat(part("/port/messages", "INPUT")).contains("ID:4711", "rolled back 3 times", "12 bytes",
                 "data-action=\"move\"", "data-action=\"skip\"", "data-action=\"delete\"");
         assertThat(part("/port/messages", "BACKOUT")).contains("data-action=\"resend\"").doesNotContain("skip");
         assertThat(part("/port/message", "INPUT")).contains("two of them", "shop.NoStock: sold out", "Priority",
