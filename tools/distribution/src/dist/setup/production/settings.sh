@@ -19,6 +19,10 @@ export MQ_STORE_PASSWORD=store-secret
 # holds up all others for 15 minutes.
 # export MQ_KEEP_ORDER=false
 
+# Where the console posts its notifications, and its own address for their links.
+# export BACKSTOP_WEBHOOK_URL=https://chat.example.com/hook
+# export BACKSTOP_WEBHOOK_CONSOLEURL=https://shop.example.com/backstop
+
 # Only the files named postgresql read these.
 export DB_HOST=localhost
 export DB_PORT=5432

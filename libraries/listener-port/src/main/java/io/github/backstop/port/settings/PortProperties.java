@@ -220,7 +220,8 @@ public final class PortProperties {
             .of("redeliveryDelay", Integer.class, 0, "Wait before a message is redelivered after its first backout. "
                     + "Other messages are not held up.")
             .withAllowed(AllowedValues.range(0, MAXIMUM_DELAY)).withUnit("milliseconds")
-            .withInteraction("Without retryFor, it is refused with engine=IBM, nonASFTimeout or a wrapped adapter. May "
+            .withInteraction("With keepOrder, they wait too. "
+                    + "Without retryFor, it is refused with engine=IBM, nonASFTimeout or a wrapped adapter. May "
                     + "exceed MARKINT. The wait starts when this port first sees the message's backout count.");
 
     public static final PropertyDefinition<Double> REDELIVERY_DELAY_MULTIPLIER = PropertyDefinition
@@ -244,7 +245,7 @@ public final class PortProperties {
                     + "their report options.")
             .withInteraction("Stopped ports and other consumers do not count: start the other ports first, and keep "
                     + "true if other programs read the queue. Nothing is removed while a running port has no selector. "
-                    + "false is refused wherever redeliveryDelay is.");
+                    + "false is refused with engine=IBM, nonASFTimeout or a wrapped adapter.");
 
     public static final PropertyDefinition<String> DEAD_LETTER_RULES = PropertyDefinition
             .of("deadLetterRules", String.class, "", "File on the server with a runmqdlq rules table to apply "
