@@ -2,23 +2,32 @@
 package io.github.backstop.spring.internal;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import java.lang.reflect.Method;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Makes {@code acknowledge()} commit the port's session during one delivery. A transacted session ignores the call. */
 final class Acknowledgement implements MethodInterceptor, AutoCloseable {
+    private final ConnectionFactory connections;
     private Session session; // guarded by this; null once the delivery is over
     private boolean acknowledged; // guarded by this
-    private volatile boolean receives;
+    private volatile boolean holdsMessage; // from a consumer that the listener has opened
 
-    Acknowledgement(Session session) {
+    Acknowledgement(Session session, ConnectionFactory connections) {
+        this.connections = connections;
         this.session = session;
     }
 
@@ -38,41 +47,76 @@ final class Acknowledgement implements MethodInterceptor, AutoCloseable {
         return watched;
     }
 
-    /** Notes whether the listener receives further messages. */
     Session watch(Session lent) {
-        ProxyFactory proxies = new ProxyFactory(lent);
+        return (Session) proxy(lent);
+    }
+
+    private Object proxy(Object target) {
+        ProxyFactory proxies = new ProxyFactory(target);
         proxies.setOpaque(true);
         proxies.addAdvice(this);
-        return (Session) proxies.getProxy(Acknowledgement.class.getClassLoader());
+        return proxies.getProxy(Acknowledgement.class.getClassLoader());
     }
 
     @Override
     public Object invoke(MethodInvocation call) throws Throwable {
-        if (MessageConsumer.class.isAssignableFrom(call.getMethod().getReturnType())) {
-            receives = true;
-        }
-        if (!call.getMethod().getName().equals("acknowledge")) {
-            return call.proceed();
-        }
-        synchronized (this) {
-            if (session != null) {
-                session.commit();
-                acknowledged = true;
+        switch (call.getMethod().getName()) {
+            case "acknowledge" -> acknowledge();
+            case "send", "publish" -> send(call);
+            default -> {
+                return follow(call.getThis(), call.proceed());
             }
         }
         return null;
     }
 
-    /**
-     * An acknowledged message does not come again, so what the listener has sent since must leave even if it throws.
-     * That commit would lose a message that it has received and not processed.
-     */
-    @Override
-    public synchronized void close() throws JMSException {
-        Session ended = session;
-        session = null;
-        if (acknowledged && !receives) {
-            ended.commit();
+    private Object follow(Object source, Object result) {
+        if (source instanceof MessageConsumer && result instanceof Message further) {
+            holdsMessage = true;
+            return watch(further);
         }
+        return result instanceof Session || result instanceof MessageConsumer || result instanceof MessageProducer
+                ? proxy(result) : result;
+    }
+
+    private synchronized void acknowledge() throws JMSException {
+        if (session != null) {
+            session.commit();
+            acknowledged = true;
+            holdsMessage = false;
+        }
+    }
+
+    /** An acknowledged message does not come again, so a later send must leave whatever follows it. */
+    private synchronized void send(MethodInvocation call) throws Throwable {
+        if (!acknowledged || session == null) {
+            call.proceed();
+        } else if (holdsMessage) {
+            sendApart((MessageProducer) call.getThis(), call);
+        } else {
+            call.proceed();
+            session.commit();
+        }
+    }
+
+    /** A commit of the port's session would lose the further message, which the listener has not acknowledged. */
+    private void sendApart(MessageProducer given, MethodInvocation call) throws Throwable {
+        Method send = MessageProducer.class.getMethod("send", Stream.of(call.getMethod().getParameterTypes())
+                .map(type -> Destination.class.isAssignableFrom(type) ? Destination.class : type)
+                .toArray(Class<?>[]::new));
+        try (Connection connection = connections.createConnection();
+                Session apart = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+                MessageProducer producer = apart.createProducer(given.getDestination())) {
+            producer.setDeliveryMode(given.getDeliveryMode());
+            producer.setPriority(given.getPriority());
+            producer.setTimeToLive(given.getTimeToLive());
+            producer.setDeliveryDelay(given.getDeliveryDelay());
+            AopUtils.invokeJoinpointUsingReflection(producer, send, call.getArguments());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        session = null;
     }
 }

@@ -43,7 +43,7 @@ final class ContainerListener implements PortListener {
     public void onMessage(Message message, Session ofPort) throws JMSException {
         Session session = transaction.factory() instanceof CachingConnectionFactory ? CachedSession.of(ofPort) : ofPort;
         threads.enter();
-        try (Acknowledgement acknowledgement = new Acknowledgement(session)) {
+        try (Acknowledgement acknowledgement = new Acknowledgement(session, transaction.factory())) {
             observe(acknowledges ? acknowledgement.watch(message) : message,
                     acknowledges ? acknowledgement.watch(session) : session);
         } finally {
