@@ -11,10 +11,13 @@ import io.github.backstop.ra.server.Ports;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.ConnectException;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.logging.LogManager;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,5 +192,29 @@ class AdoptionTest {
         assertThatThrownBy(site.container("orders")::start).hasMessageContaining("port orders has run");
         site.application.close();
         assertThatThrownBy(() -> site.start(mock(), production, Simple.class)).hasStackTraceContaining("saved stop");
+    }
+
+    /** What the fleet's member answers. */
+    public interface FleetMXBean {
+        String stoppedEverywhereBy(String port);
+    }
+
+    @Test
+    void aStopOnAllServersFailsTheStartOfAListenerThatWouldStayOnSpring() throws JMException {
+        ObjectName fleet = new ObjectName("io.github.backstop:type=Fleet");
+        FleetMXBean stops = port -> port.equals("orders") ? "operator" : "";
+        ManagementFactory.getPlatformMBeanServer().registerMBean(stops, fleet);
+        try {
+            site.send("ORDERS", "1");
+            assertThatThrownBy(() -> site.start(mock(), Map.of(), Simple.class)).hasStackTraceContaining("saved stop");
+            assertThatThrownBy(() -> site.start(Map.of(CONSERVATIVE, "true"), WithExecutor.class))
+                    .hasStackTraceContaining("saved stop");
+            assertThat(site.queue("ORDERS").isSettledAt(1)).isTrue();
+
+            site.start(Map.of(CONSERVATIVE, "true", "id", "other"), WithExecutor.class);
+            await().until(() -> site.queue("ORDERS.OUT").isSettledAt(1));
+        } finally {
+            ManagementFactory.getPlatformMBeanServer().unregisterMBean(fleet);
+        }
     }
 }
