@@ -53,6 +53,13 @@ public class BackstopAutoConfiguration {
             return () -> health.report((String status, Map<String, String> details) ->
                     Health.status(status).withDetails(details).build());
         }
+
+        @Bean
+        HealthIndicator listenerPortConditionsHealthIndicator(ListenerPorts ports) {
+            PortsHealth health = new PortsHealth(ports);
+            return () -> health.reportConditions((String status, Map<String, String> details) ->
+                    Health.status(status).withDetails(details).build());
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -62,6 +69,14 @@ public class BackstopAutoConfiguration {
         org.springframework.boot.actuate.health.HealthIndicator listenerPortsHealthIndicator(ListenerPorts ports) {
             PortsHealth health = new PortsHealth(ports);
             return () -> health.report((String status, Map<String, String> details) ->
+                    org.springframework.boot.actuate.health.Health.status(status).withDetails(details).build());
+        }
+
+        @Bean
+        org.springframework.boot.actuate.health.HealthIndicator listenerPortConditionsHealthIndicator(
+                ListenerPorts ports) {
+            PortsHealth health = new PortsHealth(ports);
+            return () -> health.reportConditions((String status, Map<String, String> details) ->
                     org.springframework.boot.actuate.health.Health.status(status).withDetails(details).build());
         }
     }

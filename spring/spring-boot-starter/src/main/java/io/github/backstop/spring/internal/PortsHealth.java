@@ -48,17 +48,23 @@ final class PortsHealth {
             String cause = cause(port);
             isDown |= down.contains(cause);
             degraded |= !cause.isEmpty();
-            details.put(port.getName(), (cause.isEmpty() ? port.getState()
-                    : cause + ": " + (port.isStalled() ? port.getProblem() : port.getReason())) + condition(port));
+            details.put(port.getName(), cause.isEmpty() ? port.getState()
+                    : cause + ": " + (port.isStalled() ? port.getProblem() : port.getReason()));
         }
         return health.apply(isDown ? "DOWN" : degraded ? "DEGRADED" : "UP", details);
+    }
+
+    /** Reports each port's condition. Only {@link #report} may take the application down. */
+    <T> T reportConditions(BiFunction<String, Map<String, String>, T> health) {
+        Map<String, String> details = new LinkedHashMap<>();
+        ports.list().forEach(port -> details.put(port.getName(), condition(port)));
+        return report((status, states) -> health.apply(status.equals("UP") ? "UP" : "DEGRADED", details));
     }
 
     private static String condition(ListenerPortMXBean port) {
         Condition condition = Condition.valueOf(port.getCondition());
         String failing = FailingMessages.of(port.getFailingCount(), port.getFirstMove()).text();
-        return condition == Condition.STARTED ? ""
-                : " (" + condition.label() + (failing.isEmpty() ? "" : ": " + failing) + ")";
+        return condition.label() + (failing.isEmpty() ? "" : ": " + failing);
     }
 
     /** Returns why the port does not deliver; empty if it does. */

@@ -79,7 +79,11 @@ class BootTest {
     }
 
     private static String ofPorts() throws JMException {
-        return ((Map<?, ?>) health().get("components")).get("listenerPorts").toString();
+        return component("listenerPorts").toString();
+    }
+
+    private static Map<?, ?> component(String name) throws JMException {
+        return (Map<?, ?>) ((Map<?, ?>) health().get("components")).get(name);
     }
 
     @Test
@@ -110,13 +114,18 @@ class BootTest {
     void aStoppedPortIsNeverUpAndOnlyPoisonTakesTheApplicationDown() throws JMException {
         assertThat(ofPorts()).contains("status=UP");
         assertThat(call("Listenerports", "act", "ORDERS", "stop").toString()).contains("state=STOPPED");
-        assertThat(ofPorts()).contains("status=DEGRADED", "ORDERS=OPERATOR", "(Stopped)");
+        assertThat(ofPorts()).contains("status=DEGRADED");
+        assertThat(component("listenerPorts").get("details")).as("as in 0.4.0")
+                .isEqualTo(Map.of("ORDERS", "OPERATOR: " + Ports.port("ORDERS").getReason(), "STRICT", "STARTED"));
+        assertThat(component("listenerPortConditions").get("details"))
+                .isEqualTo(Map.of("ORDERS", "Stopped", "STRICT", "Started"));
         assertThat(health().get("status")).isEqualTo("UP");
         assertThat(call("Listenerports", "act", "ORDERS", "start").toString()).contains("state=STARTED");
 
         site.send("STRICT", "bad");
         Ports.awaitState("STRICT", "STOPPED");
         assertThat(health().get("status")).isEqualTo("DOWN");
+        assertThat(component("listenerPortConditions").get("status")).isEqualTo("DEGRADED");
         assertThat(call("Listenerports", "ports").toString()).contains("stoppedBy=POISON", "condition=Stopped");
         Ports.port("STRICT").handleMessage("move", "", Ports.port("STRICT").getLastFailedMessageId(), "test");
         call("Listenerports", "act", "STRICT", "start");
