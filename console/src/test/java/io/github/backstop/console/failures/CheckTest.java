@@ -74,7 +74,7 @@ class CheckTest extends Incident {
         CheckReport after = check();
         assertThat(after.passed()).as(after.text()).isTrue();
         assertThat(after.notChecked()).extracting(CheckReport.NotChecked::subject)
-                .containsExactly("IBM MQ", "applications", "server", "storage");
+                .containsExactly("IBM MQ", "applications", "server", "settings", "storage");
     }
 
     @Test
