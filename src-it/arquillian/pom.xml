@@ -425,6 +425,9 @@
           <systemPropertyVariables>
             <backstop.http.port>${backstop.http.port}</backstop.http.port>
             <backstop.iiop.port>${backstop.iiop.port}</backstop.iiop.port>
+            <!-- On Windows, an undeployment would wait five seconds for each jar that is still open. Payara ignores 0. -->
+            <com.sun.appserv.winFileLockRetryDelay>1</com.sun.appserv.winFileLockRetryDelay>
+            <com.sun.appserv.winFileLockRetryLimit>1</com.sun.appserv.winFileLockRetryLimit>
             <it.stand-in>${project.basedir}/../../rar-overlay/target/test-classes</it.stand-in>
             <it.target>${project.build.directory}</it.target>
             <java.security.auth.login.config>${project.build.directory}/server/login.conf</java.security.auth.login.config>
