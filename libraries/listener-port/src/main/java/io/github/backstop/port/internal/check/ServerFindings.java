@@ -20,8 +20,6 @@ import java.util.stream.Stream;
 public final class ServerFindings {
 
     public static final String SERVER = "server";
-    private static final String DRIVER_CLASS = "org.postgresql.xa.PGXADataSource";
-    private static final String BACKSTOP_CLASS = "io.github.backstop.postgresql.BackstopXADataSource";
     private static final String PAYARA_SETTING = "asadmin set configs.config.server-config.transaction-service.";
     private static final Set<String> PASSING_FILE_SYSTEMS = Set.of("overlay", "tmpfs", "ramfs");
 
@@ -50,40 +48,13 @@ public final class ServerFindings {
             found.add(Rule.TRANSACTION_TIMEOUT.of(SERVER, "transactions have no timeout, so nothing limits how long a "
                     + "delivery holds its message", timeoutSetting(setup.server(), 120)));
         }
-        setup.dataSources().forEach(source -> dataSource(source).ifPresent(found::add));
-        found.add(Finding.unchecked("databases", "data sources that an application defines, the pools' connection "
-                + "validation, and each database's own settings",
-                "validate pooled connections; on PostgreSQL, set max_prepared_transactions above the pools' sizes"));
+        found.addAll(DataSourceFindings.of(setup.server(), setup.dataSources()));
         if (setup.server() == Product.PAYARA) {
             found.add(Finding.unchecked("recovery", "whether the recovery pools can connect, and transactions are "
                     + "logged", "run asadmin ping-connection-pool for each, and leave "
                     + "disable-distributed-transaction-logging unset"));
         }
         return found;
-    }
-
-    private static Optional<Finding> dataSource(ServerSetup.DataSource source) {
-        String subject = "data source " + source.name();
-        if (source.className().equals(DRIVER_CLASS)) {
-            return Optional.of(Rule.PLAIN_POSTGRESQL_XA.of(subject, "with PostgreSQL's own XA data source, a database "
-                    + "stop during a commit can lose a row whose message is consumed", "name " + BACKSTOP_CLASS
-                    + " instead, with socketTimeout=60, and put backstop-postgresql.jar beside the driver"));
-        }
-        boolean backstops = source.className().equals(BACKSTOP_CLASS);
-        if (backstops && !source.socketTimeout()) {
-            return Optional.of(Rule.NO_SOCKET_TIMEOUT.of(subject, "a silent network holds a delivery and its message "
-                    + "for ever", "set the data source's socketTimeout=60"));
-        } else if (backstops && source.enlistment() == ServerSetup.Enlistment.XA) {
-            return Optional.empty();
-        }
-        // Only a note, because no server tells which data sources a bean uses.
-        return Optional.of(Rule.DATA_SOURCE_NOT_VERIFIED.of(subject, switch (source.enlistment()) {
-            case NONE -> "it takes no part in transactions, so each retry of a message writes its rows again";
-            case LOCAL -> "it is not XA, so a crash during a commit can lose or double a row";
-            case XA_WITHOUT_RECOVERY -> "it has no-recovery=true, so a crash during a commit leaves rows locked";
-            case XA -> "Backstop does not know how its driver ends a commit that is interrupted";
-            case UNKNOWN -> "it names no type, so it may not be XA";
-        }, "if a bean writes to it, it needs XA with recovery, connection validation and a socket timeout"));
     }
 
     /** Payara looks for a port's transactions only through connection pools. */

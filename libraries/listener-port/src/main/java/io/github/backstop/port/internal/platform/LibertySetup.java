@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.port.internal.platform.ServerSetup.Enlistment;
+import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class LibertySetup {
                         .map(source -> dataSource(source, all)).toList());
     }
 
-    private static ServerSetup.DataSource dataSource(Map<String, String> source, List<Map<String, String>> all) {
+    private static JdbcPool dataSource(Map<String, String> source, List<Map<String, String>> all) {
         String type = source.getOrDefault("type", XA);
         // Where no class is named, Liberty takes the driver's own.
         boolean postgresql = source.getOrDefault(PROPERTIES + "config.referenceType", "").endsWith(".postgresql")
@@ -41,7 +41,7 @@ final class LibertySetup {
         String className = having(all, "service.pid", source.getOrDefault("jdbcDriverRef", ""))
                 .flatMap(driver -> Stream.ofNullable(driver.get(type))).findFirst()
                 .orElse(postgresql && type.equals(XA) ? "org.postgresql.xa.PGXADataSource" : "");
-        return ServerSetup.DataSource.of(source.getOrDefault("jndiName", source.getOrDefault("id", "")), className,
+        return JdbcPool.of(source.getOrDefault("jndiName", source.getOrDefault("id", "")), className,
                 enlistment(source, className), name -> source.getOrDefault(PROPERTIES + name, ""));
     }
 

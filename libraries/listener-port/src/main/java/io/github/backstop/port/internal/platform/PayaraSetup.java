@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.port.internal.platform.ServerSetup.Enlistment;
+import static io.github.backstop.port.internal.platform.PayaraBeans.get;
+import static io.github.backstop.port.internal.platform.PayaraBeans.ofKind;
+import static io.github.backstop.port.internal.platform.PayaraBeans.property;
+import static io.github.backstop.port.internal.platform.PayaraBeans.text;
+
 import java.lang.annotation.Annotation;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,7 +17,6 @@ final class PayaraSetup {
 
     private static final String DOMAIN = "com.sun.enterprise.config.serverbeans.Domain";
     private static final String MANAGER = "com.sun.enterprise.transaction.api.JavaEETransactionManager";
-    private static final String TIMER_POOL = "__TimerPool";
     private static final String BUILT_IN_ADAPTER = "jmsra";
     private static final String QUEUE_MANAGER = "queueManager";
 
@@ -35,17 +36,7 @@ final class PayaraSetup {
         return new ServerSetup(Product.PAYARA, Duration.ofSeconds(Long.parseLong(text(manager, "EffectiveTimeout"))),
                 Duration.ofSeconds(Long.parseLong(text(transactions, "TimeoutInSeconds"))),
                 Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(resources), List.of(), "",
-                ofKind(resources, "JdbcConnectionPool").map(PayaraSetup::dataSource)
-                        // as installed, only the server's own timers use it
-                        .filter(source -> !source.name().equals(TIMER_POOL) || !source.className().contains(".h2."))
-                        .toList());
-    }
-
-    private static ServerSetup.DataSource dataSource(Object pool) {
-        Enlistment byType = text(pool, "ResType").equals("javax.sql.XADataSource") ? Enlistment.XA : Enlistment.LOCAL;
-        return ServerSetup.DataSource.of(text(pool, "Name"), text(pool, "DatasourceClassname"),
-                Boolean.parseBoolean(text(pool, "NonTransactionalConnections")) ? Enlistment.NONE : byType,
-                name -> property(pool, name));
+                PayaraPools.read(resources));
     }
 
     /** Recovery goes through the enabled resources, so a pool without one is never asked. */
@@ -65,28 +56,5 @@ final class PayaraSetup {
                 .filter(config -> text(config, "ResourceAdapterName").equals(text(pool, "ResourceAdapterName")));
         return Stream.concat(Stream.of(pool), adapter).map(bean -> property(bean, QUEUE_MANAGER))
                 .filter(name -> !name.isBlank()).findFirst().orElse("");
-    }
-
-    /** The beans are proxies, and their interfaces lie in modules that an adapter cannot see. */
-    private static Stream<?> ofKind(List<?> resources, String kind) {
-        return resources.stream().filter(resource -> Arrays.stream(resource.getClass().getInterfaces())
-                .anyMatch(type -> type.getSimpleName().equals(kind)));
-    }
-
-    private static String property(Object bean, String name) {
-        return ((List<?>) get(bean, "Property")).stream().filter(one -> text(one, "Name").equalsIgnoreCase(name))
-                .map(one -> text(one, "Value")).findFirst().orElse("");
-    }
-
-    private static String text(Object bean, String attribute) {
-        return Objects.toString(get(bean, attribute), "");
-    }
-
-    private static Object get(Object bean, String attribute) {
-        try {
-            return bean.getClass().getMethod("get" + attribute).invoke(bean);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + attribute + ": " + e, e);
-        }
     }
 }

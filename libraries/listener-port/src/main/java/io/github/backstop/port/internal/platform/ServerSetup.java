@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 import javax.management.JMException;
 
 /**
@@ -20,23 +18,7 @@ import javax.management.JMException;
  * @param nodeId             WildFly: the name of its transaction branches
  */
 public record ServerSetup(Product server, Duration transactionTimeout, Duration savedTimeout, boolean recovers,
-        List<String> recoveryPools, List<String> unrecovered, String nodeId, List<DataSource> dataSources) {
-
-    /** How a data source takes part in a delivery's transaction. */
-    public enum Enlistment { XA, XA_WITHOUT_RECOVERY, LOCAL, NONE, UNKNOWN }
-
-    /** @param socketTimeout whether a property or the URL sets one above 0 */
-    public record DataSource(String name, String className, Enlistment enlistment, boolean socketTimeout) {
-
-        private static final Pattern IN_URL = Pattern.compile("[?&]socketTimeout=0*[1-9]");
-
-        /** Takes a way to read a property in any case, which gives an empty string for one that is not set. */
-        static DataSource of(String name, String className, Enlistment enlistment, Function<String, String> property) {
-            return new DataSource(name, className, enlistment,
-                    property.apply("socketTimeout").strip().matches("0*[1-9]\\d*")
-                            || IN_URL.matcher(property.apply("url")).find());
-        }
-    }
+        List<String> recoveryPools, List<String> unrecovered, String nodeId, List<JdbcPool> dataSources) {
 
     /**
      * Returns empty on a server that Backstop does not know.

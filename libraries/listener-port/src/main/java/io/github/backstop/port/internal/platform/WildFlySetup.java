@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.platform;
 
-import io.github.backstop.port.internal.platform.ServerSetup.Enlistment;
+import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +40,8 @@ record WildFlySetup(MBeanServer jmx) {
         return names;
     }
 
-    private List<ServerSetup.DataSource> dataSources() throws JMException {
-        List<ServerSetup.DataSource> sources = new ArrayList<>();
+    private List<JdbcPool> dataSources() throws JMException {
+        List<JdbcPool> sources = new ArrayList<>();
         for (ObjectName source : find("datasources,xa-data-source=*")) {
             Map<String, String> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
             for (ObjectName property : find("datasources,xa-data-source=" + source.getKeyProperty("xa-data-source")
@@ -51,12 +51,12 @@ record WildFlySetup(MBeanServer jmx) {
                     properties.put(name, text(property, "value"));
                 }
             }
-            sources.add(ServerSetup.DataSource.of(text(source, "jndiName"), className(source),
+            sources.add(JdbcPool.of(text(source, "jndiName"), className(source),
                     text(source, "noRecovery").equals("true") ? Enlistment.XA_WITHOUT_RECOVERY : Enlistment.XA,
                     name -> properties.getOrDefault(name, "")));
         }
         for (ObjectName source : find("datasources,data-source=*")) {
-            sources.add(new ServerSetup.DataSource(text(source, "jndiName"), "",
+            sources.add(new JdbcPool(text(source, "jndiName"), "",
                     text(source, "jta").equals("false") ? Enlistment.NONE : Enlistment.LOCAL, false));
         }
         return sources;

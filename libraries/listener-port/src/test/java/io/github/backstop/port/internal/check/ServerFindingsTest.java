@@ -2,12 +2,10 @@
 package io.github.backstop.port.internal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.platform.ServerSetup;
-import io.github.backstop.port.internal.platform.ServerSetup.DataSource;
-import io.github.backstop.port.internal.platform.ServerSetup.Enlistment;
+import io.github.backstop.port.internal.platform.JdbcPool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerFindingsTest {
 
-    private static final String BACKSTOP = "io.github.backstop.postgresql.BackstopXADataSource";
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @TempDir
@@ -58,30 +55,6 @@ class ServerFindingsTest {
         assertThat(ServerFindings.recoveryPool(wildFly, "QM1")).isEmpty();
     }
 
-    @Test
-    void postgresqlNeedsBackstopsDataSourceWithASocketTimeout() {
-        List<Finding> found = ServerFindings.of(liberty(
-                new DataSource("plain", "org.postgresql.xa.PGXADataSource", Enlistment.XA, true),
-                new DataSource("patient", BACKSTOP, Enlistment.XA, false),
-                new DataSource("right", BACKSTOP, Enlistment.XA, true),
-                new DataSource("other", "com.ibm.db2.jcc.DB2XADataSource", Enlistment.XA, false)));
-
-        assertThat(found).filteredOn(finding -> !finding.rule().isEmpty()).extracting(Finding::rule, Finding::subject)
-                .containsExactly(tuple("PLAIN_POSTGRESQL_XA", "data source plain"),
-                        tuple("NO_SOCKET_TIMEOUT", "data source patient"),
-                        tuple("DATA_SOURCE_NOT_VERIFIED", "data source other"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"NONE, writes its rows again", "LOCAL, is not XA", "XA_WITHOUT_RECOVERY, no-recovery=true",
-        "UNKNOWN, may not be XA"})
-    void aDataSourceThatIsNotFoundSafeGetsANoteWhateverItsClass(Enlistment enlistment, String risk) {
-        Finding first = ServerFindings.of(liberty(new DataSource("shop", BACKSTOP, enlistment, true))).get(0);
-
-        assertThat(first.severity()).isEqualTo(Finding.Severity.NOTE);
-        assertThat(first.text()).contains(risk);
-    }
-
     @ParameterizedTest
     @CsvSource({"0, TRANSACTION_TIMEOUT", "60, TIMEOUT_NOT_APPLIED"})
     void aTimeoutThatPayaraHasOnlySavedIsNotTakenToBeInForce(int inForce, String rule) {
@@ -107,9 +80,8 @@ class ServerFindingsTest {
                         "make it writable, or set stateDirectory");
     }
 
-    private static ServerSetup liberty(DataSource... sources) {
-        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "",
-                List.of(sources));
+    private static ServerSetup liberty() {
+        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "", List.of());
     }
 
     private static List<String> rules(List<Finding> found) {
