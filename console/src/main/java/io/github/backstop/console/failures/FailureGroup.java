@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
+import io.github.backstop.port.internal.cause.Cause;
 import java.time.Instant;
 import java.util.List;
 

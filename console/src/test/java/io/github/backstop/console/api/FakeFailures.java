@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
-import io.github.backstop.console.failures.Cause;
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
@@ -16,6 +15,7 @@ import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.port.internal.cause.Cause;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;

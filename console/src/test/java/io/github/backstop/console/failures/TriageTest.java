@@ -16,6 +16,7 @@ import io.github.backstop.fleet.internal.ports.DeliveryFigures;
 import io.github.backstop.fleet.internal.ports.PortResend;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.port.internal.cause.Variant;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.policy.FailureCause;
 import java.sql.SQLException;

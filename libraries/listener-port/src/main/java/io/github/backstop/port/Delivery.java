@@ -9,6 +9,7 @@ import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.Rejection;
+import io.github.backstop.port.state.PortIdentity;
 import java.util.Map;
 import java.util.Optional;
 
@@ -214,5 +215,11 @@ public final class Delivery implements Admission {
 
     String portName() {
         return activation.port.identity().name();
+    }
+
+    /** Returns the class whose packages count as the application's own in a stack trace. */
+    String beanClass(PortIdentity port) {
+        String name = bean instanceof DeliveryTarget target ? target.beanClass() : "";
+        return name.isEmpty() ? port.application() : name;
     }
 }

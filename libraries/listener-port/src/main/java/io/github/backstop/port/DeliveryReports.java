@@ -138,11 +138,8 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             return;
         }
         guarded.deliveries.counts.failed(failure);
-        guarded.release(() -> {
-            String bean = delivery.bean instanceof DeliveryTarget target ? target.beanClass() : "";
-            JournalRecorder.OF_THIS_SERVER.failed(notices.port(), port.identity().destination(),
-                    bean.isEmpty() ? port.identity().application() : bean, failure, delivery.traceParent());
-        });
+        guarded.release(() -> JournalRecorder.OF_THIS_SERVER.failed(notices.port(), port.identity().destination(),
+                delivery.beanClass(port.identity()), failure, delivery.traceParent()));
     }
 
     private void logRetry(FailedDelivery failure, Delivery delivery) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.internal.cause.Cause;
 import io.github.backstop.port.internal.poison.Blame;
 import io.github.backstop.port.internal.poison.CrashNotes;
 import io.github.backstop.port.internal.poison.FailureRecord;
@@ -35,6 +36,10 @@ record Verdicts(GuardedState guarded, Consumer consumer, PortOutages outages, Fa
         FailureStrategy strategy = guarded.deliveries.strategy;
         Blame hint = delivery.rejection != null ? Blame.POISON : strategy.hint(thrown, delivery.reported);
         Suspect suspect = Suspect.of(failure, hint, delivery.providerCount, guarded.deliveries.serial());
+        if (record.policy().isTimed()) {
+            suspect = suspect.in(Cause.of(failure.cause().shownFor(delivery.portName()).chain(),
+                    delivery.beanClass(guarded.identity)));
+        }
         Outcome outcome = strategy.failed(new FailureStrategy.Failed(failure, suspect,
                 delivery.age(guarded.millis()), outages.pause().map(pause -> pause.suspect),
                 guarded.deliveries.running().anyMatch(other -> other != delivery && other.outcome == null)));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.console.failures.Cause;
 import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.port.internal.cause.Cause;
 import java.time.Instant;
 
 /** The messages that agree in everything that counts and groups depend on. */

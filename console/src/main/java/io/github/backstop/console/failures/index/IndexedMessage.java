@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.console.failures.Cause;
 import io.github.backstop.console.failures.FailedMessage;
-import io.github.backstop.console.failures.Variant;
+import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.port.internal.cause.Variant;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Iterator;

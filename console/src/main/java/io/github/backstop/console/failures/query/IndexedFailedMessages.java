@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
-import io.github.backstop.console.failures.Cause;
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureGroup;
@@ -13,7 +12,6 @@ import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.failures.Selection;
-import io.github.backstop.console.failures.Variant;
 import io.github.backstop.console.failures.index.Bucket;
 import io.github.backstop.console.failures.index.IndexFilter;
 import io.github.backstop.console.failures.index.IndexedMessage;
@@ -22,6 +20,8 @@ import io.github.backstop.console.failures.index.MessageIndex;
 import io.github.backstop.console.failures.index.TrackedQueue;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.PortQueues;
+import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.port.internal.cause.Variant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.cause.Cause;
 import io.github.backstop.port.policy.FailedDelivery;
 import java.time.Instant;
 
@@ -10,13 +11,22 @@ import java.time.Instant;
  * @param hint          what its exception alone says
  * @param providerCount its backout count after the failure
  * @param serial        of the latest delivery that had begun when it failed
+ * @param group         the cause under which operators see it while it waits for a retry
  */
 public record Suspect(MessageKey message, Blame hint, String exceptionClass, int providerCount, long serial,
-        Instant at) {
+        Instant at, Cause group) {
+
+    public Suspect(MessageKey message, Blame hint, String exceptionClass, int providerCount, long serial, Instant at) {
+        this(message, hint, exceptionClass, providerCount, serial, at, Cause.UNKNOWN);
+    }
 
     public static Suspect of(FailedDelivery failure, Blame hint, int providerCount, long serial) {
         return new Suspect(MessageKey.of(failure), hint, failure.cause().exceptionClass(), providerCount, serial,
                 failure.at());
+    }
+
+    public Suspect in(Cause other) {
+        return new Suspect(message, hint, exceptionClass, providerCount, serial, at, other);
     }
 
     /** Returns whether its exception is one of an outage. */

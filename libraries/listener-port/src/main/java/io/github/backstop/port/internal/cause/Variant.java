@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.failures;
+package io.github.backstop.port.internal.cause;
 
 /**
  * Tells apart errors that one line throws with one class. Each text is empty if the exception has none.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.failures;
+package io.github.backstop.port.internal.cause;
 
+import io.github.backstop.port.policy.ExceptionChain;
+import io.github.backstop.port.policy.FailureCause;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -17,8 +19,33 @@ public record Cause(String exceptionClass, String frame, int reasonCode, String 
         Variant variant) {
     public static final Cause UNKNOWN = new Cause("", "", 0, "", "");
 
+    private static final int MAX_TEXT = 300;
+
     public Cause(String exceptionClass, String frame, int reasonCode, String reason, String advice) {
         this(exceptionClass, frame, reasonCode, reason, advice, Variant.NONE);
+    }
+
+    /** Returns the cause that the console will read from the journal's entry for this failure. */
+    public static Cause of(ExceptionChain chain, String bean) {
+        return of(chain.root().map(ExceptionChain.Link::exceptionClass).orElse(""), chain.applicationFrame(bean),
+                chain.trace());
+    }
+
+    /**
+     * @param exceptionClass empty if nothing was thrown
+     * @param trace          the exception chain in the form of a stack trace
+     */
+    public static Cause of(String exceptionClass, String frame, String trace) {
+        return new Cause(exceptionClass.isEmpty() ? FailureCause.NONE.text() : cut(exceptionClass), cut(frame), 0, "",
+                "", Variants.of(trace));
+    }
+
+    /** Shortens a text that a sender may have written. */
+    public static String cut(String text) {
+        if (text.length() <= MAX_TEXT) {
+            return text;
+        }
+        return text.substring(0, Character.isLowSurrogate(text.charAt(MAX_TEXT)) ? MAX_TEXT - 1 : MAX_TEXT) + "...";
     }
 
     public Cause with(Variant other) {

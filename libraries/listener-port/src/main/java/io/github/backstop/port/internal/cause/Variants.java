@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.failures.index;
+package io.github.backstop.port.internal.cause;
 
-import io.github.backstop.console.failures.Cause;
-import io.github.backstop.console.failures.Variant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,7 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Splits the causes on one queue. A text that quotes the message would give one variant each, hence the limits. */
-final class Variants {
+public final class Variants {
+    private static final int MAX_CAUSES = 500;
+    private static final Cause OTHER = new Cause("Other causes", "", 0, "", "");
     private static final int MAX_CODES = 20;
     private static final int MAX_PATTERNS = 8;
     private static final int MAX_WORDS = 10;
@@ -24,17 +24,26 @@ final class Variants {
     private static final Pattern VALUES = Pattern.compile("\"[^\"]*+\"?|(?<!\\w)'[^']*+'?|\\([^)]*+\\)?|[{\\[<].*"
             + "|(?<![^\\s=:,;])[^\\s=:,;\\d@*\"'({\\[<]*+[\\d@*][^\\s=:,;]*+");
 
+    private final Set<Cause> groups = new HashSet<>();
     private final Map<Cause, Set<Variant>> codes = new HashMap<>();
     private final Map<Cause, Set<Variant>> patterns = new HashMap<>();
 
-    void forget() {
+    public void forget() {
+        groups.clear();
         codes.clear();
         patterns.clear();
     }
 
-    /** @param trace the exception chain in the form of a stack trace */
-    Cause split(Cause group, String trace) {
-        Variant whole = of(trace);
+    /** Returns the cause itself or, beyond the limits, one that stands for all that are left. */
+    public Cause bounded(Cause cause) {
+        Cause group = cause.with(Variant.NONE);
+        if (groups.size() < MAX_CAUSES) {
+            groups.add(group);
+        }
+        if (!groups.contains(group)) {
+            return OTHER;
+        }
+        Variant whole = cause.variant();
         Variant coded = new Variant(whole.sqlState(), whole.errorCode(), Variant.OTHER_TEXTS);
         if (!admits(codes, group, coded, MAX_CODES)) {
             return group.with(new Variant("", "", Variant.OTHER_TEXTS));

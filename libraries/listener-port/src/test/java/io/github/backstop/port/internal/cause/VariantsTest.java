@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.failures.index;
+package io.github.backstop.port.internal.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.console.failures.Cause;
-import io.github.backstop.console.failures.Variant;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,11 +34,10 @@ class VariantsTest {
     @Test
     void textsThatAllDifferGiveFewVariantsAndStillKeepTheirCode() {
         Variants variants = new Variants();
-        Cause group = new Cause("a.B", "", 0, "", "");
 
-        assertThat(IntStream.range(1, 100).mapToObj(i -> variants.split(group, "a.B: " + "x".repeat(i))).distinct())
-                .hasSize(9);
-        assertThat(variants.split(group, "a.B: y\n\t[SQL state 23505]").variant())
+        assertThat(IntStream.range(1, 100).mapToObj(i -> variants.bounded(Cause.of("a.B", "", "a.B: " + "x".repeat(i))))
+                .distinct()).hasSize(9);
+        assertThat(variants.bounded(Cause.of("a.B", "", "a.B: y\n\t[SQL state 23505]")).variant())
                 .isEqualTo(new Variant("23505", "", "y"));
     }
 }
