@@ -95,7 +95,7 @@ class RetryBudgetTest extends RetryForFixture {
         queue.put("free", 600);
         ids("free", 600).forEach(id -> queue.slow.put(id, Duration.ofSeconds(1)));
 
-        queue.runFor(500);
+        queue.runFor(501);
 
         assertThat(queue.calls).filteredOn("good"::equals).hasSize(2);
         assertThat(queue.backedOut).containsExactly("bad");

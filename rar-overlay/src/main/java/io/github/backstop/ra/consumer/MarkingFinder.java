@@ -4,12 +4,13 @@ package io.github.backstop.ra.consumer;
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.port.internal.poison.MarkedQueue;
+import io.github.backstop.port.internal.poison.MessageChooser;
+import io.github.backstop.port.internal.poison.MessageChooser.Next;
+import io.github.backstop.port.internal.poison.MessageChooser.Nothing;
+import io.github.backstop.port.internal.poison.MessageChooser.Picked;
 import io.github.backstop.port.internal.poison.MessageKey;
-import io.github.backstop.port.internal.poison.MessageStates;
-import io.github.backstop.port.internal.poison.PoisonPolicy;
-import io.github.backstop.port.internal.poison.PresenceCheck;
 import io.github.backstop.port.internal.poison.RedeliveryTimes;
-import io.github.backstop.port.internal.poison.RetryBudget;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.RedeliveryDelay;
 import io.github.backstop.ra.inbound.DeliveryLoop;
@@ -26,6 +27,7 @@ import io.github.backstop.ra.requeue.MoveOutcome;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,31 +38,21 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Marks messages that no cooperating consumer has marked, and decides whether each is delivered, waits or is moved. A
- * mark ends with MARKINT, with a rollback, or when the handle closes; the message is then found again.
- *
- * <p>It looks only while a session is to be had. A message marked earlier would overtake one that is rolled back.
+ * Browses and marks for a {@link MessageChooser} through IBM's base classes, and has sessions get the messages that it
+ * picks through JMS.
  */
-final class MarkingFinder implements Finder {
+final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Exception> {
 
     static final int MARK = CMQC.MQGMO_UNMARKED_BROWSE_MSG | CMQC.MQGMO_MARK_BROWSE_CO_OP;
 
-    /** Of one browse, so a stop may take this long to close the handle. */
+    /** Of one browse, unless the port is idle. The base classes cannot cancel a wait, so a stop may take this long. */
     private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
-    /** The same for a port that has found nothing for IDLE_AFTER. The base classes cannot cancel a wait. */
-    private static final Duration IDLE_WAIT = Duration.ofSeconds(5);
     private static final Duration IDLE_AFTER = Duration.ofSeconds(5);
     /** After which another server may have backed a message out. */
     private static final Duration CAUGHT_UP_FOR = Duration.ofMillis(250);
-    /** Renewing a cooperative mark costs a round trip per MARKINT. Further delayed messages get a private mark. */
-    private static final int MOST_RENEWED = 32;
-    /** After passing so many messages that it cannot deliver, the finder sends a session to look behind them. */
-    private static final int MOST_PASSED = 32;
     /** Up to this backout count a session keeps a consumer for each, because one for an id costs four round trips. */
     private static final int HIGHEST_KEPT_COUNT = 5;
     private static final int MOST_MISSED = 1000;
-    /** Before a message that could not be delivered or moved is looked at again. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /**
      * How a session gets a marked message. For a new message each way follows a miss of the one before. Its id alone
@@ -72,19 +64,11 @@ final class MarkingFinder implements Finder {
 
     private final DeliveryLoop loop;
     private final QueueAccess access;
-    private final RedeliveryTimes<MessageReference> times;
-    private final RetryBudget budget;
-    private final PresenceCheck presence;
+    private final MessageChooser<MessageReference, Exception> chooser;
     private final Supplier<Optional<List<String>>> selectors;
-    private final Set<MarkedMessage> inFlight = ConcurrentHashMap.newKeySet();
     private DescriptorBrowser browser;
     private SelectingBrowser selecting; // null without a selector
     private long lastFound;
-    private int passed;
-    /** Marks of delayed messages in a row. With a short MARKINT, the first can end before the last is renewed. */
-    private int renewed;
-    /** The loop's backouts when a retry was last sent, or -1 once a new message has had its turn. */
-    private long retriedAt = -1;
     /** The loop's backouts when the first unmarked message was a new one, or -1. */
     private long caughtUpAt = -1;
     /** Several, or two such messages would keep taking each other's place. */
@@ -95,12 +79,10 @@ final class MarkingFinder implements Finder {
         this.loop = loop;
         lastFound = loop.time().nanos();
         this.access = access;
-        budget = loop.activation().retryBudget(millis);
-        times = new RedeliveryTimes<>(
-                message -> new RedeliveryTimes.Found(message.token(), message.messageId(), message.backoutCount()),
-                RedeliveryDelay.of(loop.settings()), budget, millis, () -> ThreadLocalRandom.current().nextDouble());
-        presence = new PresenceCheck(loop.failures(),
-                loop.source().queue().origin().queueManagerId() + "/" + loop.source().queue().name(), millis);
+        chooser = new MessageChooser<>(this, new MessageChooser.Parts(
+                loop.source().queue().origin().queueManagerId() + "/" + loop.source().queue().name(), loop.failures(),
+                loop.activation().retryBudget(millis), RedeliveryDelay.of(loop.settings()), millis,
+                () -> ThreadLocalRandom.current().nextDouble()));
         this.selectors = selectors;
     }
 
@@ -121,146 +103,131 @@ final class MarkingFinder implements Finder {
 
     private void look() throws JMSException, MQException {
         loop.awaitSession();
-        presence.runIfDue(times::hasId, this::finds);
-        Fetch fetch = next();
+        Next<MessageReference> next = choose();
+        if (next instanceof Nothing<MessageReference> nothing) {
+            if (!nothing.pause().isZero()) {
+                loop.pause(shortened(nothing.pause()));
+            }
+            return;
+        }
+        Fetch fetch = next instanceof Picked<MessageReference> picked ? fetch(picked) : loop.backlog();
         if (fetch != null) {
             loop.dispatch(loop.takeSession(), fetch);
         }
     }
 
-    /** Returns what to deliver now, or null. */
-    private Fetch next() throws JMSException, MQException {
-        if (passed >= MOST_PASSED && loop.backlog().isEnabled()) {
-            passed = 0;
-            retriedAt = -1;
-            return loop.backlog();
+    private Next<MessageReference> choose() throws JMSException, MQException {
+        try {
+            return chooser.next();
+        } catch (JMSException | MQException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new UndeclaredThrowableException(e); // the chooser throws only what the methods below do
         }
-        MessageStates states = loop.failures().states();
-        states.hurried().stream().filter(times::hurry).forEach(states::served);
-        // After a retry that failed, new messages come first. Thousands of waiting ones would else take all sessions.
-        boolean yields = retriedAt >= 0 && retriedAt != loop.backouts();
-        MessageReference due = yields ? null : times.due();
-        MessageReference retry = yields || due != null ? null : times.retry();
-        due = retry == null ? due : retry;
-        if (due == null && times.size() > 0 && loop.failures().policy().waiting() == PoisonPolicy.Waiting.THE_PORT) {
-            retriedAt = -1;
-            loop.pause(times.untilDue(LONGEST_WAIT)); // a message that got no thread keeps its turn
-            return null;
-        }
-        if (due == null && onlyNewMessagesWait()) {
-            return loop.backlog();
-        }
-        long backouts = loop.backouts();
-        MessageReference found = due == null ? mark() : browser.find(due, unmark());
-        if (found == null) {
-            retriedAt = -1;
-            renewed = 0;
-            if (due != null) {
-                states.missed(due.messageId());
-            } else if (selecting == null || selecting.isAtEnd()) {
-                budget.nothingNew();
-            }
-            return null;
-        }
-        lastFound = loop.time().nanos();
-        caughtUpAt = due == null && found.backoutCount() == 0 ? backouts : -1;
-        if (inFlight.stream().anyMatch(marked -> !marked.asked && marked.message.equals(found))) {
-            times.hold(found, PAUSE); // its mark ended before its session got it
-            return null;
-        }
-        boolean suspect = selecting != null && selecting.suspects(found);
-        if (loop.requeue().holdsBack(found)) {
-            if (suspect) {
-                return fetch(found, Get.BY_ID);
-            }
-            if (loop.isAdmitting() && loop.requeue().moveHeldBack(found) != MoveOutcome.MOVED) {
-                times.hold(found, PAUSE);
-            }
-            return null;
-        }
-        if (!found.equals(due) && waits(found)) {
-            if (times.size() > MOST_RENEWED || ++renewed > 2 * MOST_RENEWED) {
-                if (selecting == null) {
-                    browser.find(found, CMQC.MQGMO_MARK_BROWSE_HANDLE);
-                }
-                passOver(found);
-            }
-            return null;
-        }
-        renewed = due == null ? 0 : renewed;
-        retriedAt = due != null && found.backoutCount() > 0 ? loop.backouts() : -1;
-        return deliver(found, suspect ? Get.BY_ID : way(found, due == null), retry != null);
     }
 
-    private Fetch deliver(MessageReference message, Get way, boolean budgeted) throws JMSException, MQException {
-        if (loop.failures().needsPutBack(message.messageId(), message.backoutCount()) && isPutBack(message)) {
-            if (budgeted) {
-                budget.putBack(message.messageId());
-            }
-            return null;
+    private static Duration shortened(Duration wait) {
+        return wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT;
+    }
+
+    @Override
+    public RedeliveryTimes.Found describe(MessageReference message) {
+        return new RedeliveryTimes.Found(message.token(), message.messageId(), message.backoutCount());
+    }
+
+    @Override
+    public MessageKey key(MessageReference message) {
+        return new MessageKey(message.messageId(), Fingerprint.of(message.traits()));
+    }
+
+    @Override
+    public MessageReference markNext(Duration wait) throws JMSException, MQException {
+        long backouts = loop.backouts();
+        boolean idle = chooser.isIdle() && loop.time().nanos() - lastFound > IDLE_AFTER.toNanos();
+        MessageReference found = mark(idle ? wait : shortened(wait), idle);
+        if (found != null) {
+            lastFound = loop.time().nanos();
+            caughtUpAt = found.backoutCount() == 0 ? backouts : -1;
         }
-        Fetch fetch = fetch(message, way);
-        if (fetch != null && budgeted) {
-            budget.begun(fetch, message.messageId());
+        return found;
+    }
+
+    @Override
+    public boolean isAtEnd() {
+        return selecting == null || selecting.isAtEnd();
+    }
+
+    @Override
+    public void markPrivately(MessageReference message) throws MQException {
+        if (selecting == null) {
+            browser.find(message, CMQC.MQGMO_MARK_BROWSE_HANDLE);
         }
-        return fetch;
+    }
+
+    @Override
+    public MessageReference findAgain(MessageReference message) throws MQException {
+        MessageReference found = browser.find(message,
+                selecting == null ? CMQC.MQGMO_UNMARK_BROWSE_HANDLE : CMQC.MQGMO_NONE);
+        if (found != null) {
+            lastFound = loop.time().nanos();
+            caughtUpAt = -1;
+        }
+        return found;
+    }
+
+    @Override
+    public MessageReference find(String id) throws MQException {
+        return browser.search(id, CMQC.MQGMO_NONE, any -> true);
+    }
+
+    @Override
+    public Removal moveIfDue(MessageReference message) {
+        if (!loop.requeue().holdsBack(message)) {
+            return Removal.NOT_DUE;
+        } else if (mayBeUnselected(message)) {
+            return Removal.NEEDS_SESSION;
+        }
+        return loop.isAdmitting() && loop.requeue().moveHeldBack(message) == MoveOutcome.MOVED ? Removal.DONE
+                : Removal.REFUSED;
+    }
+
+    @Override
+    public Removal putBack(MessageReference message) throws JMSException {
+        // Another port's message is left alone, unless the browser that tells would itself move it.
+        if (selecting != null && !loop.source().queue().origin().isKnownAsPoison(message.backoutCount())
+                && !selecting.selectsFirst(message)) {
+            return Removal.NOT_DUE;
+        }
+        return switch (loop.requeue().putBack(message)) {
+            case NOT_DUE -> Removal.NOT_DUE;
+            case KEPT, FAILED -> Removal.REFUSED;
+            default -> Removal.DONE;
+        };
+    }
+
+    @Override
+    public long backouts() {
+        return loop.backouts();
+    }
+
+    @Override
+    public boolean receivesDirectly() {
+        return loop.backlog().isEnabled();
     }
 
     /** Sessions then need no mark each, which would let only one start per round trip. */
-    private boolean onlyNewMessagesWait() {
+    @Override
+    public boolean hasBacklog() {
         return caughtUpAt == loop.backouts() && loop.time().nanos() - lastFound < CAUGHT_UP_FOR.toNanos()
                 && loop.backlog().isEnabled() && loop.backlog().isDeep();
     }
 
-    private int unmark() {
-        return selecting == null ? CMQC.MQGMO_UNMARK_BROWSE_HANDLE : CMQC.MQGMO_NONE;
-    }
-
-    /** Another server's mark may hide the message from this finder, which then times its delay all the same. */
-    private boolean finds(String id) throws MQException {
-        if (isInFlight(id)) {
-            return true; // its count could rise between the browse and the report, and would seem to have fallen
-        }
-        MessageReference found = browser.search(id, CMQC.MQGMO_NONE, any -> true);
-        if (found != null && found.backoutCount() > 0 && hasDelay()) {
-            waits(found);
-        } else if (found != null) {
-            seen(found);
-        }
-        return found != null;
-    }
-
-    private boolean isInFlight(String id) {
-        return inFlight.stream().anyMatch(marked -> marked.message.messageId().equals(id));
-    }
-
-    private void seen(MessageReference message) {
-        presence.seen(new MessageKey(message.messageId(), Fingerprint.of(message.traits())), message.backoutCount());
-    }
-
-    private boolean waits(MessageReference message) {
-        if (message.backoutCount() > 0) {
-            seen(message);
-        }
-        return times.holds(message, loop.failures().failuresForDelay(message.messageId(), message.backoutCount()));
-    }
-
-    /** Returns false if a session is to get the message as it is. */
-    private boolean isPutBack(MessageReference message) throws JMSException {
-        // Another port's message is left alone, unless the browser that tells would itself move it.
-        if (selecting != null && !loop.source().queue().origin().isKnownAsPoison(message.backoutCount())
-                && !selecting.selectsFirst(message)) {
-            return false;
-        }
-        MoveOutcome outcome = loop.requeue().putBack(message);
-        if (outcome == MoveOutcome.KEPT || outcome == MoveOutcome.FAILED) {
-            waits(message);
-        }
-        return outcome != MoveOutcome.NOT_DUE;
+    private boolean mayBeUnselected(MessageReference message) {
+        return selecting != null && selecting.suspects(message);
     }
 
     private Get way(MessageReference found, boolean justMarked) {
-        if (missedById.remove(found) || !loop.direct().isEnabled()) {
+        if (mayBeUnselected(found) || missedById.remove(found) || !loop.direct().isEnabled()) {
             return Get.BY_ID;
         } else if (found.backoutCount() == 0) {
             return justMarked ? Get.FIRST_NEW : Get.NEW_BY_ID;
@@ -270,17 +237,18 @@ final class MarkingFinder implements Finder {
     }
 
     /** Returns null if the get would take another message that must still wait. This one then waits behind it. */
-    private Fetch fetch(MessageReference message, Get way) throws JMSException, MQException {
+    private Fetch fetch(Picked<MessageReference> picked) throws JMSException, MQException {
+        MessageReference message = picked.message();
+        Get way = way(message, picked.justMarked());
         List<MessageReference> ahead = way == Get.BY_ID && hasDelay() ? SharedMessageIds.ahead(browser, message)
                 : List.of();
         for (MessageReference other : ahead) {
-            if (wouldBeGotInstead(other, message) && waits(other)) {
-                times.holdBehind(message, other);
+            if (wouldBeGotInstead(other, message) && chooser.waitsBehind(picked, other)) {
                 return null;
             }
         }
-        MarkedMessage marked = new MarkedMessage(message, condition(message, !ahead.isEmpty()), way);
-        inFlight.add(marked);
+        MarkedMessage marked = new MarkedMessage(picked, condition(message, !ahead.isEmpty()), way);
+        chooser.begun(picked);
         return marked;
     }
 
@@ -290,19 +258,15 @@ final class MarkingFinder implements Finder {
 
     private boolean wouldBeGotInstead(MessageReference other, MessageReference message) throws JMSException {
         return other.backoutCount() > 0 && other.backoutCount() == message.backoutCount()
-                && inFlight.stream().noneMatch(marked -> marked.message.equals(other))
                 && (selecting == null || selecting.selectsFirst(other));
     }
 
     /** In a backlog, sessions take new messages faster than they can be marked. */
     private void passOver(MessageReference message) {
-        passed = message.backoutCount() == 0 && loop.backlog().exists() ? MOST_PASSED : passed + 1;
+        chooser.passedOver(message.backoutCount() == 0 && loop.backlog().exists());
     }
 
-    private MessageReference mark() throws JMSException, MQException {
-        boolean idle = inFlight.isEmpty() && loop.time().nanos() - lastFound > IDLE_AFTER.toNanos();
-        // Only a browse that does not wait shows whether the renewals leave time for other messages.
-        Duration wait = renewed >= MOST_RENEWED ? Duration.ZERO : times.untilDue(idle ? IDLE_WAIT : LONGEST_WAIT);
+    private MessageReference mark(Duration wait, boolean idle) throws JMSException, MQException {
         if (selecting != null) {
             return selecting.mark(wait);
         }
@@ -319,20 +283,20 @@ final class MarkingFinder implements Finder {
      */
     private String condition(MessageReference message, boolean behindAnother) {
         String selector = loop.source().selector();
-        boolean shared = hasDelay() && (behindAnother || times.hasId(message.messageId())
-                || isInFlight(message.messageId()));
+        boolean shared = hasDelay() && (behindAnother || chooser.holdsId(message.messageId()));
         return shared ? SharedMessageIds.withCount(message, selector) : selector;
     }
 
     private final class MarkedMessage implements Fetch {
 
+        private final Picked<MessageReference> picked;
         private final MessageReference message;
         private final String condition;
         private Get way;
-        private volatile boolean asked;
 
-        MarkedMessage(MessageReference message, String condition, Get way) {
-            this.message = message;
+        MarkedMessage(Picked<MessageReference> picked, String condition, Get way) {
+            this.picked = picked;
+            message = picked.message();
             this.way = way;
             this.condition = condition;
         }
@@ -356,11 +320,8 @@ final class MarkingFinder implements Finder {
                 };
                 return received;
             } finally {
-                asked = true;
-                if (way != Get.BY_ID
-                        && (received == null || !message.isSameMessage(loop.requeue().reference(received)))) {
-                    times.recheck(message); // it may still be there, and marked
-                }
+                chooser.asked(picked, way != Get.BY_ID
+                        && (received == null || !message.isSameMessage(loop.requeue().reference(received))));
             }
         }
 
@@ -394,11 +355,7 @@ final class MarkingFinder implements Finder {
 
         @Override
         public void finished() {
-            if (!asked) {
-                times.hold(message, PAUSE); // it is still marked
-            }
-            budget.ended(this);
-            inFlight.remove(this);
+            chooser.finished(picked);
         }
     }
 }

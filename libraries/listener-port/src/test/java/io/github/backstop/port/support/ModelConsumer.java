@@ -7,18 +7,18 @@ import io.github.backstop.port.Delivery;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.internal.poison.Choice;
 import io.github.backstop.port.internal.poison.FailureRecord;
+import io.github.backstop.port.internal.poison.MarkedQueue.Removal;
+import io.github.backstop.port.internal.poison.MessageChooser;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
-import io.github.backstop.port.internal.poison.PresenceCheck;
 import io.github.backstop.port.internal.poison.PutBackWorker;
-import io.github.backstop.port.internal.poison.RedeliveryTimes;
-import io.github.backstop.port.internal.poison.RetryBudget;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.RedeliveryDelay;
 import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.port.support.ModelBrowser.Browsed;
 import io.github.backstop.port.support.QueueModel.Queued;
 import java.time.Clock;
 import java.time.Duration;
@@ -48,7 +48,14 @@ public final class ModelConsumer implements Delegate {
         Throwable end(String id);
     }
 
-    private record Running(Queued message, Delivery delivery, Instant end, Activation life) { }
+    /** For so long a session may go on receiving new messages by itself. */
+    private static final Duration TURN = Duration.ofSeconds(1);
+    /** The time of browses is added up until it reaches this, which spares the simulation many small steps. */
+    private static final Duration GRAIN = Duration.ofMillis(40);
+
+    /** @param finished tells the chooser */
+    private record Running(Queued message, Delivery delivery, Instant end, Activation life, Instant turnEnd,
+            Runnable finished) { }
 
     private final QueueModel queue;
     private final Bean bean;
@@ -58,11 +65,11 @@ public final class ModelConsumer implements Delegate {
     private final List<Running> running = new ArrayList<>();
     private final Set<Delivery> timedOut = new HashSet<>();
     private final Set<Delivery> cutOff = new HashSet<>();
-    private RedeliveryTimes<Queued> times;
-    private RetryBudget budget;
-    private PresenceCheck presence;
-    private int rollbacksSeen;
+    private ModelBrowser browser; // null unless messages wait alone
+    private MessageChooser<Browsed, RuntimeException> chooser;
+    private Instant browsingUntil = Instant.EPOCH;
     private Activation life;
+    private int sessions;
     private PutBackWorker putBacks;
     private Trial trial;
 
@@ -78,19 +85,25 @@ public final class ModelConsumer implements Delegate {
     @Override
     public void activate(Activation activation) {
         life = activation;
-        budget = life.retryBudget(clock::millis);
-        times = new RedeliveryTimes<>(found -> new RedeliveryTimes.Found(found.token, found.id, found.backoutCount),
-                RedeliveryDelay.of(life.settings()), budget, clock::millis, () -> 0);
-        presence = new PresenceCheck(life.failures(), String.valueOf(queue.hashCode()), clock::millis);
+        sessions = life.settings().maximumSessions();
         if (!wrapped) {
             life.queueThreshold(queue.threshold);
             putBacks = new PutBackWorker(life.failures().putBacks(), queue);
             putBacks.runDue();
             trial = life.isTrial() ? life.beginTrial().orElse(null) : null;
         }
-        rollbacksSeen = queue.rollbacks.size();
-        if (!life.isTrial()) {
-            queue.available().forEach(this::see);
+        if (!life.isTrial() && life.failures().policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE) {
+            browser = new ModelBrowser(queue, clock, this::putBack);
+            chooser = new MessageChooser<>(browser, new MessageChooser.Parts(String.valueOf(queue.hashCode()),
+                    life.failures(), life.retryBudget(clock::millis), RedeliveryDelay.of(life.settings()),
+                    clock::millis, () -> 0));
+        }
+    }
+
+    private void closeBrowser() {
+        if (browser != null) {
+            browser.close();
+            browser = null;
         }
     }
 
@@ -102,6 +115,7 @@ public final class ModelConsumer implements Delegate {
         if (putBacks != null) {
             putBacks.close();
         }
+        closeBrowser();
         life = null;
         trial = null;
         putBacks = null;
@@ -116,6 +130,7 @@ public final class ModelConsumer implements Delegate {
     public void crash() {
         running.forEach(delivery -> queue.rollBack(delivery.message()));
         running.clear();
+        closeBrowser();
         life = null;
     }
 
@@ -145,13 +160,17 @@ public final class ModelConsumer implements Delegate {
 
     /** Returns false if nothing can happen until time passes or a message comes. */
     public boolean step() {
-        Optional<Running> ended = running.stream().filter(one -> !one.end().isAfter(clock.instant())).findFirst();
-        if (ended.isPresent()) {
-            end(ended.get());
-            budget.ended(ended.get().delivery());
-            return true;
-        } else if (life == null || !port.get().admits(this)
-                || running.stream().filter(one -> one.life() == life).count() >= life.settings().maximumSessions()) {
+        int busy = 0;
+        for (Running one : running) {
+            if (!one.end().isAfter(clock.instant())) {
+                end(one);
+                one.finished().run();
+                continueTurn(one);
+                return true;
+            }
+            busy += one.life() == life ? 1 : 0;
+        }
+        if (life == null || busy >= sessions || isBrowsing() || !port.get().admits(this)) {
             return false;
         }
         return life.isTrial() && !wrapped ? trialStep() : offerNext();
@@ -161,7 +180,7 @@ public final class ModelConsumer implements Delegate {
         if (trial == null || !mayEnter()) {
             return false;
         }
-        Optional<List<Choice>> choices = trial.next(String.valueOf(queue.hashCode()), queue::ids);
+        Optional<List<Choice>> choices = trial.next(String.valueOf(queue.hashCode()), this::ids);
         if (choices.isEmpty()) {
             trial = null;
             life.trialEnded();
@@ -181,68 +200,84 @@ public final class ModelConsumer implements Delegate {
         return true;
     }
 
+    private List<String> ids(Optional<String> after, int most) {
+        List<String> ids = queue.ids(after, most);
+        browsed(ids.size());
+        return ids;
+    }
+
+    private void browsed(long roundTrips) {
+        if (roundTrips > 0) {
+            browsingUntil = (browsingUntil.isAfter(clock.instant()) ? browsingUntil : clock.instant())
+                    .plusNanos(queue.roundTrip.toNanos() * roundTrips);
+        }
+    }
+
+    private boolean isBrowsing() {
+        return browsingUntil.toEpochMilli() - clock.millis() > GRAIN.toMillis();
+    }
+
     private boolean offerNext() {
-        FailureRecord record = life.failures();
-        if (!delays()) {
-            return queue.available().findFirst().map(message -> offer(message, false)).orElse(false);
+        if (browser == null) {
+            return queue.available().findFirst().map(message -> isPutBack(message) || deliver(message)).orElse(false);
         }
-        while (rollbacksSeen < queue.rollbacks.size()) {
-            see(queue.rollbacks.get(rollbacksSeen++));
-        }
-        presence.runIfDue(times::hasId, id -> {
-            queue.withId(id).ifPresent(this::see);
-            return queue.withId(id).isPresent();
-        });
-        record.states().hurried().stream().filter(times::hurry).forEach(record.states()::served);
-        if (queue.fresh.isEmpty()) {
-            budget.nothingNew();
-        }
-        return firstThere(times::due).map(message -> offer(message, false))
-                .or(() -> firstThere(times::retry).map(message -> offer(message, true)))
-                .orElseGet(() -> !queue.fresh.isEmpty() && offer(queue.fresh.iterator().next(), false));
+        // A browse that finds nothing can release a retry, so only the second in a row shows that nothing is left.
+        return choose() || (browser.askedWait.isZero() && choose());
     }
 
-    private Optional<Queued> firstThere(Supplier<Queued> due) {
-        for (Queued message = due.get(); message != null; message = due.get()) {
-            if (queue.shows(message)) {
-                return Optional.of(message);
+    private boolean choose() {
+        long roundTrips = browser.roundTrips;
+        long empty = browser.emptyBrowses;
+        MessageChooser<Browsed, RuntimeException> asked = chooser;
+        MessageChooser.Next<Browsed> next = asked.next();
+        browsed(browser.roundTrips - roundTrips);
+        if (next instanceof MessageChooser.Picked<Browsed> picked) {
+            Queued message = picked.message().queued();
+            asked.begun(picked);
+            if (deliver(message, clock.instant().plus(TURN), () -> asked.finished(picked))) {
+                asked.asked(picked, false);
             }
-            life.failures().states().missed(message.id);
+            if (!message.taken) {
+                asked.finished(picked);
+            }
+        } else if (next instanceof MessageChooser.AnyNew) {
+            receiveNew(clock.instant().plus(TURN));
         }
-        return Optional.empty();
+        return browser.emptyBrowses == empty;
     }
 
-    private void see(Queued message) {
-        if (life != null && delays() && queue.shows(message)) {
-            presence.seen(message.key(), message.backoutCount);
-            times.holds(message, life.failures().failuresForDelay(message.id, message.backoutCount));
+    private void continueTurn(Running ended) {
+        if (!queue.roundTrip.isZero() && browser != null && ended.life() == life && ended.message().backoutCount == 0
+                && ended.turnEnd().isAfter(clock.instant())) {
+            receiveNew(ended.turnEnd());
         }
     }
 
-    private boolean delays() {
-        return life.failures().policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE;
-    }
-
-    private boolean offer(Queued message, boolean budgeted) {
-        boolean putBack = isPutBack(message);
-        boolean stepped = putBack || deliver(message);
-        if (budgeted && putBack) {
-            budget.putBack(message.id);
-        } else if (budgeted && message.taken) {
-            budget.begun(running.get(running.size() - 1).delivery(), message.id);
+    private void receiveNew(Instant turnEnd) {
+        if (!queue.fresh.isEmpty()) {
+            deliver(queue.fresh.iterator().next(), turnEnd, () -> { });
         }
-        see(message);
-        return stepped;
     }
 
-    /** Returns when a delivery or a delay ends next, or else the latest time. */
+    /** Returns when a delivery, a browse or a delay ends next, or else the latest time. */
     public Instant nextEvent(Instant latest) {
-        Duration wait = life == null ? Duration.ZERO : times.untilDue(Duration.ofDays(1));
-        Instant next = wait.isZero() ? latest : clock.instant().plus(wait);
+        Instant next = latest;
+        if (isBrowsing()) {
+            next = browsingUntil;
+        } else if (browser != null && running.size() < sessions && !browser.askedWait.isZero()) {
+            next = clock.instant().plus(browser.askedWait.compareTo(GRAIN) < 0 ? GRAIN : browser.askedWait);
+        }
         for (Running one : running) {
             next = one.end().isBefore(next) ? one.end() : next;
         }
         return next.isBefore(latest) ? next : latest;
+    }
+
+    private Removal putBack(Queued message) {
+        if (!isPutBack(message)) {
+            return Removal.NOT_DUE;
+        }
+        return queue.shows(message) ? Removal.REFUSED : Removal.DONE;
     }
 
     private boolean isPutBack(Queued message) {
@@ -257,6 +292,10 @@ public final class ModelConsumer implements Delegate {
     }
 
     private boolean deliver(Queued message) {
+        return deliver(message, clock.instant(), () -> { });
+    }
+
+    private boolean deliver(Queued message, Instant turnEnd, Runnable finished) {
         if (queue.isAtThreshold(message)) {
             queue.move(message); // by IBM's client, so the port is not told
             return true;
@@ -273,7 +312,8 @@ public final class ModelConsumer implements Delegate {
         delivery.number(message.id, message.backoutCount + 1, message.backoutCount > 0);
         if (delivery.started(message.id, message.backoutCount + 1, message.backoutCount > 0)) {
             queue.take(message);
-            running.add(new Running(message, delivery, clock.instant().plus(bean.begin(message.name)), current));
+            running.add(new Running(message, delivery, clock.instant().plus(bean.begin(message.name)), current,
+                    turnEnd, finished));
         } else {
             queue.rollBack(message);
             delivery.completed(DeliveryOutcome.REFUSED_BY_GATE, null);
@@ -315,6 +355,9 @@ public final class ModelConsumer implements Delegate {
             return;
         }
         queue.rollBack(message);
+        if (browser != null && ended.life() == life) {
+            browser.backouts++;
+        }
         if (ended.delivery().completed(DeliveryOutcome.ROLLED_BACK, thrown == ROLLBACK_ONLY ? null : thrown).isPresent()
                 && !wrapped) {
             new PutBackWorker(ended.life().failures().putBacks(), queue).close();

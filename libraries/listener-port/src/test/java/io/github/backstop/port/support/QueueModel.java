@@ -14,6 +14,7 @@ import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.policy.Fingerprint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
         final String name;
         final String id;
         String token;
+        int place;
         int backoutCount;
         /** Got in a unit of work that has not ended. */
         boolean taken;
@@ -59,8 +61,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     final Set<Queued> messages = new LinkedHashSet<>();
     /** Those that have never been got. */
     final Set<Queued> fresh = new LinkedHashSet<>();
-    /** Each rollback takes a message's mark away, so that browsers find it again. */
-    final List<Queued> rollbacks = new ArrayList<>();
+    final BrowseMarks marks = new BrowseMarks();
     final int threshold;
     private final Map<String, List<Queued>> byId = new HashMap<>();
     private int maxDepth = Integer.MAX_VALUE;
@@ -68,6 +69,9 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     private int putBacks;
     private int browsed;
     private int puts;
+
+    /** What each browse takes. Unless that is zero, sessions also go on receiving by themselves, as in the adapter. */
+    public Duration roundTrip = Duration.ZERO;
 
     public QueueModel(int threshold) {
         this.threshold = threshold;
@@ -88,7 +92,9 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     private boolean add(Queued message) {
-        message.token = String.valueOf(++puts);
+        message.place = ++puts;
+        message.token = String.valueOf(message.place);
+        marks.appeared(message);
         byId.computeIfAbsent(message.id, id -> new ArrayList<>(1)).add(message);
         return messages.add(message);
     }
@@ -102,8 +108,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
 
     /** Another consumer takes all messages. */
     public void clear() {
-        messages.clear();
-        fresh.clear();
+        List.copyOf(messages).forEach(this::remove);
     }
 
     /** The message expires, or a program takes it. Returns false if it is not there, or is being delivered. */
@@ -164,12 +169,14 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
 
     void remove(Queued message) {
         messages.remove(message);
+        marks.got(message);
         byId.computeIfPresent(message.id, (id, same) -> same.remove(message) && same.isEmpty() ? null : same);
         fresh.remove(message);
     }
 
     void take(Queued message) {
         message.taken = true;
+        marks.got(message);
         fresh.remove(message);
     }
 
@@ -178,10 +185,12 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     void rollBack(Queued message) {
+        take(message);
         message.taken = false;
         message.backoutCount++;
-        fresh.remove(message);
-        rollbacks.add(message);
+        if (shows(message)) {
+            marks.appeared(message);
+        }
     }
 
     List<String> ids(Optional<String> after, int most) {
