@@ -6,6 +6,7 @@ import static io.github.backstop.ra.config.AdapterProperties.CONNECTION_FACTORY_
 import static io.github.backstop.ra.config.AdapterProperties.DESTINATION;
 import static io.github.backstop.ra.config.AdapterProperties.DESTINATION_LOOKUP;
 import static io.github.backstop.ra.config.AdapterProperties.DESTINATION_TYPE;
+import static io.github.backstop.ra.config.AdapterProperties.QUEUE_NAME;
 
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
@@ -13,6 +14,7 @@ import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DestinationBean;
 import io.github.backstop.ra.config.DestinationUri;
 import io.github.backstop.ra.config.JndiLookup;
+import io.github.backstop.ra.config.PropertyBean;
 import io.github.backstop.ra.internal.destination.ClientDestination;
 import io.github.backstop.ra.outbound.BackstopConnectionFactory;
 import jakarta.jms.Destination;
@@ -30,9 +32,14 @@ final class AdministeredObjects {
     private AdministeredObjects() { }
 
     /** @throws InvalidPropertyException if there is none; the port then waits, stopped, until that is mended */
-    static ListenerPortSettings settings(String jndi) {
-        return JndiLookup.find(AdapterProperties.LISTENER_PORT_JNDI, jndi,
-                "a ListenerPortSettings object of this adapter", ListenerPortSettings.class);
+    static PropertyBean settings(String jndi) {
+        String what = "a BackstopListenerPort or a ListenerPortSettings object of this adapter";
+        Object found = JndiLookup.find(AdapterProperties.LISTENER_PORT_JNDI, jndi, what, Object.class);
+        // by name, so that the refusal recognizes the object of another copy of the adapter
+        Class<? extends PropertyBean> type = found.getClass().getName().equals(BackstopListenerPort.class.getName())
+                ? BackstopListenerPort.class : ListenerPortSettings.class;
+        return type.isInstance(found) ? type.cast(found)
+                : JndiLookup.find(AdapterProperties.LISTENER_PORT_JNDI, jndi, what, type);
     }
 
     /**
@@ -42,10 +49,16 @@ final class AdministeredObjects {
      * @throws InvalidPropertyException if there is none of that name, or no such object
      */
     static Map<String, String> found(BackstopActivationSpec spec) {
-        Map<String, String> found = connection(spec);
+        Map<String, String> found = portAndFactory(spec);
         found.put(DESTINATION.name(), "");
         String lookup = found.getOrDefault(DESTINATION_LOOKUP.name(), spec.getDestinationLookup());
-        if (lookup != null) {
+        String queue = found.get(QUEUE_NAME.name());
+        if (queue != null && found.containsKey(DESTINATION_LOOKUP.name())) {
+            throw new InvalidPropertyException(QUEUE_NAME.name(), queue, "blank, as " + spec.getListenerPortJndi()
+                    + " also has destinationLookup=" + lookup);
+        } else if (queue != null) {
+            found.putAll(values(queue.strip(), Queue.class));
+        } else if (lookup != null) {
             found.putAll(describe(DESTINATION_LOOKUP, lookup, destination(DESTINATION_LOOKUP, lookup), spec));
         } else if (spec.boundDestination().isPresent()) {
             found.putAll(describe(DESTINATION, spec.getDestination(), spec.boundDestination().get(), spec));
@@ -58,6 +71,12 @@ final class AdministeredObjects {
 
     /** As {@link #found}, without the destination, whose name may be visible only inside its application. */
     static Map<String, String> connection(BackstopActivationSpec spec) {
+        Map<String, String> found = portAndFactory(spec);
+        found.remove(QUEUE_NAME.name());
+        return found;
+    }
+
+    private static Map<String, String> portAndFactory(BackstopActivationSpec spec) {
         Map<String, String> found = new HashMap<>(portBinding(spec));
         String factory = found.getOrDefault(CONNECTION_FACTORY_LOOKUP.name(), spec.getConnectionFactoryLookup());
         if (factory != null) {
@@ -97,8 +116,10 @@ final class AdministeredObjects {
             }
             return Map.of(); // the port can exist without the object, and reports it when it starts
         }
-        binding.keySet().retainAll(AdapterProperties.PORT_BINDING.names());
-        if (binding.containsKey(DESTINATION_LOOKUP.name()) && spec.getListenerPort() == null) {
+        binding.keySet().removeIf(name ->
+                AdapterProperties.PORT_BINDING.find(name).isEmpty() && !name.equals(QUEUE_NAME.name()));
+        if ((binding.containsKey(DESTINATION_LOOKUP.name()) || binding.containsKey(QUEUE_NAME.name()))
+                && spec.getListenerPort() == null) {
             binding.putIfAbsent(LISTENER_PORT.name(), jndi);
         }
         return binding;

@@ -66,10 +66,11 @@ final class PortObject {
     private Map<String, String> withheld(Map<String, String> values) {
         // recovery cannot read the object either, and would not find the queue manager
         if (values.containsKey(AdapterProperties.CONNECTION_FACTORY_LOOKUP.name())
-                || values.containsKey(AdapterProperties.DESTINATION_LOOKUP.name())) {
+                || values.containsKey(AdapterProperties.DESTINATION_LOOKUP.name())
+                || values.containsKey(AdapterProperties.QUEUE_NAME.name())) {
             throw new InvalidPropertyException(AdapterProperties.LISTENER_PORT_JNDI.name(), jndi, "an object without "
-                    + "connectionFactoryLookup and destinationLookup, because Liberty hides the objects of an adapter "
-                    + "inside an EAR from crash recovery; install the RAR on its own");
+                    + "queueName, connectionFactoryLookup and destinationLookup, because Liberty hides the objects of "
+                    + "an adapter inside an EAR from crash recovery; install the RAR on its own");
         }
         if (!warned.getAndSet(true)) {
             ConfigurationMessage.OBJECT_WITHHELD.log(port, jndi);

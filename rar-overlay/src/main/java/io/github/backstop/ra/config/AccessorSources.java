@@ -57,6 +57,7 @@ public final class AccessorSources {
         sources.write("IbmActivationBean", "DelegatingBean", ibm);
         sources.write("ActivationBean", "IbmActivationBean", activation.without(ibm));
         sources.write("PortSettingsBean", "PropertyBean", AdapterProperties.PORT_OBJECT);
+        sources.write("PortFormBean", "PropertyBean", PortFormProperties.TABLE);
         sources.write("QueueBean", "DestinationBean", DestinationProperties.QUEUE);
         sources.write("TopicBean", "DestinationBean", DestinationProperties.TOPIC);
     }

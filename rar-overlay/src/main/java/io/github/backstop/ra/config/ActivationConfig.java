@@ -284,11 +284,8 @@ public final class ActivationConfig {
         if (isHosted()) {
             inherited.forEach((name, value) -> settings.set(name, value, SettingSource.RESOURCE_ADAPTER));
         }
-        overrides.forEach((name, value) -> {
-            if (AdapterProperties.PORT_BINDING.find(name).isEmpty()) {
-                settings.set(name, value, SettingSource.ADMIN_OBJECT);
-            }
-        });
+        PortFormProperties.settings(overrides).forEach((name, value) ->
+                settings.set(name, value, SettingSource.ADMIN_OBJECT));
         settings.set(PortProperties.LISTENER_PORT.name(), listenerPort(), values.source(PortProperties.LISTENER_PORT));
         return new PortRules(this).applicable(isHosted() ? settings.build().hosted() : settings.build());
     }
@@ -299,7 +296,7 @@ public final class ActivationConfig {
      * @throws InvalidPropertyException if a value that is read only at activation has changed since
      */
     public void requireSameBinding(Map<String, String> administered) {
-        for (PropertyDefinition<?> property : AdapterProperties.PORT_BINDING) {
+        for (PropertyDefinition<?> property : PortFormProperties.BINDING) {
             String now = administered.getOrDefault(property.name(), given.getOrDefault(property.name(), "")).strip();
             boolean defaultName = now.isEmpty() && property == PortProperties.LISTENER_PORT;
             if (!defaultName && !now.equals(values.get(property))) {

@@ -179,7 +179,8 @@ public final class AdapterProperties {
                     + "Refused with a topic, clientId or delegateClass.");
 
     public static final PropertyDefinition<String> LISTENER_PORT_JNDI = PropertyDefinition
-            .of("listenerPortJndi", String.class, "", "JNDI name of a ListenerPortSettings administered object.")
+            .of("listenerPortJndi", String.class, "", "JNDI name of a BackstopListenerPort or ListenerPortSettings "
+                    + "administered object.")
             .withInteraction("Its values override those of the activation specification, and are read each time the "
                     + "port starts. Payara needs a global name.");
 

@@ -58,8 +58,8 @@ final class DestinationRules {
                     + DESTINATION.name() + "=" + destination);
         }
         if (!wrapped) {
-            checkName(DESTINATION, destination);
             checkName(QUEUE_NAME, alias);
+            checkName(DESTINATION, destination);
         }
     }
 

@@ -41,7 +41,7 @@ public final class PropertyDocumentation {
             + "specification";
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Listener port", "the activation specification or a `ListenerPortSettings` object",
+            new Group("Listener port", "the activation specification or [the port's object](#the-ports-object)",
                     PortProperties.TABLE),
             new Group("Message source", "the activation specification", AdapterProperties.INBOUND),
             new Group("Connection", CONNECTION_SCOPE, ConnectionProperties.BASIC.and(ConnectionProperties.ADVANCED)),
@@ -77,15 +77,32 @@ public final class PropertyDocumentation {
                 ## Essentials
 
                 Set the six connection properties once on the resource adapter; a connection factory or an activation
-                specification can override them. Set the others on the bean's activation specification. A
-                `ListenerPortSettings` object takes the last five, `connectionFactoryLookup` and `destinationLookup`.
+                specification can override them. Set the others on the bean's activation specification, or the last
+                five on [the port's object](#the-ports-object).
                 Set [either `profile` and `keepOrder`, or `maximumRetries`](../guide/failures.md).
 
                 """
                 + table(ESSENTIAL.stream().map(PropertyDocumentation::find).toList())
                 + tier("Frequently used", FREQUENT::contains)
                 + tier("Rarely used", name -> !ESSENTIAL.contains(name) && !FREQUENT.contains(name))
-                + withoutEffect();
+                + withoutEffect()
+                + portObject();
+    }
+
+    private static String portObject() {
+        PropertyTable own = PropertyTable.of(PortFormProperties.QUEUE_NAME, PortFormProperties.OTHER_PROPERTIES);
+        return """
+
+                ## The port's object
+
+                A bean names [this object](existing-applications.md#define-the-port-outside-the-application)
+                in `listenerPortJndi`. A `ListenerPortSettings` has every listener port property,
+                `connectionFactoryLookup` and `destinationLookup`. The shorter `BackstopListenerPort` has
+                `%s`,
+                and these two:
+
+                """.formatted(String.join("`, `", PortFormProperties.TABLE.without(own).names()))
+                + table(own.definitions());
     }
 
     private static PropertyDefinition<?> find(String name) {

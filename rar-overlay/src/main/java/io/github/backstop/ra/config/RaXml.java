@@ -80,6 +80,8 @@ public final class RaXml {
                     </inbound-resourceadapter>
                 """);
         adminObject(RA + "ListenerPortSettings", "ListenerPortSettings", AdapterProperties.PORT_OBJECT);
+        // wlp-ra.xml keeps this second type from renaming the first one's element on Liberty
+        adminObject(RA + "BackstopListenerPort", "BackstopListenerPort", PortFormProperties.TABLE);
         adminObject("jakarta.jms.Queue", "BackstopQueue", DestinationProperties.QUEUE);
         adminObject("jakarta.jms.Topic", "BackstopTopic", DestinationProperties.TOPIC);
         // a second class for Queue or Topic would make the commands for the first ambiguous, on Payara and Liberty

@@ -7,6 +7,7 @@ import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.BackstopQueue;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.BackstopTopic;
@@ -42,6 +43,7 @@ class DescriptorTest {
                         AdapterProperties.CONNECTION.and(AdapterProperties.FACTORY_ONLY)),
                 Arguments.of(BackstopActivationSpec.class, "activationspec", AdapterProperties.ACTIVATION_SPEC),
                 Arguments.of(ListenerPortSettings.class, "adminobject", AdapterProperties.PORT_OBJECT),
+                Arguments.of(BackstopListenerPort.class, "adminobject", PortFormProperties.TABLE),
                 Arguments.of(BackstopQueue.class, "adminobject", DestinationProperties.QUEUE),
                 Arguments.of(BackstopTopic.class, "adminobject", DestinationProperties.TOPIC));
     }
@@ -106,7 +108,7 @@ class DescriptorTest {
             String name = names.item(i).getTextContent();
             Element property = (Element) names.item(i).getParentNode();
             assertThat(property.getElementsByTagName("config-property-confidential").getLength()).as(name)
-                    .isEqualTo(name.matches(".*([pP]assword|Properties|ExitInit|SocketFactory)") ? 1 : 0);
+                    .isEqualTo(name.matches(".*([pP]assword|(?<!other)Properties|ExitInit|SocketFactory)") ? 1 : 0);
         }
         assertThat(AdapterProperties.PASSWORD.show("secret")).isEqualTo("***");
     }

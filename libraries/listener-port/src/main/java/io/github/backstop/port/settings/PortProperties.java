@@ -10,7 +10,7 @@ public final class PortProperties {
             .of("listenerPort", String.class, "", "Name of the listener port. Beans that use the same name share one "
                     + "port.")
             .withInteraction("Defaults to the names of the application and the bean, or to the JNDI name of an "
-                    + "administered object that sets destinationLookup.");
+                    + "administered object that names the destination.");
 
     public static final PropertyDefinition<String> DESCRIPTION = PropertyDefinition
             .of("description", String.class, "", "Free text shown with the port's settings.");

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.config;
+
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.port.settings.Spelling;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The rows of {@code BackstopListenerPort}: WebSphere's eight fields, and four more. */
+final class PortFormProperties {
+    static final PropertyDefinition<String> QUEUE_NAME = PropertyDefinition
+            .of(AdapterProperties.QUEUE_NAME.name(), String.class, "", "Name of the queue to consume from.")
+            .withInteraction("Overrides the bean's destination. Refused with destinationLookup.");
+
+    static final PropertyDefinition<String> OTHER_PROPERTIES = PropertyDefinition
+            .of("otherProperties", String.class, "", "Any listener port properties that have no row of their own, as "
+                    + "in retryFor=600; failureDetails=true.")
+            .withAllowed(PropertyPairs.ALLOWED);
+
+    /** What is read when a bean is activated. */
+    static final PropertyTable BINDING = AdapterProperties.PORT_BINDING
+            .and(PropertyTable.of(AdapterProperties.QUEUE_NAME));
+
+    static final PropertyTable TABLE = AdapterProperties.PORT_BINDING.and(PropertyTable.of(QUEUE_NAME,
+            PortProperties.DESCRIPTION, PortProperties.INITIAL_STATE, PortProperties.MAXIMUM_SESSIONS,
+            PortProperties.MAXIMUM_RETRIES, PortProperties.MAXIMUM_MESSAGES, PortProperties.PROFILE,
+            PortProperties.KEEP_ORDER, OTHER_PROPERTIES));
+
+    private PortFormProperties() { }
+
+    /**
+     * Returns the values of either kind of port object that are read at each start.
+     *
+     * @throws InvalidPropertyException if {@code otherProperties} cannot be read, or has a name that it may not have
+     */
+    static Map<String, String> settings(Map<String, String> administered) {
+        Map<String, String> settings = new HashMap<>(administered);
+        BINDING.names().forEach(settings::remove);
+        String others = settings.remove(OTHER_PROPERTIES.name());
+        if (others != null) {
+            Map<String, String> pairs = PropertyPairs.parse(OTHER_PROPERTIES.parse(others));
+            pairs.keySet().forEach(PortFormProperties::checkOther);
+            settings.putAll(pairs);
+        }
+        return settings;
+    }
+
+    private static void checkOther(String name) {
+        if (TABLE.find(name).isPresent()) {
+            throw refused(name, "set " + name + " as a property of its own");
+        }
+        if (PortProperties.TABLE.find(name).isEmpty()) {
+            throw refused(name, name + " is no property of a listener port"
+                    + Spelling.hint(name, PortProperties.TABLE.names()));
+        }
+    }
+
+    /** Leaves the value out, which may be a misplaced password. */
+    private static InvalidPropertyException refused(String name, String reason) {
+        return new InvalidPropertyException(OTHER_PROPERTIES.name(), name + "=...", reason);
+    }
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.BackstopListenerPort;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestNaming;
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.ActivationSpec;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A port that one {@link BackstopListenerPort} defines. */
+class PortFormTest {
+    private static final String NAME = "lp/orders";
+
+    private final TestNaming naming = TestNaming.open();
+    private final Site site = new Site("DEFINE QLOCAL(Q1)");
+    private final BackstopListenerPort form = new BackstopListenerPort();
+    private final BackstopActivationSpec spec = new BackstopActivationSpec();
+
+    @BeforeEach
+    void bind() {
+        form.setQueueName("Q1");
+        naming.bind(NAME, form);
+        spec.setListenerPortJndi(NAME);
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+        naming.close();
+    }
+
+    private void activate() throws ResourceException {
+        spec.setResourceAdapter(site.adapter());
+        spec.validate();
+        site.adapter().endpointActivation(TestBean.transacted("bean", (message, transaction) -> { }), spec);
+    }
+
+    private static ListenerPortMXBean restart() {
+        Ports.awaitState(NAME, "STARTED").stop();
+        Ports.awaitState(NAME, "STOPPED").start();
+        return Ports.port(NAME);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"description, no queue", "destination, OLD", "queueName, OLD", "destinationLookup, jms/gone"})
+    void itsQueueOverridesTheBeansAndIsRecovered(String property, String value) throws Exception {
+        spec.giveAll(Map.of(property, value));
+        activate();
+        site.send("order");
+
+        await().until(() -> Ports.port(NAME).getCommitted() == 1);
+        assertThat(site.adapter().getXAResources(new ActivationSpec[] {spec})).hasSize(1);
+    }
+
+    @Test
+    void blankRowsLeaveTheProfileInForceAndOtherPropertiesOverrideItAtTheNextStart() throws Exception {
+        form.setProfile("production");
+        form.setMaximumRetries("");
+        form.setOtherProperties("stateRetention=NONE");
+        activate();
+        assertThat(Ports.awaitState(NAME, "STARTED").getSettings()).containsEntry("retryFor", "900");
+
+        form.setOtherProperties("stateRetention=NONE; retryFor=60");
+        restart();
+
+        assertThat(Ports.awaitState(NAME, "STARTED").getSettings()).containsEntry("retryFor", "60");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            retryFr=60                    | did you mean retryFor?
+            retryFor=soon                 | retryFor=soon is not allowed
+            retryFor                      | name=value pairs
+            maximumRetries=3              | set maximumRetries as a property of its own
+            queueName=OTHER               | set queueName as a property of its own
+            password=sesame               | password is no property of a listener port
+            """)
+    void aMistakeInOtherPropertiesStopsThePortButNotItsRecovery(String text, String reason) throws Exception {
+        form.setOtherProperties(text);
+        activate();
+
+        await().untilAsserted(() -> assertThat(Ports.awaitState(NAME, "STOPPED").getReason()).contains(reason)
+                .doesNotContain("sesame"));
+        assertThat(site.adapter().getXAResources(new ActivationSpec[] {spec})).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OTHER", "''"})
+    void itDoesNotRestartOnItsOldQueue(String queue) throws Exception {
+        activate();
+        Ports.awaitState(NAME, "STARTED");
+        form.setQueueName(queue);
+
+        await().until(restart()::getReason, reason -> reason.contains("restart the application"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"destinationLookup, jms/orders, queueName=Q1 is not allowed", "queueName, a b, queueName=a b is not"})
+    void anUnclearQueueIsRefused(String property, String value, String message) {
+        form.giveAll(Map.of(property, value));
+
+        assertThatThrownBy(this::activate).hasMessageContaining(message);
+    }
+}
