@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.junit5;
 
+import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -18,21 +21,32 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * nested classes find that of the class around them, and tests with one of their own may run in parallel.
  */
 final class AnnotatedTests implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback,
-        ParameterResolver {
+        ParameterResolver, ExecutionCondition {
 
     private static final Namespace NAMESPACE = Namespace.create(AnnotatedTests.class);
     private static final String SETTINGS = "settings";
     private static final String EXTENSION = "extension";
 
     @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (ArquillianTests.deploys(context)) {
+            ofClass(context).ifPresent(extension -> extension.evaluateExecutionCondition(context));
+        }
+        return ConditionEvaluationResult.enabled("a queue manager disables no test");
+    }
+
+    @Override
     public void beforeAll(ExtensionContext context) {
-        AnnotationSupport.findAnnotation(context.getRequiredTestClass(), QueueManagerTest.class)
-                .ifPresent(settings -> {
-                    store(context).put(SETTINGS, settings);
-                    if (!settings.perTest()) {
-                        begin(context, settings).beforeAll(context);
-                    }
-                });
+        ofClass(context).ifPresent(extension -> extension.beforeAll(context));
+    }
+
+    /** Empty if the class has no queue manager of its own. */
+    private static Optional<QueueManagerExtension> ofClass(ExtensionContext context) {
+        Optional<QueueManagerTest> annotation =
+                AnnotationSupport.findAnnotation(context.getRequiredTestClass(), QueueManagerTest.class);
+        annotation.ifPresent(settings -> store(context).put(SETTINGS, settings));
+        return annotation.filter(settings -> !settings.perTest()).map(settings -> store(context).getOrComputeIfAbsent(
+                context.getUniqueId(), id -> begin(context, settings), QueueManagerExtension.class));
     }
 
     @Override
@@ -58,7 +72,8 @@ final class AnnotatedTests implements BeforeAllCallback, BeforeEachCallback, Aft
     }
 
     private static QueueManagerExtension begin(ExtensionContext context, QueueManagerTest settings) {
-        QueueManagerExtension extension = QueueManagerExtension.named(settings.name());
+        QueueManagerExtension extension = QueueManagerExtension.named(settings.name())
+                .with(builder -> builder.port(settings.port()));
         for (String resource : settings.mqscResource()) {
             extension.mqscResource(resource);
         }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * }</pre>
  */
 public final class QueueManagerExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback,
-        AfterAllCallback, ParameterResolver {
+        AfterAllCallback, ParameterResolver, ExecutionCondition {
 
     private static final String CHANNEL = "SYSTEM.DEF.SVRCONN";
 
@@ -52,6 +54,7 @@ public final class QueueManagerExtension implements BeforeAllCallback, BeforeEac
     private volatile EmbeddedQueueManager queueManager;
     // Unique id of the class or test at whose end the queue manager ends.
     private volatile String owner;
+    private volatile RuntimeException earlyFailure;
 
     private QueueManagerExtension(String name) {
         this.name = name;
@@ -100,7 +103,8 @@ public final class QueueManagerExtension implements BeforeAllCallback, BeforeEac
         EmbeddedQueueManager running = queueManager;
         if (running == null) {
             throw new IllegalStateException("queue manager " + name + " runs during tests only"
-                    + " (is the field annotated with @RegisterExtension, and static when a class needs it?)");
+                    + " (is the field annotated with @RegisterExtension, and static when a class needs it?)",
+                    earlyFailure);
         }
         return running;
     }
@@ -131,6 +135,21 @@ public final class QueueManagerExtension implements BeforeAllCallback, BeforeEac
     /** Makes calls of clients fail, until the test ends at most. */
     public Faults faults() {
         return queueManager().faults();
+    }
+
+    /** Disables nothing. In a class that Arquillian deploys for, it starts the queue manager before that. */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (!perTest && queueManager == null && ArquillianTests.deploys(context)) {
+            try {
+                start(context);
+                owner = null;
+                ArquillianTests.afterUndeployment(context, this::end);
+            } catch (RuntimeException e) {
+                earlyFailure = e; // beforeAll tries again, because the settings may need another extension
+            }
+        }
+        return ConditionEvaluationResult.enabled("a queue manager disables no test");
     }
 
     @Override
@@ -173,10 +192,14 @@ public final class QueueManagerExtension implements BeforeAllCallback, BeforeEac
 
     private void stop(ExtensionContext context) {
         if (context.getUniqueId().equals(owner)) {
-            queueManager.close();
-            queueManager = null;
-            owner = null;
+            end();
         }
+    }
+
+    private void end() {
+        queueManager.close();
+        queueManager = null;
+        owner = null;
     }
 
     private static String read(String resource, Class<?> testClass) {

@@ -59,4 +59,7 @@ public @interface QueueManagerTest {
 
     /** Whether each test gets a queue manager of its own. Default: one for the class. */
     boolean perTest() default false;
+
+    /** The TCP port, for a server whose configuration names one. Default: any free port. */
+    int port() default 0;
 }
