@@ -31,6 +31,10 @@
       <outputDirectory>deploy</outputDirectory>
     </file>
     <file>
+      <source>${project.basedir}/../../ejb-module/target/backstop-ejb-module.jar</source>
+      <outputDirectory>deploy</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/../../console/target/backstop-console.war</source>
       <outputDirectory>deploy</outputDirectory>
     </file>
@@ -87,6 +91,7 @@
         <include>queue-manager/src/test/conformance/*</include>
         <include>rar-overlay/src/test/conformance/*</include>
         <include>libraries/dead-letter-handler/src/test/conformance/*</include>
+        <include>examples/billing/**</include>
         <include>examples/orders/**</include>
         <include>examples/sample-bean/src/**</include>
         <include>examples/spring-boot/**</include>

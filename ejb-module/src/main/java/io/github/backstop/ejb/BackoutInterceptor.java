@@ -8,9 +8,11 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
 import java.io.Serializable;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -38,9 +40,16 @@ public class BackoutInterceptor implements Serializable {
     private static final long serialVersionUID = 1L;
     /** All instances of a bean count together. */
     private static final Map<Bean, BackoutGuard> GUARDS = new ConcurrentHashMap<>();
+    private static final Set<Class<?>> WARNED = ConcurrentHashMap.newKeySet();
+    /**
+     * Set by the outermost interceptor of a delivery. Each binding adds one to the chain, and a default interceptor
+     * also wraps the beans that the message is passed to, whose calls have context data of their own.
+     */
+    private static final ThreadLocal<Boolean> GUARDING = new ThreadLocal<>();
 
     private final transient BeanContext context;
     private transient BackoutGuard guard;
+    private transient Boolean hasPolicy; // null until the first message
 
     private record Bean(Class<?> type, BackoutSettings settings) { }
 
@@ -65,14 +74,46 @@ public class BackoutInterceptor implements Serializable {
     @AroundInvoke
     public Object guard(InvocationContext call) throws Exception {
         Object[] parameters = call.getParameters();
-        if (parameters == null || parameters.length != 1 || !(parameters[0] instanceof Message message)) {
+        if (parameters == null || parameters.length != 1 || !(parameters[0] instanceof Message message)
+                || GUARDING.get() != null || !applies(call.getTarget(), message)) {
             return call.proceed();
         }
+        GUARDING.set(true);
+        try {
+            return deliver(call, message);
+        } finally {
+            GUARDING.remove();
+        }
+    }
+
+    /** A default interceptor is also bound to beans that want no policy. Their good messages must not fail. */
+    private boolean applies(Object bean, Message message) {
+        if (hasPolicy == null) {
+            // the context is null after the container has passivated a stateful bean
+            hasPolicy = context != null && BackoutSettings.areGiven(bean.getClass(), context);
+        }
+        if (hasPolicy || !(bean instanceof MessageListener)) {
+            return hasPolicy;
+        }
+        if (losingSession(message, new DeliveryTransaction(context.transactions())).isPresent()) {
+            return true; // the missing policy is refused, because a failure would lose the message
+        }
+        if (WARNED.add(bean.getClass())) {
+            EjbMessage.NO_POLICY.log(bean.getClass().getName());
+        }
+        return false;
+    }
+
+    private static Optional<ActiveMqSession> losingSession(Message message, DeliveryTransaction transaction) {
+        return !ActiveMqSession.isActiveMq(message) || transaction.isActive() ? Optional.empty()
+                : ActiveMqSession.current().filter(ActiveMqSession::acknowledgesFailures);
+    }
+
+    private Object deliver(InvocationContext call, Message message) throws Exception {
         DeliveryTransaction transaction = new DeliveryTransaction(context.transactions());
         if (ActiveMqSession.isActiveMq(message)) {
             ActiveMqSession.checkNamesOnce();
-            Optional<ActiveMqSession> losing = transaction.isActive() ? Optional.empty()
-                    : ActiveMqSession.current().filter(ActiveMqSession::acknowledgesFailures);
+            Optional<ActiveMqSession> losing = losingSession(message, transaction);
             if (losing.isPresent()) {
                 try (InPlaceRedelivery redelivery = new InPlaceRedelivery(losing.get(), context)) {
                     return redeliverInPlace(redelivery, call, message);

@@ -4,6 +4,7 @@ package io.github.backstop.ejb;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PropertyDefinition;
+import java.util.Arrays;
 
 /** The elements of {@link BackoutPolicy} as they are in force for one bean. */
 record BackoutSettings(int threshold, String backoutQueue, String deadLetterQueue, String connectionFactory,
@@ -33,6 +34,12 @@ record BackoutSettings(int threshold, String backoutQueue, String deadLetterQueu
                 values.get(PortProperties.FAILURE_DETAILS, policy == null ? null : policy.failureDetails()));
         settings.check();
         return settings;
+    }
+
+    /** Whether the bean has the annotation, or an entry for any of its elements. */
+    static boolean areGiven(Class<?> bean, Source deployer) {
+        return bean.isAnnotationPresent(BackoutPolicy.class) || Arrays.stream(BackoutPolicy.class.getDeclaredMethods())
+                .anyMatch(element -> deployer.get(element.getName()) != null);
     }
 
     private void check() {

@@ -27,7 +27,10 @@ enum EjbMessage {
             "bean %s: its backout policy is refused: %s; until that is corrected each delivery fails"),
     RETRYING("BSTP0208W", Level.WARNING,
             "bean %s: delivery %s of message %s failed; ActiveMQ's adapter would acknowledge it, so the interceptor "
-                    + "retries or moves it itself");
+                    + "retries or moves it itself"),
+    NO_POLICY("BSTP5100W", Level.WARNING,
+            "bean %s: BackoutInterceptor is bound to it, but moves none of its messages; give it @BackoutPolicy or the "
+                    + "env-entry backstop/backoutThreshold, or exclude the interceptor");
 
     private static final Logger LOGGER = System.getLogger("io.github.backstop.ejb");
 

@@ -26,6 +26,8 @@ public record MessageCopy(String subject, ObjectReader objects) {
     private static final int CHUNK = 64 * 1024;
     /** Of the properties that Jakarta Messaging defines (3.5.10), those that a sender sets. */
     private static final List<String> SENDERS_OWN = List.of("JMSXGroupID", "JMSXGroupSeq");
+    /** Identifies the original on its queue. IBM's client 10 sets it on each message that it receives. */
+    private static final String IBM_TOKEN = "JMS_IBM_MsgToken";
 
     /** Where the classes are known. */
     @FunctionalInterface
@@ -45,7 +47,7 @@ public record MessageCopy(String subject, ObjectReader objects) {
     }
 
     private void copyProperty(String name, Message message, Message copy) throws JMSException {
-        if (name.startsWith("JMSX") && !SENDERS_OWN.contains(name)) {
+        if ((name.startsWith("JMSX") && !SENDERS_OWN.contains(name)) || name.equals(IBM_TOKEN)) {
             return;
         }
         try {
