@@ -2,6 +2,7 @@
 package io.github.backstop.ra;
 
 import io.github.backstop.port.internal.platform.BeanName;
+import io.github.backstop.port.internal.platform.PayaraInstance;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
 
@@ -17,7 +18,8 @@ final class Redeployment {
             return INSTEAD;
         }
         Optional<String> application = PortNames.bean(factory).application();
-        String name = application.orElse("APPLICATION");
+        String name = PayaraInstance.name(System.getProperties()).map(instance -> "--target " + instance + " ")
+                .orElse("") + application.orElse("APPLICATION");
         return INSTEAD + ": asadmin disable " + name + "; asadmin enable " + name
                 + (application.isPresent() ? "" : " (its name: asadmin list-applications)");
     }

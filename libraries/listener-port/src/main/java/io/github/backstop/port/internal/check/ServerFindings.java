@@ -3,6 +3,7 @@ package io.github.backstop.port.internal.check;
 
 import io.github.backstop.port.internal.platform.PayaraDirectory;
 import io.github.backstop.port.internal.platform.Product;
+import io.github.backstop.port.internal.platform.RecoveryPool;
 import io.github.backstop.port.internal.platform.ServerSetup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,33 +21,33 @@ import java.util.stream.Stream;
 public final class ServerFindings {
 
     public static final String SERVER = "server";
-    private static final String PAYARA_SETTING = "asadmin set configs.config.server-config.transaction-service.";
     private static final Set<String> PASSING_FILE_SYSTEMS = Set.of("overlay", "tmpfs", "ramfs");
 
     private ServerFindings() { }
 
     public static List<Finding> of(ServerSetup setup) {
         List<Finding> found = new ArrayList<>();
+        ServerCommands commands = new ServerCommands(setup);
         if (!setup.recovers()) {
             found.add(Rule.CRASH_RECOVERY_OFF.of(SERVER, "automatic transaction recovery is off, so a crash during a "
-                    + "commit leaves messages locked, and their outcome unknown",
-                    PAYARA_SETTING + "automatic-recovery=true"));
+                    + "commit leaves messages locked, and their outcome unknown", commands.enableRecovery()));
         }
         if (setup.nodeId().equals("1")) {
             found.add(Rule.DEFAULT_NODE_ID.of(SERVER, "it has WildFly's default node id, so another WildFly's recovery "
-                    + "can roll back its prepared transactions", "start it with its own -Djboss.tx.node.id=<name>"));
+                    + "can roll back its prepared transactions", commands.setNodeId(System.getProperties())));
         }
-        setup.unrecovered().forEach(name -> found.add(Rule.NO_RECOVERY_LOGIN.of("connection factory " + name,
+        setup.unrecovered().forEach(one -> found.add(Rule.NO_RECOVERY_LOGIN.of("connection factory " + one.jndiName(),
                 "WildFly does not recover it, so a crash during a commit can leave a sent message in doubt",
-                "set recovery-username and recovery-password on its connection definition")));
+                "set recovery-username and recovery-password on " + commands.profile() + one.address()
+                        + ", leave no-recovery unset, and reload the server")));
         if (!setup.savedTimeout().isZero() && !setup.transactionTimeout().equals(setup.savedTimeout())) {
             Rule rule = setup.transactionTimeout().isZero() ? Rule.TRANSACTION_TIMEOUT : Rule.TIMEOUT_NOT_APPLIED;
             found.add(rule.of(SERVER, "timeout-in-seconds is " + setup.savedTimeout().toSeconds() + ", but Payara "
                     + "still uses the " + setup.transactionTimeout().toSeconds() + " with which it booted",
-                    "restart the server; on Payara Micro, set it in the --prebootcommandfile"));
+                    commands.restart()));
         } else if (setup.savedTimeout().isZero()) {
             found.add(Rule.TRANSACTION_TIMEOUT.of(SERVER, "transactions have no timeout, so nothing limits how long a "
-                    + "delivery holds its message", timeoutSetting(setup.server(), 120)));
+                    + "delivery holds its message", commands.setTimeout(120)));
         }
         found.addAll(DataSourceFindings.of(setup.server(), setup.dataSources()));
         if (setup.server() == Product.PAYARA) {
@@ -59,14 +60,16 @@ public final class ServerFindings {
 
     /** Payara looks for a port's transactions only through connection pools. */
     public static Optional<Finding> recoveryPool(ServerSetup setup, String queueManager) {
-        if (setup.server() != Product.PAYARA || setup.recoveryPools().stream()
-                .anyMatch(name -> name.isBlank() || queueManager.isBlank() || name.equals(queueManager))) {
+        List<RecoveryPool> pools = setup.recoveryPools().stream().filter(pool -> pool.leadsTo(queueManager)).toList();
+        if (setup.server() != Product.PAYARA || pools.stream().anyMatch(RecoveryPool::isInForce)) {
             return Optional.empty();
         }
-        return Optional.of(Rule.NO_RECOVERY_POOL.of(("queue manager " + queueManager).strip(), "no XA connection pool "
-                + "leads to it, so after a crash Payara forgets its decisions and leaves messages locked",
-                "create-connector-connection-pool with --transactionsupport XATransaction and the port's connection "
-                        + "properties, and create-connector-resource for it, as in setup/payara.asadmin"));
+        ServerCommands commands = new ServerCommands(setup);
+        String gap = pools.isEmpty() ? "no XA connection pool leads to it"
+                : "the domain's resource " + pools.get(0).resource() + " is not in force on this server";
+        return Optional.of(Rule.NO_RECOVERY_POOL.of(("queue manager " + queueManager).strip(),
+                gap + ", so after a crash Payara forgets its decisions and leaves messages locked",
+                pools.isEmpty() ? commands.createRecoveryPool() : commands.putInForce(pools.get(0))));
     }
 
     /** A session without a connection consumer waits for its message inside the transaction. */
@@ -78,14 +81,6 @@ public final class ServerFindings {
         return Optional.of(Rule.TRANSACTION_TIMEOUT.of(subject, "nonASFTimeout takes up to " + nonAsfTimeout.toMillis()
                 + " ms of the transaction timeout of " + limit.toSeconds() + " s, so a good message that arrives late "
                 + "can be rolled back", "set nonASFTimeout=" + limit.dividedBy(10).toMillis()));
-    }
-
-    private static String timeoutSetting(Product server, int seconds) {
-        return switch (server) {
-            case PAYARA -> PAYARA_SETTING + "timeout-in-seconds=" + seconds + ", then restart the server";
-            case WILDFLY -> "/subsystem=transactions:write-attribute(name=default-timeout, value=" + seconds + ")";
-            default -> "<transaction totalTranLifetimeTimeout=\"" + seconds + "s\"/>";
-        };
     }
 
     /** Judges the directory in which the adapter saves decisions. It need not exist yet. */

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Dictionary;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ final class LibertySetup {
                 .orElseThrow(() -> new IllegalStateException("it has no transaction element"));
         Duration timeout = Duration.ofSeconds(Long.parseLong(transactions.get("totalTranLifetimeTimeout")));
         return new ServerSetup(Product.LIBERTY, timeout, timeout, true, List.of(), List.of(), "",
+                Optional.empty(), false,
                 having(all, "service.factoryPid", "com.ibm.ws.jdbc.dataSource")
                         .map(source -> dataSource(source, all)).toList());
     }

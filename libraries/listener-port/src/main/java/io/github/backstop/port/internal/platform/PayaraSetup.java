@@ -6,9 +6,14 @@ import static io.github.backstop.port.internal.platform.PayaraBeans.ofKind;
 import static io.github.backstop.port.internal.platform.PayaraBeans.property;
 import static io.github.backstop.port.internal.platform.PayaraBeans.text;
 
+import io.github.backstop.port.internal.platform.RecoveryPool.Reference;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -16,39 +21,81 @@ import java.util.stream.Stream;
 final class PayaraSetup {
 
     private static final String DOMAIN = "com.sun.enterprise.config.serverbeans.Domain";
+    private static final String SERVER = "com.sun.enterprise.config.serverbeans.Server";
     private static final String MANAGER = "com.sun.enterprise.transaction.api.JavaEETransactionManager";
-    private static final String BUILT_IN_ADAPTER = "jmsra";
     private static final String QUEUE_MANAGER = "queueManager";
 
     private PayaraSetup() { }
 
     static ServerSetup read() throws ReflectiveOperationException {
-        Object services = PrivateName.PAYARA_SERVICES.method().invoke(null);
-        Object config = PrivateName.PAYARA_LOCATOR.method(Class.class, String.class, Annotation[].class)
-                .invoke(services, PrivateName.PAYARA_CONFIG.type(), "default-instance-name", new Annotation[0]);
-        Object transactions = PrivateName.PAYARA_CONFIG.method(Class.class).invoke(config,
-                PrivateName.PAYARA_RECOVERY_SETTING.type());
-        Object domain = PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
-                .invoke(services, Class.forName(DOMAIN), new Annotation[0]);
-        List<?> resources = (List<?>) get(get(domain, "Resources"), "Resources");
-        Object manager = PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
-                .invoke(services, Class.forName(MANAGER), new Annotation[0]);
-        return new ServerSetup(Product.PAYARA, Duration.ofSeconds(Long.parseLong(text(manager, "EffectiveTimeout"))),
+        Object transactions = PrivateName.PAYARA_CONFIG.method(Class.class)
+                .invoke(ofThisServer(PrivateName.PAYARA_CONFIG.type()), PrivateName.PAYARA_RECOVERY_SETTING.type());
+        Object server = ofThisServer(Class.forName(SERVER));
+        return new ServerSetup(Product.PAYARA,
+                Duration.ofSeconds(Long.parseLong(text(service(MANAGER), "EffectiveTimeout"))),
                 Duration.ofSeconds(Long.parseLong(text(transactions, "TimeoutInSeconds"))),
-                Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(resources), List.of(), "",
-                PayaraPools.read(resources));
+                Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(server), List.of(), "",
+                member(server), false, PayaraPools.read(resources()));
     }
 
-    /** Recovery goes through the enabled resources, so a pool without one is never asked. */
-    private static List<String> recoveryPools(List<?> resources) {
-        List<String> used = ofKind(resources, "ConnectorResource")
-                .filter(resource -> Boolean.parseBoolean(text(resource, "Enabled")))
-                .map(resource -> text(resource, "PoolName")).toList();
-        return ofKind(resources, "ConnectorConnectionPool").filter(pool -> used.contains(text(pool, "Name"))
-                        && text(pool, "ConnectionDefinitionName").contains(".jms.")
-                        && !text(pool, "ResourceAdapterName").equals(BUILT_IN_ADAPTER)
-                        && Set.of("", "XATransaction").contains(text(pool, "TransactionSupport")))
-                .map(pool -> queueManager(pool, resources)).toList();
+    /** Returns all pools and adapter configurations, and those JNDI resources that are in force on this server. */
+    static List<?> resources() throws ReflectiveOperationException {
+        Object server = ofThisServer(Class.forName(SERVER));
+        List<?> all = resourcesOfDomain();
+        Set<Object> absent = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (String kind : List.of("JdbcResource", "ConnectorResource", "AdminObjectResource")) {
+            ofKind(all, kind).filter(resource -> !isEnabled(resource)
+                    || reference(server, "ResourceRef", text(resource, "JndiName")) != Reference.ENABLED)
+                    .forEach(absent::add);
+        }
+        return all.stream().filter(resource -> !absent.contains(resource)).toList();
+    }
+
+    private static List<?> resourcesOfDomain() throws ReflectiveOperationException {
+        return List.copyOf((List<?>) get(get(service(DOMAIN), "Resources"), "Resources"));
+    }
+
+    private static Optional<DomainMember> member(Object server) {
+        return PayaraInstance.name(System.getProperties()).map(name -> new DomainMember(name,
+                text(server, "ConfigRef"), text(Objects.requireNonNullElse(get(server, "Cluster"), server), "Name")));
+    }
+
+    /** Recovery goes through the resources, so a pool without one is never asked. */
+    private static List<RecoveryPool> recoveryPools(Object server) throws ReflectiveOperationException {
+        List<?> resources = resourcesOfDomain();
+        return ofKind(resources, "ConnectorConnectionPool").filter(pool -> canRecover(pool, server))
+                .flatMap(pool -> ofKind(resources, "ConnectorResource")
+                        .filter(resource -> text(resource, "PoolName").equals(text(pool, "Name")))
+                        .map(resource -> new RecoveryPool(queueManager(pool, resources), text(resource, "JndiName"),
+                                isEnabled(resource), reference(server, "ResourceRef", text(resource, "JndiName")))))
+                .toList();
+    }
+
+    /** An adapter in an EAR is named application#module. Payara's built-in adapter is no application. */
+    private static boolean canRecover(Object pool, Object server) {
+        String application = text(pool, "ResourceAdapterName").replaceFirst("#.*", "");
+        return text(pool, "ConnectionDefinitionName").contains(".jms.")
+                && Set.of("", "XATransaction").contains(text(pool, "TransactionSupport"))
+                && reference(server, "ApplicationRef", application) == Reference.ENABLED;
+    }
+
+    private static Reference reference(Object server, String kind, String name) {
+        return ((List<?>) get(server, kind)).stream().filter(one -> text(one, "Ref").equals(name)).findFirst()
+                .map(one -> isEnabled(one) ? Reference.ENABLED : Reference.DISABLED).orElse(Reference.MISSING);
+    }
+
+    private static boolean isEnabled(Object bean) {
+        return Boolean.parseBoolean(text(bean, "Enabled"));
+    }
+
+    private static Object service(String type) throws ReflectiveOperationException {
+        return PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
+                .invoke(PrivateName.PAYARA_SERVICES.method().invoke(null), Class.forName(type), new Annotation[0]);
+    }
+
+    private static Object ofThisServer(Class<?> type) throws ReflectiveOperationException {
+        return PrivateName.PAYARA_LOCATOR.method(Class.class, String.class, Annotation[].class).invoke(
+                PrivateName.PAYARA_SERVICES.method().invoke(null), type, "default-instance-name", new Annotation[0]);
     }
 
     private static String queueManager(Object pool, List<?> resources) {

@@ -9,16 +9,22 @@ import java.util.Properties;
 import javax.management.JMException;
 
 /**
- * What a server's configuration says about transactions and data sources. No standard API shows that.
+ * What is in force on this server for transactions and data sources. No standard API shows that.
  *
  * @param transactionTimeout the one in force; zero if there is none
  * @param savedTimeout       the one in the configuration, which Payara reads only when it boots
- * @param recoveryPools      Payara: the queue manager of each JMS pool that recovery uses, or blank if it names none
+ * @param recoveryPools      Payara: those that recovery uses, or would use if this server had them
  * @param unrecovered        WildFly: Backstop's connection definitions that have no login for recovery
- * @param nodeId             WildFly: the name of its transaction branches
+ * @param nodeId             WildFly: the name that it gives its transaction branches
+ * @param member             empty for a server that stands alone
+ * @param reloadRequired     WildFly: whether it has saved changes that it has not applied
  */
 public record ServerSetup(Product server, Duration transactionTimeout, Duration savedTimeout, boolean recovers,
-        List<String> recoveryPools, List<String> unrecovered, String nodeId, List<JdbcPool> dataSources) {
+        List<RecoveryPool> recoveryPools, List<Factory> unrecovered, String nodeId, Optional<DomainMember> member,
+        boolean reloadRequired, List<JdbcPool> dataSources) {
+
+    /** @param address of its connection definition, within a profile */
+    public record Factory(String jndiName, String address) { }
 
     /**
      * Returns empty on a server that Backstop does not know.

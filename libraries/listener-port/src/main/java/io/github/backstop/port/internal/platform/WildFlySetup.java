@@ -2,11 +2,13 @@
 package io.github.backstop.port.internal.platform;
 
 import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,25 +21,42 @@ record WildFlySetup(MBeanServer jmx) {
 
     private static final String SUBSYSTEM = "jboss.as:subsystem=";
 
-    ServerSetup read() throws JMException {
+    ServerSetup read() throws JMException, ReflectiveOperationException {
         ObjectName transactions = new ObjectName(SUBSYSTEM + "transactions");
         Duration timeout = Duration.ofSeconds(Long.parseLong(text(transactions, "defaultTimeout")));
-        return new ServerSetup(Product.WILDFLY, timeout, timeout, true, List.of(), unrecovered(),
-                text(transactions, "nodeIdentifier"), dataSources());
+        ObjectName root = new ObjectName("jboss.as:management-root=server");
+        Optional<DomainMember> member = text(root, "launchType").equals("DOMAIN")
+                ? Optional.of(new DomainMember(text(root, "name"), text(root, "profileName"), text(root, "host")))
+                : Optional.empty();
+        return new ServerSetup(Product.WILDFLY, timeout, timeout, true, List.of(), unrecovered(), nodeId(), member,
+                text(root, "serverState").endsWith("-required"), dataSources());
     }
 
-    private List<String> unrecovered() throws JMException {
-        List<String> names = new ArrayList<>();
+    /** Asks the transaction manager, because the model shows a changed id long before a restart applies it. */
+    private static String nodeId() throws ReflectiveOperationException {
+        Class<?> modules = ClassLoader.getSystemClassLoader().loadClass("org.jboss.modules.Module");
+        Method boot = modules.getMethod("getBootModuleLoader");
+        Object module = boot.getReturnType().getMethod("loadModule", String.class)
+                .invoke(boot.invoke(null), "org.jboss.jts");
+        ClassLoader loader = (ClassLoader) modules.getMethod("getClassLoader").invoke(module);
+        return (String) loader.loadClass("com.arjuna.ats.arjuna.coordinator.TxControl").getMethod("getXANodeName")
+                .invoke(null);
+    }
+
+    private List<ServerSetup.Factory> unrecovered() throws JMException {
+        List<ServerSetup.Factory> factories = new ArrayList<>();
         for (ObjectName pool : find("resource-adapters,resource-adapter=*,connection-definitions=*")) {
             boolean login = !(text(pool, "recoveryUsername") + text(pool, "recoverySecurityDomain")
                     + text(pool, "recoveryAuthenticationContext") + text(pool, "securityDomain")).isEmpty()
                     || text(pool, "recoveryElytronEnabled").equals("true");
-            if (text(pool, "className").startsWith("io.github.backstop.")
+            if (text(pool, "className").startsWith("io.github.backstop.") && !text(pool, "enabled").equals("false")
                     && (!login || text(pool, "noRecovery").equals("true"))) {
-                names.add(text(pool, "jndiName"));
+                factories.add(new ServerSetup.Factory(text(pool, "jndiName"), "/subsystem=resource-adapters"
+                        + "/resource-adapter=" + pool.getKeyProperty("resource-adapter") + "/connection-definitions="
+                        + pool.getKeyProperty("connection-definitions")));
             }
         }
-        return names;
+        return factories;
     }
 
     private List<JdbcPool> dataSources() throws JMException {

@@ -3,14 +3,17 @@ package io.github.backstop.port.internal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.platform.DomainMember;
 import io.github.backstop.port.internal.platform.Product;
+import io.github.backstop.port.internal.platform.RecoveryPool;
+import io.github.backstop.port.internal.platform.RecoveryPool.Reference;
 import io.github.backstop.port.internal.platform.ServerSetup;
-import io.github.backstop.port.internal.platform.JdbcPool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,14 +23,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServerFindingsTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Optional<DomainMember> INSTANCE = Optional.of(new DomainMember("i1", "shop-config", "i1"));
 
     @TempDir
     Path directory;
 
     @Test
     void payaraAsInstalledNeitherRecoversNorTimesOut() {
-        ServerSetup payara = new ServerSetup(Product.PAYARA, Duration.ZERO, Duration.ZERO, false, List.of(), List.of(),
-                "", List.of());
+        ServerSetup payara = payara(Duration.ZERO, Duration.ZERO, false, Optional.empty());
 
         assertThat(rules(ServerFindings.of(payara))).containsExactly("CRASH_RECOVERY_OFF", "TRANSACTION_TIMEOUT");
         assertThat(ServerFindings.recoveryPool(payara, "QM1")).map(Finding::rule).contains("NO_RECOVERY_POOL");
@@ -35,8 +38,8 @@ class ServerFindingsTest {
 
     @Test
     void payaraNeedsAPoolForEachQueueManager() {
-        ServerSetup payara = new ServerSetup(Product.PAYARA, LIMIT, LIMIT, true, List.of("QM1"), List.of(), "",
-                List.of());
+        ServerSetup payara = payara(LIMIT, LIMIT, true, Optional.empty(),
+                new RecoveryPool("QM1", "jms/backstop", true, Reference.ENABLED));
 
         assertThat(rules(ServerFindings.of(payara))).isEmpty();
         assertThat(ServerFindings.recoveryPool(payara, "QM1")).isEmpty();
@@ -48,8 +51,7 @@ class ServerFindingsTest {
 
     @Test
     void wildFlyNeedsItsOwnNodeIdAndALoginForRecovery() {
-        ServerSetup wildFly = new ServerSetup(Product.WILDFLY, LIMIT, LIMIT, true, List.of(),
-                List.of("java:/jms/orders"), "1", List.of());
+        ServerSetup wildFly = wildFly("1", Optional.empty());
 
         assertThat(rules(ServerFindings.of(wildFly))).containsExactly("DEFAULT_NODE_ID", "NO_RECOVERY_LOGIN");
         assertThat(ServerFindings.recoveryPool(wildFly, "QM1")).isEmpty();
@@ -58,8 +60,51 @@ class ServerFindingsTest {
     @ParameterizedTest
     @CsvSource({"0, TRANSACTION_TIMEOUT", "60, TIMEOUT_NOT_APPLIED"})
     void aTimeoutThatPayaraHasOnlySavedIsNotTakenToBeInForce(int inForce, String rule) {
-        assertThat(rules(ServerFindings.of(new ServerSetup(Product.PAYARA, Duration.ofSeconds(inForce), LIMIT, true,
-                List.of(), List.of(), "", List.of())))).containsExactly(rule);
+        assertThat(rules(ServerFindings.of(payara(Duration.ofSeconds(inForce), LIMIT, true, Optional.empty()))))
+                .containsExactly(rule);
+    }
+
+    @Test
+    void theFixesForAnInstanceNameItAndItsConfiguration() {
+        String set = "asadmin set configs.config.shop-config.transaction-service.";
+
+        assertThat(ServerFindings.of(payara(Duration.ZERO, Duration.ZERO, false, INSTANCE))).map(Finding::remedy)
+                .contains(set + "automatic-recovery=true", set + "timeout-in-seconds=120; asadmin restart-instance i1");
+        assertThat(ServerFindings.of(payara(Duration.ZERO, LIMIT, true, INSTANCE))).map(Finding::remedy)
+                .contains("asadmin restart-instance i1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '"', textBlock = """
+            jms/a,  true,  MISSING,  asadmin create-resource-ref --target i1 jms/a
+            jms/$a, true,  MISSING,  asadmin create-resource-ref --target i1 'jms/$a'
+            jms/a,  true,  DISABLED, asadmin set servers.server.i1.resource-ref.jms/a.enabled=true
+            jms/a,  false, ENABLED,  asadmin set resources.connector-resource.jms/a.enabled=true
+            """)
+    void aPoolThatOnlyTheDomainHasRecoversNothing(String name, boolean enabled, Reference reference, String fix) {
+        ServerSetup instance = payara(LIMIT, LIMIT, true, INSTANCE, new RecoveryPool("QM1", name, enabled, reference));
+
+        assertThat(ServerFindings.recoveryPool(instance, "QM1")).map(Finding::remedy).contains(fix);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"one, 1, primary:one", "one-with-a-long-name, 1, [-0-9a-f]{23}", "one, primary:one, [-0-9a-f]{23}"})
+    void theNodeIdForAManagedServerIsNewAndFitsWildFlysLimit(String server, String present, String proposed) {
+        Properties system = new Properties();
+        system.setProperty("jboss.tx.node.id", present);
+        ServerSetup setup = wildFly(present, Optional.of(new DomainMember(server, "shop", "primary")));
+
+        assertThat(new ServerCommands(setup).setNodeId(system)).doesNotContain("/profile=").containsPattern(
+                "/host=primary/server-config=" + server + "/system-property=jboss.tx.node.id:add.value=\"" + proposed);
+    }
+
+    @Test
+    void theFixesForAManagedServerNameItsProfile() {
+        ServerSetup setup = wildFly("fixed", Optional.of(new DomainMember("one", "shop", "primary")));
+
+        assertThat(new ServerCommands(setup).setNodeId(new Properties()))
+                .contains("node-identifier in /profile=shop/subsystem=transactions");
+        assertThat(ServerFindings.of(setup).get(0).remedy()).contains("/profile=shop/subsystem=resource-adapters");
     }
 
     @Test
@@ -81,7 +126,20 @@ class ServerFindingsTest {
     }
 
     private static ServerSetup liberty() {
-        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "", List.of());
+        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "", Optional.empty(), false,
+                List.of());
+    }
+
+    private static ServerSetup payara(Duration inForce, Duration saved, boolean recovers, Optional<DomainMember> member,
+            RecoveryPool... pools) {
+        return new ServerSetup(Product.PAYARA, inForce, saved, recovers, List.of(pools), List.of(), "", member, false,
+                List.of());
+    }
+
+    private static ServerSetup wildFly(String nodeId, Optional<DomainMember> member) {
+        return new ServerSetup(Product.WILDFLY, LIMIT, LIMIT, true, List.of(),
+                List.of(new ServerSetup.Factory("java:/jms/orders", "/subsystem=resource-adapters")), nodeId, member,
+                false, List.of());
     }
 
     private static List<String> rules(List<Finding> found) {
