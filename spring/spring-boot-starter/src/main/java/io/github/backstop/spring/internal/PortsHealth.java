@@ -54,11 +54,11 @@ final class PortsHealth {
         return health.apply(isDown ? "DOWN" : degraded ? "DEGRADED" : "UP", details);
     }
 
-    /** Reports each port's condition. Only {@link #report} may take the application down. */
+    /** Reports each port's condition. It is always UP, as a health group may exclude only {@link #report}. */
     <T> T reportConditions(BiFunction<String, Map<String, String>, T> health) {
         Map<String, String> details = new LinkedHashMap<>();
         ports.list().forEach(port -> details.put(port.getName(), condition(port)));
-        return report((status, states) -> health.apply(status.equals("UP") ? "UP" : "DEGRADED", details));
+        return health.apply("UP", details);
     }
 
     private static String condition(ListenerPortMXBean port) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ import org.springframework.jms.core.JmsTemplate;
 
 /** A whole Boot application, with Boot's container factory and the connection factory of IBM's starter. */
 class BootTest {
+    private static final Path RELEASED = Path.of("src/test/resources/released");
+
     private static Site site;
     private static ConfigurableApplicationContext application;
 
@@ -57,6 +60,8 @@ class BootTest {
                 "--spring.jmx.enabled=true", "--management.endpoints.jmx.exposure.include=*",
                 "--management.endpoint.health.show-details=always", "--backstop.ports.strict.maximum-retries=2",
                 "--management.endpoint.listenerports.access=unrestricted", "--backstop.queue-watch-interval=1",
+                "--management.endpoint.health.group.web.exclude=listenerPorts",
+                "--management.endpoint.health.group.web.status.order=DOWN,OUT_OF_SERVICE,DEGRADED,UP,UNKNOWN",
                 "--backstop.state-directory=" + Site.stateDirectory());
         assertThat(site.logged("BSTP4310W")).isEmpty();
         List.of("ORDERS", "STRICT").forEach(port -> Ports.awaitState(port, "STARTED"));
@@ -102,8 +107,10 @@ class BootTest {
         await().until(() -> meters.scrape().contains(expected.get(4)) && meters.scrape().contains(expected.get(0)));
         assertThat(meters.scrape()).contains(expected)
                 .contains("backstop_port_condition{condition=\"started\",port=\"ORDERS\"} 1");
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/d5d2f5ad/series.txt"));
-        await().untilAsserted(() -> assertThat(meters.scrape()).contains(released));
+        for (String release : List.of("d5d2f5ad", "2b354823")) {
+            List<String> series = Files.readAllLines(RELEASED.resolve(release + "/series.txt"));
+            await().untilAsserted(() -> assertThat(meters.scrape()).contains(series));
+        }
         String manual = Files.readString(Path.of("../../docs/reference/signals.md"));
         assertThat(Pattern.compile("(?m)^backstop_\\w+").matcher(meters.scrape()).results()
                 .map(name -> "`" + name.group().replaceFirst("_(bucket|count|sum|max)$", "") + "`"))
@@ -125,10 +132,32 @@ class BootTest {
         site.send("STRICT", "bad");
         Ports.awaitState("STRICT", "STOPPED");
         assertThat(health().get("status")).isEqualTo("DOWN");
-        assertThat(component("listenerPortConditions").get("status")).isEqualTo("DEGRADED");
+        assertThat(component("listenerPortConditions").get("status")).isEqualTo("UP");
         assertThat(call("Listenerports", "ports").toString()).contains("stoppedBy=POISON", "condition=Stopped");
         Ports.port("STRICT").handleMessage("move", "", Ports.port("STRICT").getLastFailedMessageId(), "test");
         call("Listenerports", "act", "STRICT", "start");
         assertThat(PortsEndpoint.class.getAnnotation(Endpoint.class).defaultAccess()).isEqualTo(Access.READ_ONLY);
+    }
+
+    @Test
+    void healthIsAsReleasedExceptThatTheConditionsLowerNoGroup() throws JMException, IOException {
+        call("Listenerports", "act", "ORDERS", "stop");
+        try {
+            Map<?, ?> group = (Map<?, ?>) ManagementFactory.getPlatformMBeanServer().invoke(
+                    new ObjectName("org.springframework.boot:type=Endpoint,name=Health"), "healthForPath",
+                    new Object[] {"web"}, new String[] {Object.class.getName()});
+            List<String> lines = new ArrayList<>(
+                    List.of("application: " + health().get("status"), "group web: " + group.get("status")));
+            for (String name : List.of("listenerPorts", "listenerPortConditions")) {
+                lines.add(name + ": " + component(name).get("status"));
+                ((Map<?, ?>) component(name).get("details"))
+                        .forEach((port, detail) -> lines.add(name + " " + port + ": " + detail));
+            }
+
+            assertThat(lines).containsAll(Files.readString(RELEASED.resolve("2b354823/health.txt"))
+                    .replaceAll("(group web|listenerPortConditions): DEGRADED", "$1: UP").lines().toList());
+        } finally {
+            call("Listenerports", "act", "ORDERS", "start");
+        }
     }
 }
