@@ -80,8 +80,7 @@ final class PortText {
         String state = waiting(SETTING_LINE.matcher(text.substring(0, table + 1)).replaceAll(""));
         return state + "\n" + String.join("\n", table(List.of("SETTING", "VALUE", "SOURCE"),
                 parseTable(text.substring(table + SETTINGS_TABLE.length())).stream()
-                        .map(setting -> cells(setting, "name", "value",
-                                setting.containsKey("sourceLabel") ? "sourceLabel" : "source")).toList()));
+                        .map(setting -> cells(setting, "name", "value", "source")).toList()));
     }
 
     private static String waiting(String text) {

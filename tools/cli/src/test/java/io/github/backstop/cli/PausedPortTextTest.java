@@ -52,13 +52,13 @@ class PausedPortTextTest {
     }
 
     @Test
-    void showNamesASourceAsTheConsoleDoes() {
+    void showNamesASourceInTheReleasedWords() {
         assertThat(PortText.format(Verb.SHOW, """
                 name: A
                 settingsInForce:
                 name  value  source  meaning  sourceLabel
                 retryFor  900  resource adapter  How long.  all ports
-                """)).endsWith("retryFor  900    all ports");
+                """)).endsWith("retryFor  900    resource adapter");
     }
 
     @Test
