@@ -14,8 +14,6 @@ import io.github.backstop.ra.server.Wire;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
-import jakarta.jms.MessageConsumer;
-import jakarta.jms.MessageProducer;
 import jakarta.jms.QueueReceiver;
 import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
@@ -164,42 +162,17 @@ class ContainerCallsTest {
                 && site.queue("ORDERS.BOQ").isSettledAt(1));
     }
 
-    @ParameterizedTest
-    @CsvSource({"acknowledge send, 1, 1", "acknowledge send receive, 1, 1", "acknowledge receive send, 1, 1",
-        "receive acknowledge send, 1, 0", "send acknowledge send receive send send, 4, 1",
-        "acknowledge send recover, 1, 1", "acknowledge receive send confirm send, 2, 0"})
-    void aListenerWithAConsumerLosesNothingByFailing(String steps, int sent, int left) throws JMSException {
-        site.start(new CachingConnectionFactory(Site.factory(site.queueManager.port())), properties,
-                Acknowledging.class);
-        CompletableFuture<Throwable> failure = new CompletableFuture<>();
-        site.container("orders").setErrorHandler(failure::complete);
-        site.container("orders").setMessageListener((SessionAwareMessageListener<Message>) (message, session) -> {
-            try (MessageConsumer consumer = session.createConsumer(session.createQueue("ORDERS.BOQ"));
-                    MessageProducer producer = session.createProducer(session.createQueue("ORDERS.OUT"))) {
-                producer.setPriority(7);
-                Message fetched = null;
-                int number = 0;
-                for (String step : steps.split(" ")) {
-                    switch (step) {
-                        case "acknowledge" -> message.acknowledge();
-                        case "receive" -> fetched = consumer.receive();
-                        case "confirm" -> fetched.acknowledge();
-                        case "recover" -> session.recover();
-                        default -> producer.send(session.createTextMessage(String.valueOf(number++)));
-                    }
-                }
-            }
-            throw new IllegalStateException("malformed");
-        });
-        site.send("ORDERS.BOQ", "fetched");
-        site.send("ORDERS", "1");
+    /** Spring's container leaves such a send uncommitted, so it shares the outcome of the next delivery. */
+    @Test
+    void whatAnErrorHandlerSendsLeavesAtOnceOnlyOnAPort() throws JMSException {
+        properties.put("backstop.conservative", "true");
+        site.start(properties, Simple.class);
+        JmsTemplate template = new JmsTemplate(site.container("orders").getConnectionFactory());
+        site.container("orders").setErrorHandler(failure -> template.convertAndSend("ORDERS.OUT", "failed"));
 
-        assertThat(failure.join()).hasMessage("malformed");
-        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT"))
-                .isEqualTo(IntStream.range(0, sent).mapToObj(String::valueOf).toList());
-        assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).hasSize(left);
-        assertThat(new JmsTemplate(Site.factory(site.queueManager.port())).receive("ORDERS.OUT").getJMSPriority())
-                .isEqualTo(7);
+        site.send("ORDERS", "poison", "1");
+
+        assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).filteredOn("failed"::equals).hasSize(ports ? 3 : 1);
     }
 
     @Test

@@ -206,4 +206,14 @@ class StaysOnSpringTest {
             pool.stop();
         }
     }
+
+    @Test
+    void withConservativeAListenerWhoseOutcomesWouldChangeGetsNoPort() {
+        try (Site site = Site.with("ORDERS")) {
+            site.start(Map.of("backstop.conservative", "true"), FailuresTest.Untransacted.class);
+
+            assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("would change its outcomes");
+            assertThat(Ports.exists("orders")).isFalse();
+        }
+    }
 }
