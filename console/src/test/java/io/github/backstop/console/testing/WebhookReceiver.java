@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class WebhookReceiver implements AutoCloseable {
     public final List<JsonObject> accepted = new CopyOnWriteArrayList<>();
     public final AtomicInteger requests = new AtomicInteger();
+    /** How many more requests it takes before it answers 429. */
+    public final AtomicInteger quota = new AtomicInteger(Integer.MAX_VALUE);
     public volatile int status = 200;
     public volatile String path = "/hook";
     public volatile String answer = "";
@@ -38,7 +40,8 @@ public final class WebhookReceiver implements AutoCloseable {
         }
         server.createContext("/", exchange -> {
             JsonObject body = Json.createReader(exchange.getRequestBody()).readObject();
-            if (status == 200) {
+            boolean limited = quota.getAndDecrement() <= 0;
+            if (status == 200 && !limited) {
                 accepted.add(body);
             }
             requests.incrementAndGet();
@@ -47,7 +50,7 @@ public final class WebhookReceiver implements AutoCloseable {
                 exchange.getResponseHeaders().set("Retry-After", retryAfter);
             }
             byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+            exchange.sendResponseHeaders(limited ? 429 : status, bytes.length == 0 ? -1 : bytes.length);
             if (bytes.length > 0) {
                 exchange.getResponseBody().write(bytes);
             }

@@ -11,7 +11,11 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import javax.management.MBeanServerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -56,16 +60,20 @@ class WebhookTest {
     }
 
     private Outbox outbox() {
-        return new Outbox(journal.database(), new Webhook(chat.settings(0).webhook().orElseThrow()));
+        return new Outbox(journal.database(), new Webhook(chat.settings(0).webhook().orElseThrow(), wait -> { }));
     }
 
     private void recordAndSend() {
         Outbox outbox = outbox();
+        add(outbox, BODY);
+        outbox.send(NOW);
+    }
+
+    private static void add(Outbox outbox, String body) {
         journal.database().transaction(connection -> {
-            outbox.add(connection, BODY);
+            outbox.add(connection, body);
             return null;
         });
-        outbox.send(NOW);
     }
 
     private JsonObject receivedAt(String path) {
@@ -107,16 +115,17 @@ class WebhookTest {
         Outbox outbox = outbox();
         outbox.addUnrecorded(BODY);
         outbox.send(NOW);
+        assertThat(chat.requests.getAndSet(0)).isEqualTo(seconds < 60 ? 2 : 1);
         chat.status = 200;
 
         outbox.send(NOW.plusSeconds(seconds).minusMillis(1));
-        assertThat(chat.requests).hasValue(1);
+        assertThat(chat.requests).hasValue(0);
         outbox.send(NOW.plusSeconds(seconds));
         assertThat(chat.accepted).containsExactly(json(BODY));
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 2, 2", "600, 300, 1", "600, 601, 2"})
+    @CsvSource({"2, 3, 2", "600, 300, 1", "600, 601, 2"})
     void anotherServerObeysItToo(String header, int secondsLater, int requests) {
         chat.status = 429;
         chat.retryAfter = header;
@@ -126,6 +135,26 @@ class WebhookTest {
         outbox().send(NOW);
 
         assertThat(chat.requests).hasValue(requests);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1"})
+    void thirtyAlertsPassALimitOfOneASecondInOrderWithinAMinute(String retryAfter) {
+        List<Duration> waits = new ArrayList<>();
+        Outbox outbox = new Outbox(journal.database(), new Webhook(chat.settings(0).webhook().orElseThrow(), wait -> {
+            waits.add(wait);
+            chat.quota.set(wait.toSeconds() < 1 ? 0 : 1);
+        }));
+        chat.quota.set(1);
+        chat.retryAfter = retryAfter;
+        List<String> bodies = IntStream.range(0, 30).mapToObj(n -> BODY.replace("Port A", "Port " + n)).toList();
+        bodies.subList(0, 10).forEach(outbox::addUnrecorded);
+        bodies.subList(10, 30).forEach(body -> add(outbox, body));
+
+        outbox.send(NOW);
+
+        assertThat(chat.accepted).isEqualTo(bodies.stream().map(WebhookTest::json).toList());
+        assertThat(waits.stream().reduce(Duration.ZERO, Duration::plus)).isLessThan(Duration.ofSeconds(40));
     }
 
     @Test

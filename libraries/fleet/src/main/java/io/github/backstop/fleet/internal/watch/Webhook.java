@@ -14,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Posts to the administrator's URL. Only one thread calls it. */
 final class Webhook {
@@ -23,6 +24,9 @@ final class Webhook {
     private static final Set<Integer> FINAL = Set.of(400, 413, 422);
     /** A wrong header must not silence the alerts for a day. */
     private static final long LONGEST_WAIT_SECONDS = 900;
+    private static final int TOO_MANY_REQUESTS = 429;
+    /** Google Chat takes one post a second for each space. */
+    private static final Duration PACE = Duration.ofMillis(1100);
     private static final int MOST_READ = 4096;
     private static final int MOST_QUOTED = 300;
     private static final int SHORTEST_SECRET = 8;
@@ -45,15 +49,26 @@ final class Webhook {
     }
 
     private final URI url;
+    private final Consumer<Duration> sleep;
     private boolean failing;
 
     Webhook(URI url) {
+        this(url, Webhook::sleep);
+    }
+
+    Webhook(URI url, Consumer<Duration> sleep) {
         this.url = url;
+        this.sleep = sleep;
     }
 
     /** Posts an alert, and logs what goes wrong. */
     Answer post(String body, Instant now) {
         Answer answer = ask(body, now);
+        if (!failing && answer.status() == TOO_MANY_REQUESTS && answer.retryAfter().orElse(PACE).compareTo(PACE) <= 0) {
+            // The outbox's own retries are too far apart for a burst. Its claim keeps other servers waiting meanwhile.
+            sleep.accept(PACE);
+            answer = ask(body, now);
+        }
         if (FINAL.contains(answer.status())) {
             WatchMessage.DROPPED.log(answer.text(), body);
         } else if (!answer.isAccepted() && !failing) {
@@ -125,6 +140,14 @@ final class Webhook {
             return Optional.of(Duration.ofSeconds(Math.max(0, Math.min(seconds, LONGEST_WAIT_SECONDS))));
         } catch (DateTimeParseException malformed) {
             return Optional.empty();
+        }
+    }
+
+    private static void sleep(Duration wait) {
+        try {
+            Thread.sleep(wait.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
