@@ -44,11 +44,11 @@ kind: Secret # fill it in outside version control
 metadata:
   name: orders
 stringData:
-  MQ_PASSWORD: ""
-  MQ_STORE_PASSWORD: ""
-  DB_PASSWORD: ""
-  JOURNAL_DB_PASSWORD: ""
-  OPERATOR_PASSWORD: ""
+  MQ_PASSWORD: ''
+  MQ_STORE_PASSWORD: ''
+  DB_PASSWORD: ''
+  JOURNAL_DB_PASSWORD: ''
+  OPERATOR_PASSWORD: ''
   BACKSTOP_METRICS_TOKEN: "" # for Prometheus; at least 16 characters
 ---
 apiVersion: apps/v1
