@@ -8,8 +8,8 @@ x-required: ${MQ_PASSWORD:?set MQ_PASSWORD to a password of at least 8 character
 services:
   mq:
     image: ${MQ_IMAGE:-icr.io/ibm-messaging/mq:9.4.4.1-r1}
-    # IBM publishes no image for Arm.
-    platform: linux/amd64
+    # IBM publishes no image for Arm. For one that you have built, set MQ_PLATFORM=linux/arm64.
+    platform: ${MQ_PLATFORM:-linux/amd64}
     environment:
       LICENSE: ${MQ_LICENSE:?set MQ_LICENSE to accept if you accept the licence of IBM, or to view to print it}
       MQ_QMGR_NAME: QM1
