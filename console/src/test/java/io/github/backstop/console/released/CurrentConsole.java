@@ -15,9 +15,11 @@ import io.github.backstop.console.signals.HealthServlet;
 import io.github.backstop.console.signals.Scrapes;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.JerseyApi;
+import io.github.backstop.console.testing.WebhookReceiver;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.internal.watch.WebhookProbe;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -50,6 +52,7 @@ final class CurrentConsole implements ServedConsole {
     private final FailureServices services;
     private final Fleet fleet;
     private final MorePorts morePorts = new MorePorts(MBEANS);
+    private final WebhookReceiver chat = new WebhookReceiver();
     private final JerseyApi api;
     private String failedMessage;
 
@@ -130,6 +133,7 @@ final class CurrentConsole implements ServedConsole {
     @Override
     public void close() {
         morePorts.remove();
+        chat.close();
         services.close();
         fleet.close();
         journal.close();
@@ -142,6 +146,7 @@ final class CurrentConsole implements ServedConsole {
             bindFactory(() -> MBEANS).to(MBeanServer.class);
             bindFactory(() -> new DeadLetters(MBEANS)).to(DeadLetters.class);
             bindFactory(() -> fleet).to(Fleet.class);
+            bindFactory(() -> new WebhookProbe(chat.settings(0), "one")).to(WebhookProbe.class);
             bindFactory(() -> journal).to(Journal.class);
             bindFactory(() -> services.messages()).to(FailedMessages.class);
             bindFactory(() -> services.contents()).to(MessageContents.class);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,11 +21,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedWebhookTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released");
 
-    @ParameterizedTest
-    @ValueSource(strings = "d5d2f5ad")
-    void eachTroubleBeginsAndEndsAsInTheRelease(String release, @TempDir Path directory) throws Exception {
-        List<JsonObject> sent = WebhookRecorder.notifications(directory);
+    private static List<JsonObject> sent;
 
+    @BeforeAll
+    static void raiseAndEndEachTrouble(@TempDir Path directory) throws Exception {
+        sent = WebhookRecorder.notifications(directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"d5d2f5ad", "2b354823"})
+    void eachTroubleBeginsAndEndsAsInTheRelease(String release) throws Exception {
         assertThat(Files.readAllLines(FILES.resolve(release + "/webhook.jsonl"))).isNotEmpty().allSatisfy(line -> {
             JsonObject recorded = Json.createReader(new StringReader(line)).readObject();
             assertThat(sent).filteredOn(body -> fixedValues(body).equals(fixedValues(recorded))).singleElement()

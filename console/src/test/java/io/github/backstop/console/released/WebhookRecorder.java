@@ -14,15 +14,17 @@ import io.github.backstop.testing.Waits;
 import jakarta.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 
 /** Records what the code on the class path sends to a webhook: {@code WebhookRecorder RELEASE/webhook.jsonl}. */
 public final class WebhookRecorder {
-    private static final int TROUBLES = 5;
+    private static final int TROUBLES = 6;
 
     private WebhookRecorder() { }
 
@@ -38,23 +40,28 @@ public final class WebhookRecorder {
         FakePort stopped = FakePort.full("shop/Order Bean").with("QueueDepths", backoutQueue(5)).in(jmx);
         FakePort paused = FakePort.paused("LP.REFUNDS").in(jmx);
         FakePort stalled = new FakePort("LP.RETURNS", "STARTED").with("Stalled", true).in(jmx);
+        FakePort failing = new FakePort("LP.CLAIMS", "STARTED").with("Condition", "FAILING").with("FailingCount", 1)
+                .with("FirstMove", "2026-01-02T03:19:02Z").in(jmx);
         new RefusedPorts(jmx).add(new RefusedPorts.Refusal("LP.INVOICES", "InvoiceBean", "INVOICES", "no such queue"));
         try (TestServer server = new TestServer(jmx, Journal.inDirectory(directory, jmx), directory);
                 WebhookReceiver chat = new WebhookReceiver(); Watch watch = server.watch(chat.settings(0))) {
             await().until(server.journal::flush);
-            awaitNotifications(watch, chat, TROUBLES);
+            awaitNotifications(watch, chat, TROUBLES, Duration.ZERO);
             stopped.with("State", "STARTED").with("StoppedBy", "").with("QueueDepths", backoutQueue(0));
             paused.with("State", "STARTED").with("Paused", false);
             stalled.with("Stalled", false);
+            failing.with("Condition", "STARTED").with("FailingCount", 0).with("FirstMove", "");
             new FakePort("LP.INVOICES", "STARTED").in(jmx);
-            awaitNotifications(watch, chat, 2 * TROUBLES);
+            // The end of failing messages is reported only after minutes.
+            awaitNotifications(watch, chat, 2 * TROUBLES, Duration.ofMinutes(1));
             return chat.accepted;
         }
     }
 
-    private static void awaitNotifications(Watch watch, WebhookReceiver chat, int count) {
+    private static void awaitNotifications(Watch watch, WebhookReceiver chat, int count, Duration step) {
+        AtomicInteger steps = new AtomicInteger();
         await().until(() -> {
-            watch.runAt(Instant.now());
+            watch.runAt(Instant.now().plus(step.multipliedBy(steps.getAndIncrement())));
             return chat.events();
         }, events -> events.size() >= count);
     }

@@ -71,4 +71,16 @@ class ReleasedSettingsFilesTest {
         assertThat(privacy.limitsViewers()).isFalse();
         assertThat(privacy.allowsOriginals()).isFalse();
     }
+
+    @Test
+    void pastedRulesAreStillReadAsTheyLook() throws IOException {
+        Privacy privacy = Privacy.of(FILES.resolveSibling("2b354823/privacy.txt"));
+
+        assertThat(List.of("LP.CLAIMS", "LP.LÖHNE", "LP.PAYROLL")).allMatch(privacy::hides);
+        assertThat(privacy.hides("LP.ORDERS")).isFalse();
+        assertThat(privacy.ofPort("LP.ORDERS").property("größe", "180")).isEqualTo("***");
+        assertThat(privacy.ofPort("LP.ORDERS").text("in Köln 12")).isEqualTo("in *******");
+        assertThat(privacy.warnings()).map(warning -> warning.split(":", 2)[0])
+                .containsExactly("BSTP2301W privacy file, line 3", "BSTP2301W privacy file, line 5");
+    }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedStateFileTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"acf054e", "1ec70a2e"})
+    @ValueSource(strings = {"acf054e", "1ec70a2e", "2b354823"})
     void aReleasedFileIsFoundByThePortsNameAndReadWhole(String release) {
         Path directory = Path.of("src/test/resources/released", release);
         Instant since = Instant.parse("2026-01-02T03:04:05.678Z");
