@@ -118,7 +118,6 @@
     <maven-ear-plugin.version>3.3.0</maven-ear-plugin.version>
     <!-- The WAR plugin's own, older archiver lets the builder's umask into the archive. -->
     <plexus-archiver.version>4.9.2</plexus-archiver.version>
-    <maven-rar-plugin.version>3.0.0</maven-rar-plugin.version>
     <maven-shade-plugin.version>3.6.0</maven-shade-plugin.version>
     <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
     <maven-enforcer-plugin.version>3.5.0</maven-enforcer-plugin.version>
@@ -461,10 +460,6 @@
               <compress>false</compress>
             </archive>
           </configuration>
-        </plugin>
-        <plugin>
-          <artifactId>maven-rar-plugin</artifactId>
-          <version>${maven-rar-plugin.version}</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>

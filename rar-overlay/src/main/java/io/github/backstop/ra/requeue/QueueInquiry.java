@@ -115,18 +115,6 @@ public final class QueueInquiry {
         return queueManager.getAttributeString(CMQC.MQCA_DEAD_LETTER_Q_NAME, CMQC.MQ_Q_NAME_LENGTH).strip();
     }
 
-    /** The command that would let a second handle get from the queue; empty if one can already. */
-    public static Optional<String> sharingRemedy(MQQueueManager queueManager, String queue) throws MQException {
-        String base = baseName(queueManager, queue);
-        int[] values = numbers(queueManager, base, CMQC.MQIA_SHAREABILITY, CMQC.MQIA_DEF_INPUT_OPEN_OPTION);
-        return values[0] == CMQC.MQQA_NOT_SHAREABLE || values[1] == CMQC.MQOO_INPUT_EXCLUSIVE
-                ? Optional.of(shareCommand(base)) : Optional.empty();
-    }
-
-    private static String shareCommand(String queue) {
-        return "ALTER QLOCAL('" + queue + "') SHARE DEFSOPT(SHARED)";
-    }
-
     public static String queueManagerName(MQQueueManager queueManager) throws MQException {
         return queueManager.getAttributeString(CMQC.MQCA_Q_MGR_NAME, CMQC.MQ_Q_MGR_NAME_LENGTH).strip();
     }
