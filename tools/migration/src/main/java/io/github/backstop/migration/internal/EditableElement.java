@@ -111,6 +111,14 @@ final class EditableElement {
                 child -> child.replace("<" + setting + ">" + value + "</" + setting + ">"), () -> set(setting, value));
     }
 
+    void removeSetting(String setting) {
+        children(setting).forEach(EditableElement::replace);
+        MatchResult found = attributes.get(setting);
+        if (found != null) {
+            edit.replace(found.start(), found.end(), "");
+        }
+    }
+
     String text() {
         return edit.text.substring(contentStart, contentEnd).strip();
     }

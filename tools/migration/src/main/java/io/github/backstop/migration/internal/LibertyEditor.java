@@ -18,6 +18,7 @@ public final class LibertyEditor implements ConfigEditor {
     private static final String PROPERTIES = "properties.backstop";
     private static final String IBM_SESSIONS = "10";
     private static final String DEPTH = "maxPoolDepth";
+    private static final String CONCURRENCY = "maxConcurrency";
     private static final String LIMIT = "maxEndpoints";
     private static final String PROVIDERS = "classProviderRef";
 
@@ -232,11 +233,21 @@ public final class LibertyEditor implements ConfigEditor {
             }
             addDefault(parts, production ? "profile" : "maximumRetries", production ? ProductionProfile.NAME : "-1");
             List<Located> limits = elements.stream().filter(at -> !at.element().setting(LIMIT).isEmpty()).toList();
-            if (!limits.isEmpty() && plan.sessions().containsKey(id) && elements.stream().allMatch(this::isFixed)) {
-                plannedSessions(parts, plan.sessions().get(id), limits.get(limits.size() - 1));
+            List<Located> concurrent = setters(parts, CONCURRENCY);
+            concurrent.stream().flatMap(this::properties).forEach(own -> own.removeSetting(CONCURRENCY));
+            List<Located> caps = limits.isEmpty() ? concurrent : limits;
+            if (!caps.isEmpty() && plan.sessions().containsKey(id) && elements.stream().allMatch(this::isFixed)) {
+                plannedSessions(parts, plan.sessions().get(id), caps.get(caps.size() - 1));
                 return;
             }
-            addDefault(parts, DEPTH, IBM_SESSIONS);
+            if (!concurrent.isEmpty() && setters(parts, DEPTH).isEmpty()) {
+                concurrent.stream().flatMap(this::properties).filter(own -> !own.setting(CONCURRENCY).isEmpty())
+                        .forEach(own -> own.set(DEPTH, own.setting(CONCURRENCY)));
+                noteIfConditional(parts, concurrent, DEPTH, IBM_SESSIONS);
+            } else {
+                addDefault(parts, DEPTH, IBM_SESSIONS);
+                concurrent.forEach(this::noteConcurrency);
+            }
             for (Located at : limits) {
                 if (isSerial(at) && parts.contains(at)) {
                     properties(at).forEach(own -> own.set("maximumSessions", "1"));
@@ -248,7 +259,8 @@ public final class LibertyEditor implements ConfigEditor {
 
         /** The plan knows one environment, so its numbers hold only where no variable has a say. */
         private boolean isFixed(Located at) {
-            return Stream.concat(Stream.of(at.element().setting(LIMIT)), properties(at).map(own -> own.setting(DEPTH)))
+            return Stream.concat(Stream.of(at.element().setting(LIMIT)),
+                            properties(at).flatMap(own -> Stream.of(DEPTH, CONCURRENCY).map(own::setting)))
                     .allMatch(value -> value.isEmpty() || (value.matches("\\d+") && !at.file().conditional()));
         }
 
@@ -268,6 +280,8 @@ public final class LibertyEditor implements ConfigEditor {
             if (beans.stream().anyMatch(EditPlan.Sessions::isCapped) || (isSerial(limit) && first.equals("1"))) {
                 if (beans.stream().allMatch(bean -> bean.planned().equals(first))) {
                     addDefault(parts, "maximumSessions", first);
+                } else if (limit.element().setting(LIMIT).isEmpty()) {
+                    noteConcurrency(limit);
                 } else {
                     noteLimit(limit);
                 }
@@ -279,11 +293,22 @@ public final class LibertyEditor implements ConfigEditor {
                     + "and in each bean");
         }
 
+        private void noteConcurrency(Located at) {
+            properties(at).forEach(own -> note(at, "had maxConcurrency=" + own.setting(CONCURRENCY)
+                    + "; keep maxPoolDepth at or below it, here and in each bean"));
+        }
+
         private void addDefault(List<Located> parts, String name, String value) {
             List<Located> setters = setters(parts, name);
             if (setters.isEmpty()) {
                 parts.stream().flatMap(this::properties).forEach(own -> own.set(name, value));
-            } else if (setters.size() < parts.size() && setters.stream().allMatch(at -> at.file().conditional())) {
+            } else {
+                noteIfConditional(parts, setters, name, value);
+            }
+        }
+
+        private void noteIfConditional(List<Located> parts, List<Located> setters, String name, String value) {
+            if (setters.size() < parts.size() && setters.stream().allMatch(at -> at.file().conditional())) {
                 note(setters.get(0), "sets " + name + " only where this file is included; elsewhere, set it to "
                         + value + " as on IBM's adapter");
             }

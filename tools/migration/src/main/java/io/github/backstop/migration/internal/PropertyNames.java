@@ -27,7 +27,7 @@ public final class PropertyNames {
             poolTimeout nonASFTimeout nonASFRollbackEnabled receiveConversion receiveCCSID
             maxSequentialDeliveryFailures readAheadClosePolicy baseQueueName baseQueueManagerName baseTopicName
             targetClient encoding persistence priority expiry totalTranLifetimeTimeout
-            propogatedOrBMTTranLifetimeTimeout""".split("\\s+", -1))
+            propogatedOrBMTTranLifetimeTimeout maxConcurrency""".split("\\s+", -1))
             .collect(Collectors.toMap(name -> name.toLowerCase(Locale.ROOT), name -> name));
 
     private PropertyNames() { }

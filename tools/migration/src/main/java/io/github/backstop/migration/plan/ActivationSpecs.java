@@ -5,6 +5,7 @@ import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
  * its own, because WebSphere counts failures and pauses delivery for each bean separately.
  */
 final class ActivationSpecs {
+    private static final String CONCURRENCY = "maxConcurrency";
+    private static final String IBM_SESSIONS = "10";
+
     private final ServerResources resources;
     private final UniqueNames portNames = new UniqueNames();
     private final Map<String, Long> beansBySpec;
@@ -35,6 +39,8 @@ final class ActivationSpecs {
         String jndiName = resources.jndiNames.claim(PortPlan.jndiNameOf(name));
         Attributes from = Attributes.of("activation specification", specification, resources.findings);
         from.take("activationSpec"); // an xmi:id within the file
+        String concurrency = resources.origin.type() == Origin.Type.LIBERTY && !from.peek(CONCURRENCY).isEmpty()
+                ? number(from, CONCURRENCY, 1, IBM_SESSIONS) : "";
         bean.properties().forEach((property, value) -> from.override(property, value, "bean " + bean.bean(),
                 bean.source()));
         from.override("authenticationAlias", bean.alias(), "the binding of " + bean.bean());
@@ -51,7 +57,8 @@ final class ActivationSpecs {
             from.report(Kind.DURABLE_SUBSCRIPTION, "has a durable subscription; check with DISPLAY SUB that the port "
                     + "has resumed it, and otherwise drain and delete the old one");
         }
-        Map<String, String> settings = resources.origin.isIbmAdapter() ? adapterSettings(from) : settings(from);
+        Map<String, String> settings = resources.origin.isIbmAdapter() ? adapterSettings(from, concurrency)
+                : settings(from);
         String factory = factory(from, jndiName);
         lookups.put(PortPlan.FACTORY, factory);
         activation.putAll(resources.factories.address(factory));
@@ -60,7 +67,7 @@ final class ActivationSpecs {
                 lookups);
     }
 
-    /** A factory that the specification looks up wins over its own connection properties. */
+    /** A factory that the specification looks up wins over its own connection properties, except the client id. */
     private String factory(Attributes from, String port) {
         Optional<Resource> named = resources.find(from.peek(PortPlan.FACTORY))
                 .filter(resource -> resource.isMq() && resource.isFactory());
@@ -71,6 +78,12 @@ final class ActivationSpecs {
         }
         from.take(PortPlan.FACTORY);
         String factory = resources.factories.withAlias(named.get(), from.take("authenticationAlias"));
+        String clientId = from.take("clientId", "clientID");
+        if (!clientId.isEmpty() && !clientId.equals(resources.factories.address(factory).get("clientId"))) {
+            String copy = resources.jndiNames.claim(port + "_factory");
+            resources.factories.copyWithClientId(factory, copy, clientId, from);
+            factory = copy;
+        }
         from.withoutEffect("connectionFactoryLookup wins", Stream.concat(Connections.ADDRESS.stream().sorted(),
                 Stream.of(Rules.CONNECTION, Rules.BROKER).flatMap(List::stream).flatMap(rule -> rule.names().stream()))
                 .toArray(String[]::new));
@@ -113,7 +126,7 @@ final class ActivationSpecs {
         } else {
             settings.put("maxSequentialDeliveryFailures", number(from, "was_failureDeliveryCount", 0, "0"));
         }
-        settings.put("maximumSessions", number(from, "maxPoolDepth", 1, "10"));
+        settings.put("maximumSessions", number(from, "maxPoolDepth", 1, IBM_SESSIONS));
         settings.put("maximumMessages", number(from, "maxMessages", 1, "1"));
         from.takeIf("WAS_EndpointInitialState", "ACTIVE");
         settings.put("initialState", from.takeIf("WAS_EndpointInitialState", "INACTIVE") ? "STOPPED" : "STARTED");
@@ -122,11 +135,11 @@ final class ActivationSpecs {
     }
 
     /** IBM's adapter never stops by default, and the server may allow fewer beans than the adapter has sessions. */
-    private static Map<String, String> adapterSettings(Attributes from) {
+    private static Map<String, String> adapterSettings(Attributes from, String concurrency) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("maximumRetries", "-1");
         settings.put("maxSequentialDeliveryFailures", number(from, "maxSequentialDeliveryFailures", -1, "-1"));
-        settings.put("maximumSessions", String.valueOf(Math.min(Integer.parseInt(number(from, "maxPoolDepth", 1, "10")),
+        settings.put("maximumSessions", String.valueOf(Math.min(poolDepth(from, concurrency),
                 Integer.parseInt(number(from, "maxEndpoints", 1, String.valueOf(Integer.MAX_VALUE))))));
         settings.put("maximumMessages", number(from, "maxMessages", 1, "1"));
         from.takeIf("autoStart", "true");
@@ -134,6 +147,18 @@ final class ActivationSpecs {
         reconnection(from, settings);
         startupRetries(from, settings);
         return settings;
+    }
+
+    /** Takes the lower of two values, because too many sessions could lose the order of messages. */
+    private static int poolDepth(Attributes from, String concurrency) {
+        int depth = Integer.parseInt(number(from, "maxPoolDepth", 1,
+                concurrency.isEmpty() ? IBM_SESSIONS : concurrency));
+        if (concurrency.isEmpty() || Integer.parseInt(concurrency) == depth) {
+            return depth;
+        }
+        from.report(Kind.CONCURRENCY, "has maxConcurrency=" + concurrency + " and maxPoolDepth=" + depth
+                + "; the port gets the lower number of sessions");
+        return Math.min(depth, Integer.parseInt(concurrency));
     }
 
     private static void reconnection(Attributes from, Map<String, String> settings) {

@@ -47,7 +47,9 @@ public record Finding(Kind kind, Source source, String text) {
         PROFILE("BSTP2416W"),
         EDITED("BSTP2417W"),
         POSTGRESQL("BSTP2802W"),
-        ORDER("BSTP2419I");
+        ORDER("BSTP2419I"),
+        CLIENT_ID("BSTP5156W"),
+        CONCURRENCY("BSTP5157W");
 
         private final String id;
 
