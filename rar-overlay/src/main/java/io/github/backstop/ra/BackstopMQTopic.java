@@ -3,9 +3,11 @@ package io.github.backstop.ra;
 
 import com.ibm.mq.jakarta.jms.MQTopic;
 import io.github.backstop.connector.DestinationProperties;
+import io.github.backstop.ra.config.DestinationBean;
 import io.github.backstop.ra.config.PropertyPairs;
 import io.github.backstop.ra.internal.destination.ClientDestination;
 import io.github.backstop.ra.internal.destination.DestinationOptions;
+import io.github.backstop.ra.internal.destination.SameDestination;
 import jakarta.jms.JMSException;
 import javax.naming.Reference;
 
@@ -30,6 +32,17 @@ public class BackstopMQTopic extends MQTopic implements ClientDestination {
     @Override
     public void checkProperties() throws JMSException {
         options.check(DestinationProperties.BASE_TOPIC_NAME, getBaseTopicName());
+    }
+
+    /** Also equals a destination of another class that has the same properties, such as that of a message. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof DestinationBean bean ? bean.equals(this) : SameDestination.test(this, other);
+    }
+
+    @Override
+    public int hashCode() {
+        return super.hashCode();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.github.backstop.ra.config;
 
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.internal.destination.ClientDestination;
+import io.github.backstop.ra.internal.destination.SameDestination;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -71,15 +72,24 @@ public abstract class DestinationBean extends PropertyBean implements Destinatio
         reference = newReference;
     }
 
+    /** Also equals the destination of IBM's client that has the same properties, such as that of a message. */
     @Override
     public final boolean equals(Object other) {
-        return other instanceof DestinationBean bean && (bean instanceof Queue) == (this instanceof Queue)
-                && given().equals(bean.given());
+        try {
+            return other instanceof Destination destination && SameDestination.test(resolve(), unwrap(destination));
+        } catch (JMSException invalid) {
+            return other instanceof DestinationBean bean && (bean instanceof Queue) == (this instanceof Queue)
+                    && given().equals(bean.given());
+        }
     }
 
     @Override
     public final int hashCode() {
-        return given().hashCode();
+        try {
+            return resolve().hashCode();
+        } catch (JMSException invalid) {
+            return given().hashCode();
+        }
     }
 
     /** Returns the URI, as IBM's destinations do. Liberty passes this text as a bean's {@code destination}. */

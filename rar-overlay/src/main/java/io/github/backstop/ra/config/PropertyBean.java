@@ -21,7 +21,17 @@ public abstract class PropertyBean implements Serializable {
     // values set under another spelling, by the property's real name; null until there is one
     private TreeMap<String, String> aliased;
 
+    // values that win over both spellings, as servers never copy them from the adapter; null until there is one
+    private TreeMap<String, String> preferred;
+
     protected PropertyBean() { }
+
+    protected final void prefer(PropertyDefinition<?> property, String value) {
+        if (preferred == null) {
+            preferred = new TreeMap<>();
+        }
+        preferred.compute(property.name(), (key, old) -> value == null || value.isBlank() ? null : value);
+    }
 
     protected final void set(PropertyDefinition<?> property, String value) {
         write(property.name(), value);
@@ -45,6 +55,9 @@ public abstract class PropertyBean implements Serializable {
 
     /** Servers copy the adapter's values to its beans. Such a copy must not hide a value in the other spelling. */
     final String read(String name) {
+        if (preferred != null && preferred.containsKey(name)) {
+            return preferred.get(name);
+        }
         String value = given.get(name);
         String alias = aliased == null ? null : aliased.get(name);
         return alias != null && (value == null || value.equals(adapterValue(name))) ? alias : value;
@@ -65,6 +78,9 @@ public abstract class PropertyBean implements Serializable {
         Map<String, String> all = new TreeMap<>(given);
         if (aliased != null) {
             aliased.keySet().forEach(name -> all.put(name, read(name)));
+        }
+        if (preferred != null) {
+            all.putAll(preferred);
         }
         all.replaceAll(IbmValues::translate);
         return Map.copyOf(all);

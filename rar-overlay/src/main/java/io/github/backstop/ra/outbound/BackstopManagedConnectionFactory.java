@@ -53,6 +53,15 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     private record Configuration(Map<String, String> own, Map<String, String> inherited,
                                  ConnectionSettings settings) { }
 
+    public String getUser() {
+        return getUserName();
+    }
+
+    /** WildFly and Liberty pass the user of a {@code @JMSConnectionFactoryDefinition} under this name. */
+    public void setUser(String user) {
+        prefer(AdapterProperties.USER_NAME, user);
+    }
+
     @Override
     public Object createConnectionFactory(ConnectionManager manager) {
         UnusedSettings.log("connection factory", this);

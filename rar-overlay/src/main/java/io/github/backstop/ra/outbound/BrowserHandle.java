@@ -73,7 +73,7 @@ final class BrowserHandle implements QueueBrowser {
         private Enumeration<?> open() {
             if (!lease.holds(browser)) {
                 throw new IllegalStateRuntimeException("the browser is closed, or its session has moved to another "
-                        + "transaction");
+                        + "transaction" + Lease.SHARING_ADVICE);
             }
             return messages;
         }

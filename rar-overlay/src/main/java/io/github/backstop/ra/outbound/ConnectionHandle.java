@@ -74,6 +74,12 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
 
     SessionHandle openSession(SessionHandle.Api api, boolean transacted, int acknowledgeMode) throws JMSException {
         checkRoom();
+        boolean known = acknowledgeMode >= Session.SESSION_TRANSACTED && acknowledgeMode <= Session.DUPS_OK_ACKNOWLEDGE;
+        // Jakarta Messaging ignores the mode in a transaction, whatever it is
+        if (!known && !transacted && !factory.transaction().exists()) {
+            throw new JMSException(acknowledgeMode + " is not a session mode: use AUTO_ACKNOWLEDGE, "
+                    + "DUPS_OK_ACKNOWLEDGE, CLIENT_ACKNOWLEDGE or SESSION_TRANSACTED");
+        }
         // not under the lock: a full pool would make the connection's other users wait
         SessionBinding binding = new SessionBinding(factory, user, LocalWork.of(transacted, rules));
         try {

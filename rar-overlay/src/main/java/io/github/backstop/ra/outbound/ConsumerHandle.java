@@ -158,7 +158,8 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
 
     private static IllegalStateException subscriptionCannotMove() {
         return new IllegalStateException("a non-durable subscription cannot follow its session to another transaction "
-                + "or connection without missing publications: create a new consumer, or use a durable subscription");
+                + "or connection without missing publications: create a new consumer, or use a durable subscription"
+                + Lease.SHARING_ADVICE);
     }
 
     @Override

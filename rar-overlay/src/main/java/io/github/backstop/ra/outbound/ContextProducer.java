@@ -26,7 +26,6 @@ final class ContextProducer implements JMSProducer {
     private final Session session;
     private final MessageProducer producer;
     private final Message template;
-    private boolean correlationIdGiven;
 
     ContextProducer(Session session) throws JMSException {
         this.session = session;
@@ -83,7 +82,7 @@ final class ContextProducer implements JMSProducer {
         for (String name : getPropertyNames()) {
             message.setObjectProperty(name, template.getObjectProperty(name));
         }
-        if (correlationIdGiven) {
+        if (template.getJMSCorrelationID() != null) {
             message.setJMSCorrelationID(template.getJMSCorrelationID());
         }
         if (template.getJMSReplyTo() != null) {
@@ -163,7 +162,10 @@ final class ContextProducer implements JMSProducer {
 
     @Override
     public JMSProducer setAsync(CompletionListener listener) {
-        throw Forbidden.methodOfContext("JMSProducer.setAsync");
+        if (listener != null) {
+            throw Forbidden.methodOfContext("JMSProducer.setAsync");
+        }
+        return this;
     }
 
     @Override
@@ -175,7 +177,6 @@ final class ContextProducer implements JMSProducer {
 
     @Override
     public JMSProducer setJMSCorrelationIDAsBytes(byte[] id) {
-        correlationIdGiven = true;
         return with(() -> template.setJMSCorrelationIDAsBytes(id));
     }
 
@@ -186,7 +187,6 @@ final class ContextProducer implements JMSProducer {
 
     @Override
     public JMSProducer setJMSCorrelationID(String id) {
-        correlationIdGiven = true;
         return with(() -> template.setJMSCorrelationID(id));
     }
 

@@ -15,6 +15,10 @@ import java.util.Set;
  * consumers and browsers, so that none of them stays open when the connection returns to the pool.
  */
 final class Lease implements AutoCloseable {
+    /** Liberty takes a shareable connection back when any transaction begins on its thread. */
+    static final String SHARING_ADVICE = "; on Liberty, also set res-sharing-scope to Unshareable in the reference to "
+            + "the connection factory";
+
     // by identity: the client's objects compare as maps of their properties
     private final Set<AutoCloseable> resources = Collections.synchronizedSet(
             Collections.newSetFromMap(new IdentityHashMap<>()));

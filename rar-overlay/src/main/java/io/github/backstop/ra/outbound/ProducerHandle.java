@@ -62,12 +62,19 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
         return producer;
     }
 
-    /** The client writes only its own destinations into a message. */
-    private static Message withClientReplyTo(Message message) throws JMSException {
+    /** The client can send only its own destinations. Afterwards the headers hold the application's again. */
+    private static void withClientHeaders(Message message, Destination to, Unchecked.JmsRun send) throws JMSException {
         if (message != null && message.getJMSReplyTo() instanceof DestinationBean replyTo) {
             message.setJMSReplyTo(unwrap((Destination) replyTo));
+            try {
+                send.run();
+            } finally {
+                message.setJMSReplyTo(replyTo);
+            }
+        } else {
+            send.run();
         }
-        return message;
+        message.setJMSDestination(to);
     }
 
     private void checkOpen() throws IllegalStateException {
@@ -87,7 +94,7 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
             if (destination != null && producer.getDestination() == null) {
                 put(producer, destination, message, mode, level, life);
             } else {
-                producer.send(withClientReplyTo(message), mode, level, life);
+                withClientHeaders(message, destination, () -> producer.send(message, mode, level, life));
             }
         });
     }
@@ -109,9 +116,7 @@ final class ProducerHandle implements QueueSender, TopicPublisher {
 
     private static void put(MessageProducer producer, Destination to, Message message, int mode, int level, long life)
             throws JMSException {
-        Destination named = unwrap(to);
-        producer.send(ConfirmedPuts.to(named), withClientReplyTo(message), mode, level, life);
-        message.setJMSDestination(named);
+        withClientHeaders(message, to, () -> producer.send(ConfirmedPuts.to(unwrap(to)), message, mode, level, life));
     }
 
     @Override

@@ -54,7 +54,8 @@ class DescriptorTest {
                                                                      PropertyTable table) throws Exception {
         List<String> properties = Arrays.stream(Introspector.getBeanInfo(bean).getPropertyDescriptors())
                 .filter(property -> property.getPropertyType() == String.class && property.getWriteMethod() != null)
-                .map(PropertyDescriptor::getName).toList();
+                .map(PropertyDescriptor::getName)
+                .filter(name -> bean != BackstopManagedConnectionFactory.class || !name.equals("user")).toList();
         assertThat(properties).containsExactlyInAnyOrderElementsOf(
                 Stream.concat(names(table).stream(), AccessorSources.aliases(table).keySet().stream()).toList());
     }

@@ -20,6 +20,7 @@ import jakarta.resource.Referenceable;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,7 +50,9 @@ class ConformanceTest extends OutboundFixture {
                         || List.of(method.getParameterTypes()).contains(CompletionListener.class)).toList();
         assertThat(restricted).hasSize(23).allSatisfy(method -> {
             Object[] defaults = Stream.of(method.getParameterTypes())
-                    .map(type -> Array.get(Array.newInstance(type, 1), 0)).toArray();
+                    .map(type -> type != CompletionListener.class ? Array.get(Array.newInstance(type, 1), 0)
+                            : Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+                                    (self, called, arguments) -> null)).toArray();
             assertThatThrownBy(() -> method.invoke(objects.get(method.getDeclaringClass()), defaults)).cause()
                     .isInstanceOfAny(IllegalStateException.class, IllegalStateRuntimeException.class);
         });

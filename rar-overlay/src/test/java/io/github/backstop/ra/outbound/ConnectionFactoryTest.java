@@ -210,8 +210,6 @@ class ConnectionFactoryTest {
             assertThatThrownBy(() -> context.setClientID("id")).isInstanceOf(IllegalStateRuntimeException.class);
             assertThatThrownBy(context::stop).isInstanceOf(IllegalStateRuntimeException.class);
             assertThatThrownBy(context::commit).isInstanceOf(IllegalStateRuntimeException.class);
-            assertThatThrownBy(() -> context.createProducer().setAsync(null))
-                    .isInstanceOf(IllegalStateRuntimeException.class);
         }
     }
 
