@@ -4,6 +4,7 @@ package io.github.backstop.port;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.environment.ServerProperties;
+import io.github.backstop.port.internal.fleet.FormerNames;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateMemory;
 import io.github.backstop.port.settings.InitialState;
@@ -51,8 +52,8 @@ final class FirstStart {
     }
 
     LeftState state(PortSettings settings) {
-        String operator = stoppedInDatabaseBy.isEmpty() ? stoppedEverywhereBy(guarded.identity.name())
-                : stoppedInDatabaseBy;
+        String operator = stoppedInDatabaseBy.isEmpty()
+                ? FormerNames.stoppedBy(guarded.identity, FirstStart::stoppedEverywhereBy) : stoppedInDatabaseBy;
         if (!operator.isEmpty()) {
             // By these words the console knows the port when the stop is lifted.
             return new LeftState(StoppedBy.OPERATOR, guarded.now(), operator + " stopped it on all servers");
@@ -101,7 +102,8 @@ final class FirstStart {
             guarded.work.add(() -> promise.complete(guarded.read(guarded::state)));
         } else if (stops.isDone()) {
             try {
-                stoppedInDatabaseBy = stops.join().getOrDefault(guarded.identity.name(), "");
+                stoppedInDatabaseBy = FormerNames.stoppedBy(guarded.identity,
+                        name -> stops.join().getOrDefault(name, ""));
             } catch (CompletionException unreadable) {
                 useKeptStops(unreadable.getCause().getMessage());
             }
@@ -121,7 +123,7 @@ final class FirstStart {
 
     private void useKeptStops(String why) {
         log.write(PortMessage.STOPS_UNKNOWN, guarded.identity.name(), why);
-        stoppedInDatabaseBy = FleetStops.kept().stoppedBy(guarded.identity.name());
+        stoppedInDatabaseBy = FormerNames.stoppedBy(guarded.identity, FleetStops.kept()::stoppedBy);
     }
 
     private long waitSeconds() {

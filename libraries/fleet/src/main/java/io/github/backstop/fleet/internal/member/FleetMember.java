@@ -208,7 +208,7 @@ final class FleetMember implements AutoCloseable {
         commands.written(results);
         // The rows are committed by now, so a stop is either among those read here, or sends this server a command.
         List<Command> open = database.transaction(connection -> {
-            stops = CommandRows.stops(connection);
+            stops = InheritedStops.takeOver(connection, views);
             servers = FleetRows.servers(connection);
             if (!CallRows.open(connection, id).isEmpty()) {
                 calls.wake();

@@ -118,6 +118,7 @@ public final class KnownPorts {
     private Map<String, Row> wanted(Map<String, Row> stored, List<PortSignals> running) {
         Map<String, Row> wanted = new TreeMap<>();
         stored.values().stream().filter(Row::hasRun).forEach(row -> wanted.put(row.port(), row.refused("")));
+        running.forEach(port -> InheritedStops.formerNames(port.view()).forEach(wanted::remove));
         for (RefusedPorts.Refusal refusal : refused.list()) {
             wanted.put(refusal.port(), wanted.getOrDefault(refusal.port(), new Row(refusal.port(), refusal.bean(),
                     refusal.destination(), KnownPort.Queues.UNKNOWN, "", false))
