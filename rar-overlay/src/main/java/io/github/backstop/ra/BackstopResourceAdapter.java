@@ -133,7 +133,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
      */
     @Override
     public void endpointActivation(MessageEndpointFactory factory, ActivationSpec spec) throws ResourceException {
-        String bean = PortNames.bean(factory).text();
+        String bean = SiblingBeans.of(factory).ownName();
         try {
             UnsupportedHosts.refuse(factory);
             platform.beanActivates(PortNames.bean(factory),

@@ -12,6 +12,11 @@ enum ConfigurationMessage {
             + "name or topic string; create the administered object, or set useJNDI=false"),
     GROUP("BSTP0302W", "port %s: queueManager=%s is a group, of which the port reads only the member that it "
             + "reaches; messages on the others wait unless you set readAllMembers"),
+    STOP_INHERITED("BSTP5150W", "port %s: takes over the stop that was saved for %s, a name that did not tell the "
+            + "beans of this class apart; start the port if the stop was meant for another bean"),
+    STATE_NOT_DIVIDED("BSTP5151W", "port %s: shares the saved state in %s with the other beans of its class, because "
+            + "that cannot be copied for each of them: %s; repair or delete the file, and restart the application"),
+    CLIENT_ID_OVERRIDDEN("BSTP5155W", "port %s: %s; %s"),
     UNKNOWN_EXCEPTION("BSTP1713W", "port %s: %s is listed in outageExceptions or poisonExceptions, but the bean cannot "
             + "see such a class; check the spelling, and write a nested class as Outer$Inner"),
     OBJECT_WITHHELD("BSTP2408W", "port %s: Liberty withholds %s from the port, as it does when the adapter is inside "

@@ -5,6 +5,7 @@ import io.github.backstop.port.Delegate;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.ListenerPortBuilder;
 import io.github.backstop.port.cluster.ClusterMember;
+import io.github.backstop.port.internal.platform.PayaraStartup;
 import io.github.backstop.port.management.LeftPort;
 import io.github.backstop.port.management.PortRegistration;
 import io.github.backstop.port.policy.DeliveryLedger;
@@ -36,6 +37,7 @@ import io.github.backstop.ra.internal.ibm.IbmRoute;
 import io.github.backstop.ra.internal.ibm.OwnConnection;
 import io.github.backstop.ra.internal.lifecycle.ActiveBean;
 import io.github.backstop.ra.internal.lifecycle.StalledConsumer;
+import io.github.backstop.ra.internal.lifecycle.StartupWait;
 import io.github.backstop.ra.internal.members.GroupPort;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
@@ -107,8 +109,9 @@ final class EndpointActivation implements ActiveBean {
         this.all = all;
         redeployment = Redeployment.of(factory);
         config.portSettings(Map.of()); // refuses what is wrong in the specification now, not at the first start
-        String application = PortNames.bean(factory).text();
-        String name = PortNames.of(factory, config, all.stream().map(EndpointActivation::portName).toList());
+        String application = SiblingBeans.of(factory).ownName();
+        String name = PortNames.of(factory, application, config,
+                all.stream().map(EndpointActivation::portName).toList());
         Optional<EndpointActivation> neighbour = all.stream().filter(other -> other.portName().equals(name))
                 .findFirst();
         neighbour.ifPresent(other -> config.requireSamePort(other.config, other.bean.name()));
@@ -132,8 +135,11 @@ final class EndpointActivation implements ActiveBean {
             gated.requeueWith(BackoutRequeue.refusing("only IBM's client knows the queue behind a subscription; send "
                     + "it on, or let it fail"));
         }
-        Delegate delegate = config.delegate().isPresent() ? wrapped(name, application, adapters, gated)
+        Delegate consumer = config.delegate().isPresent() ? wrapped(name, application, adapters, gated)
                 : engine(name, application, gated);
+        Delegate delegate = PayaraStartup.underWay(factory).<Delegate>map(starting -> new StartupWait(consumer,
+                new StartupWait.Bean(name, application, config.startupWait(), starting, gated::isOpen), threads.time()))
+                .orElse(consumer);
         bean = new SharedPort.Bean(application, delegate, gated, sameQueue);
         shared = neighbour.map(other -> other.shared).orElseGet(() -> new SharedPort(
                 build(new PortIdentity(name, application, destination()), threads)));

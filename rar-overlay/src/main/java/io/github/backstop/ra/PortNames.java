@@ -21,7 +21,7 @@ final class PortNames {
         return new BeanName(factory, factory.getActivationName(), factory.getEndpointClass());
     }
 
-    static String of(MessageEndpointFactory factory, ActivationConfig config, List<String> taken) {
+    static String of(MessageEndpointFactory factory, String bean, ActivationConfig config, List<String> taken) {
         if (!config.listenerPort().isBlank()) {
             return config.listenerPort();
         }
@@ -29,16 +29,14 @@ final class PortNames {
             throw new InvalidPropertyException(PortProperties.LISTENER_PORT.name(), "",
                     "a name is required, as the server names neither activation nor bean");
         }
-        String bean = bean(factory).text();
         String name = bean;
-        // a deployment descriptor can declare one class as several beans, which WildFly's name does not tell apart
+        // only on a version of WildFly whose beans SiblingBeans cannot tell apart
         for (int n = 1; bean(factory).isGeneric() && taken.contains(name); n++) {
             name = bean + "/" + config.destination() + (n == 1 ? "" : "/" + n);
         }
         return name;
     }
 
-    /** The first release named an unnamed port on WildFly after the activation, and saved its state under that. */
     static Path crashNotes(ActivationConfig config, String port) {
         String name = URLEncoder.encode(port, StandardCharsets.UTF_8).replace("*", "%2A");
         return directory(config).resolve("deliveries").resolve(name.substring(0, Math.min(name.length(), 100)) + "-"
@@ -49,11 +47,11 @@ final class PortNames {
         return config.stateDirectory().orElseGet(() -> StateDirectory.ofServer(System.getProperties()));
     }
 
+    /** The first release named an unnamed port on WildFly after the activation, and saved its state under that. */
     static StateFile stateFile(MessageEndpointFactory factory, ActivationConfig config, String port) {
-        StateFile file = new StateFile(directory(config), port);
         if (config.stateDirectory().isPresent() && config.listenerPort().isBlank() && bean(factory).isGeneric()) {
-            file.takeOver(factory.getActivationName());
+            new StateFile(directory(config), bean(factory).text()).takeOver(factory.getActivationName());
         }
-        return file;
+        return SiblingBeans.of(factory).stateFile(directory(config), port, config.destination());
     }
 }

@@ -48,6 +48,8 @@ public final class Activation {
     volatile String memberProblem = "";
     /** Why poison stays on the queue; empty if it is moved as usual. */
     volatile String poisonProblem = "";
+    /** Why a bean's consumer is not opened yet; usually empty. */
+    volatile String delay = "";
 
     Activation(ListenerPort port, PortSettings settings, boolean recovery, boolean trial, PortTime time) {
         this.time = time;
@@ -94,6 +96,11 @@ public final class Activation {
     /** Shows in the port's problem why poison is not moved; empty if it is. The port is not stalled by that. */
     public void poisonWaits(String problem) {
         whole.poisonProblem = problem;
+    }
+
+    /** Shows why a bean's consumer is not opened yet; empty when that has passed. */
+    public void delayedBy(String reason) {
+        whole.delay = reason;
     }
 
     /** One of its consumers begins or ceases to wait for a queue that another consumer has to itself. */

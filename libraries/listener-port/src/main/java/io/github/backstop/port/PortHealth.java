@@ -156,9 +156,17 @@ public final class PortHealth {
 
     /** Returns the reason for the port's state, led by the news that a stopped port is being started. */
     public String reason() {
+        String delay = guarded.read(() -> consumer.current() == null || isStarted() ? "" : consumer.current().delay);
+        if (!delay.isEmpty()) {
+            return delay;
+        }
         return guarded.read(() -> consumer.isStartUnderWay() && guarded.state() instanceof PortState.Stopped stopped
                 && stopped.by() != null ? "it is being started and is still connecting; it was stopped because: "
                 + stopped.cause() : state().reason());
+    }
+
+    private boolean isStarted() {
+        return guarded.state().kind() == PortState.Kind.STARTED;
     }
 
     private boolean allSessionsHang() {
@@ -171,7 +179,8 @@ public final class PortHealth {
     private List<String> obstacles() {
         Activation current = consumer.current();
         return current == null ? List.of() : Stream.of(Stream.ofNullable(current.brokerProblem.get()),
-                current.unavailableBeans.values().stream(), Stream.of(current.memberProblem, current.poisonProblem))
+                current.unavailableBeans.values().stream(), Stream.of(current.memberProblem, current.poisonProblem),
+                Stream.of(isStarted() ? current.delay : ""))
                 .flatMap(problems -> problems).filter(problem -> !problem.isEmpty()).toList();
     }
 

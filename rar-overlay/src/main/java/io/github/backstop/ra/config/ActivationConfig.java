@@ -34,7 +34,7 @@ public final class ActivationConfig {
     /** What may differ between the beans of one port. */
     private static final PropertyTable PER_BEAN = IbmProperties.ACTIVATION.and(DestinationProperties.CONVERSION)
             .and(PropertyTable.of(AdapterProperties.MESSAGE_SELECTOR, AdapterProperties.USE_JNDI,
-                    AdapterProperties.POOL_TIMEOUT));
+                    AdapterProperties.POOL_TIMEOUT, AdapterProperties.STARTUP_WAIT));
 
     /** What no wrapped adapter has, under any name. */
     private static final List<PropertyDefinition<?>> OWN_CONNECTIONS = List.of(ConnectionProperties.ADDRESS_TIMEOUT,
@@ -232,6 +232,10 @@ public final class ActivationConfig {
         return Duration.ofMillis(values.get(AdapterProperties.START_TIMEOUT));
     }
 
+    public Duration startupWait() {
+        return Duration.ofSeconds(values.get(AdapterProperties.STARTUP_WAIT));
+    }
+
     public Duration poolTimeout() {
         return Duration.ofMillis(values.get(AdapterProperties.POOL_TIMEOUT));
     }
@@ -326,9 +330,10 @@ public final class ActivationConfig {
      */
     public void requireSamePort(ActivationConfig other, String bean) {
         String clientId = values.get(AdapterProperties.CLIENT_ID);
+        String port = listenerPort().isBlank() ? bean + " (or give each bean its own listenerPort)" : listenerPort();
         if (delegate().isEmpty() && !clientId.isBlank()) {
             throw new InvalidPropertyException(AdapterProperties.CLIENT_ID.name(), clientId, "it must be blank, as "
-                    + bean + ", which is bound to the same port, has a connection of its own: " + listenerPort());
+                    + bean + ", which is bound to the same port, has a connection of its own: " + port);
         }
         Map<String, String> mine = values.asMap();
         Map<String, String> theirs = other.values.asMap();
@@ -336,7 +341,7 @@ public final class ActivationConfig {
             if (!PER_BEAN.contains(property) && !Objects.equals(values.get(property), other.values.get(property))) {
                 throw new InvalidPropertyException(property.name(), mine.get(property.name()),
                         theirs.get(property.name()) + ", as " + bean + " has it, which is bound to the same port: "
-                                + listenerPort());
+                                + port);
             }
         });
     }

@@ -146,6 +146,12 @@ public final class AdapterProperties {
             .withAllowed(AllowedValues.range(1, Integer.MAX_VALUE)).withUnit("milliseconds")
             .withInteraction("The timeout does not count towards maximumRetries.");
 
+    public static final PropertyDefinition<Integer> STARTUP_WAIT = PropertyDefinition
+            .of("startupWait", Integer.class, 300, "On Payara, how long deliveries wait while an application with "
+                    + "@Startup singletons is starting. After that the port warns and delivers.")
+            .withAllowed(AllowedValues.range(0, 86_400)).withUnit("seconds")
+            .withInteraction("Set 0 if a singleton awaits this bean's reply. Other servers decide by themselves.");
+
     public static final PropertyDefinition<Integer> NON_ASF_TIMEOUT = PropertyDefinition
             .of("nonASFTimeout", Integer.class, 0, "0 uses a connection consumer (ASF mode). A higher value makes each "
                     + "session call receive with this timeout, inside the transaction (WebSphere: "
@@ -189,7 +195,7 @@ public final class AdapterProperties {
             DESTINATION_LOOKUP, CONNECTION_FACTORY_LOOKUP, DESTINATION_TYPE, SUBSCRIPTION_DURABILITY, SUBSCRIPTION_NAME,
             SHARED_SUBSCRIPTION, MESSAGE_SELECTOR, ACKNOWLEDGE_MODE, MAX_POOL_DEPTH, MAX_MESSAGES, START_TIMEOUT,
             POOL_TIMEOUT, NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, DIRECT_RECEIVE, LOCAL_TRANSACTION,
-            READ_ALL_MEMBERS, LISTENER_PORT_JNDI)
+            READ_ALL_MEMBERS, LISTENER_PORT_JNDI, STARTUP_WAIT)
             .and(DestinationProperties.CONVERSION);
 
     public static final PropertyDefinition<String> DELEGATE_CLASS = PropertyDefinition

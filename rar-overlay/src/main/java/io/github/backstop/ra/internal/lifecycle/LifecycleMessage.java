@@ -11,6 +11,9 @@ enum LifecycleMessage {
             + "drainTimeout, and a failure from now on counts for nothing"),
     DRAINED("BSTP1802I", "%s: ports %s have drained, after %s ms"),
     RESUMED("BSTP1803I", "ports %s deliver again, as the server has not ended their beans"),
+    AWAITS_STARTUP("BSTP5152I", "port %s: %s"),
+    STARTUP_TOO_LONG("BSTP5153W", "port %s: delivers to %s although its application is still starting after "
+            + "startupWait=%s s; raise that, or set it to 0 if a @Startup singleton awaits this bean's reply"),
     NOT_WATCHED("BSTP1804W", "cannot watch for %s: %s; ports close only when the server ends their beans, and it may "
             + "roll deliveries back before; stop the ports first");
 

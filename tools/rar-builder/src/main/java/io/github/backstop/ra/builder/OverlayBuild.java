@@ -131,6 +131,7 @@ public final class OverlayBuild {
                 PortProperties.DEAD_LETTER_INTERVAL).map(PropertyDefinition::name).forEach(names::remove);
         names.add(AdapterProperties.LISTENER_PORT_JNDI.name());
         names.add(AdapterProperties.REQUEUE_CONNECTION_FACTORY.name());
+        names.add(AdapterProperties.STARTUP_WAIT.name());
         return names;
     }
 

@@ -32,6 +32,8 @@ enum Loss {
     DEAD_CONNECTION("a port can report its broker as lost after the broker is back"),
     BEAN_NAMES("a port without listenerPort gets another name and does not find its stored state; set "
             + "listenerPort"),
+    BEANS_OF_A_CLASS("the beans of one class cannot be told apart; give each its own listenerPort"),
+    STARTUP_WAIT("deliveries do not wait for @Startup singletons; let the bean call the singleton"),
     EMPTY_POOL("outage detection does not recognise an exhausted connection pool at once; list its exception in "
             + "outageExceptions"),
     PROVIDER_LIMIT("nothing warns if the broker takes a failing message before the port does; set "

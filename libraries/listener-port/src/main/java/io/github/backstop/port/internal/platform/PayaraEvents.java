@@ -124,7 +124,7 @@ public final class PayaraEvents {
         };
     }
 
-    private static Object service(Class<?> type) throws ReflectiveOperationException {
+    static Object service(Class<?> type) throws ReflectiveOperationException {
         return PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
                 .invoke(locator(), type, new Annotation[0]);
     }

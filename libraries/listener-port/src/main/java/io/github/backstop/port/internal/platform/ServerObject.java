@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.platform;
+
+import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+/** An object of a server whose class the adapter cannot see. */
+record ServerObject(Object value) {
+
+    /** Calls a public method that has no parameters. */
+    ServerObject get(String method) throws ReflectiveOperationException {
+        return new ServerObject(value.getClass().getMethod(method).invoke(value));
+    }
+
+    /** Reads a field that the object's own class declares. */
+    ServerObject field(String name) throws ReflectiveOperationException {
+        Field field = value.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return new ServerObject(field.get(value));
+    }
+
+    /** Returns an empty string for null. */
+    String text(String method) throws ReflectiveOperationException {
+        return Objects.toString(get(method).value, "");
+    }
+
+    List<ServerObject> list(String method) throws ReflectiveOperationException {
+        return ((Collection<?>) get(method).value).stream().map(ServerObject::new).toList();
+    }
+
+    boolean hasClassOf(ServerObject other) {
+        return value.getClass() == other.value.getClass();
+    }
+}
