@@ -41,8 +41,9 @@ final class Arrivals {
      * @param maxLength   MAXMSGL of the queue manager
      */
     StoredMessage put(MessageDescriptor descriptor, byte[] data, boolean held, int maxLength) {
-        long expiresAt = descriptor.expiry() < 0 ? StoredMessage.NEVER
-                : environment.clock().millis() + 100L * descriptor.expiry();
+        int cap = queue.attributes().number(Attribute.CAPEXPRY);
+        int expiry = cap > 0 && (descriptor.expiry() < 0 || descriptor.expiry() > cap) ? cap : descriptor.expiry();
+        long expiresAt = expiry < 0 ? StoredMessage.NEVER : environment.clock().millis() + 100L * expiry;
         List<Waiter> awakened = new ArrayList<>(1);
         StoredMessage message;
         boolean event;
