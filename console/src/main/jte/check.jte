@@ -25,7 +25,7 @@
         <p class="buttons quiet"><code>${finding.rule()}</code></p>
       </div>
       <div class="padded stack">
-        <p>${PortStory.capital(finding.text())}</p>
+        <p>@template.part.sentence(PortStory.capital(finding.text()))</p>
         <p><b>Fix:</b> ${finding.remedy()}</p>
         @if(report.servers().size() > 1)
           <p class="quiet">On <bdi>${String.join(", ", finding.servers())}</bdi></p>
@@ -38,7 +38,7 @@
       <h2>Not checked</h2>
       <ul class="steps">
         @for(CheckReport.NotChecked gap : report.notChecked())
-          <li><b><bdi>${PortStory.capital(gap.subject())}</bdi>:</b> ${gap.text()}.
+          <li><b><bdi>${PortStory.capital(gap.subject())}</bdi>:</b> @template.part.sentence(gap.text()).
             <span class="quiet">${PortStory.capital(gap.remedy())}.</span></li>
         @endfor
       </ul>

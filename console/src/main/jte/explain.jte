@@ -13,7 +13,7 @@
     @if(answer.refusal().isEmpty())
       <section class="card padded stack">
         <h2>What happens</h2>
-        <ol class="steps">@for(String step : answer.steps())<li>${step}</li>@endfor</ol>
+        <ol class="steps">@for(String step : answer.steps())<li>@template.part.sentence(step)</li>@endfor</ol>
         @if(!answer.warnings().isEmpty())
           <div class="notice warn stack">
             <h3>Warnings</h3>

@@ -63,7 +63,7 @@
                     @template.part.trace(entry.failure().get().traceId())
                 </details>
               @else
-                <bdi>${ShortText.cut(entry.text())}</bdi>
+                <bdi>@template.part.sentence(ShortText.cut(entry.text()))</bdi>
                 @if(!entry.text().contains(entry.operator()))
                   <span class="quiet">· by <bdi>${entry.operator()}</bdi></span>
                 @endif

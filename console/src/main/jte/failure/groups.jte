@@ -38,9 +38,9 @@
               <td class="number count">${Format.number(group.count())}</td>
               <td class="fill">
                 <a class="cause" href="${members.href()}">${group.cause().title()}</a>
-                  @template.failure.variant(group.cause().variant())
-                <span class="two-lines" title="${group.example()}">${Format.withoutClasses(group.example())}</span>
-                <code class="quiet" title="${group.cause().frame()}">${Format.unqualified(group.cause().frame())}</code>
+                @template.failure.variant(group.cause().variant().codes(), group.cause().variant().holdsOtherTexts(),
+                    group.example(), group.cause().frame())
+                @template.failure.expiry("The first expires at", group.firstExpiry())
                 <p class="quiet">${group.cause().isKnown() ? group.cause().advice()
                     : "The journal has no failure for these messages."}</p>
               </td>
@@ -49,7 +49,7 @@
                   <span class="two-lines where" title="${String.join(", ", names)}">${String.join(", ", names)}</span>
                 @endfor
               </td>
-              <td data-label="First">@template.part.time(group.oldest())</td>
+              <td data-label="First">@template.part.time(group.firstFailure())</td>
               <td data-label="Last">@template.part.time(group.newest())</td>
               <td>
                 @if(visit.operator())

@@ -51,7 +51,7 @@
         <td class="fill"><span class="clip" title="${message.detail()}">
           <bdi>${Format.unqualified(message.cause().title())}</bdi>
           <bdi class="quiet">${Format.withoutClasses(message.detail())}</bdi>
-        </span></td>
+        </span>@template.failure.expiry("Expires at", message.expires())</td>
         <td class="tight" data-label="From"><bdi class="clip">${Format.or(message.origin(), "Unknown")}</bdi></td>
         <td class="tight quiet extra"><span class="clip">${message.queue()}</span></td>
         <td class="number quiet">${Format.size(message.length())}</td>

@@ -44,6 +44,9 @@
     <div>
       <dl class="card padded facts">
         <dt>Failed</dt><dd>@template.part.time(message.time())</dd>
+        @if(message.expires().isPresent())
+          <dt>Expires</dt><dd class="toned bad">@template.part.time(message.expires().get())</dd>
+        @endif
         <dt>Origin</dt><dd>${Format.or(message.origin(), "Unknown")}</dd>
         <dt>Now on</dt><dd><bdi>${message.queue()}</bdi> <bdi class="quiet">${message.queueManager()}</bdi></dd>
         <dt>Correlation id</dt><dd>${Format.or(message.correlationId(), "None")}</dd>

@@ -22,8 +22,7 @@
         !{String other = listing.retrying().matches().isEmpty() ? "" : "other ";}
         <p class="card empty">No ${other}${listing.isComplete() ? "messages match" : "matches so far"}.<br>
           This list covers backout and dead-letter queues.
-          A search for a text or an id alone also covers the ids and exceptions of retrying messages, but not
-          their bodies.
+          A search for a text or an id alone also covers retrying messages.
           Resent and deleted messages are in the <a href="history?kind=ACTION">audit</a>.</p>
       @else
         @template.failure.list(listing)

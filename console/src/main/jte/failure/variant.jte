@@ -1,5 +1,10 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.port.internal.cause.Variant
-@param Variant variant
-@if(!variant.codes().isEmpty())<p class="toned warn">${variant.codes()}</p>@endif
-@if(variant.holdsOtherTexts())<p class="quiet">Various texts, such as:</p>@endif
+@import io.github.backstop.console.pages.html.Format
+@param String codes
+@param boolean mixed
+@param String example
+@param String frame
+@if(!codes.isEmpty())<p class="toned warn">${codes}</p>@endif
+@if(mixed)<p class="quiet">Various texts, such as:</p>@endif
+<span class="two-lines" title="${example}">${Format.withoutClasses(Format.withoutFrames(example))}</span>
+<code class="quiet" title="${frame}">${Format.unqualified(frame)}</code>

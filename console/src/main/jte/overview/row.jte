@@ -30,7 +30,7 @@
   <td class="wide-only">@template.port.chart(row.chart())</td>
   <td class="fill">
     @if(!row.trouble().isEmpty())
-      <a class="toned" href="${Link.port(row.name()).href()}"><bdi>${row.trouble()}</bdi></a>
+      <a class="toned" href="${Link.port(row.name()).href()}"><bdi>@template.part.sentence(row.trouble())</bdi></a>
     @elseif(!row.headline().isEmpty() && !row.isExplained())
       <a class="toned" href="${Link.port(row.name()).href()}">${row.headline()}</a>
     @elseif(!row.headline().isEmpty())
@@ -50,6 +50,9 @@
     @endif
     @if(row.retrying() > 0)
       <a href="${Link.port(row.name()).href()}#retrying">${Format.number(row.retrying())} waiting for a retry</a>
+    @endif
+    @if(!row.fleet().failingCause().isEmpty())
+      <bdi class="clip">${Format.unqualified(Format.withoutFrames(row.fleet().failingCause()))}</bdi>
     @endif
   </td>
   @if(visit.operator())

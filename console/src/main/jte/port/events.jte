@@ -10,7 +10,7 @@
       <tr>
         <td class="quiet">@template.part.time(event.at())</td>
         <td><code class="${event.code().endsWith("I") ? "quiet" : "toned bad"}">${event.code()}</code></td>
-        <td class="fill">${event.text()}</td>
+        <td class="fill">@template.part.sentence(event.text())</td>
       </tr>
     @endfor
     </tbody>

@@ -10,16 +10,16 @@
   @if(port.isPaused())
     @template.port.pause(visit, port)
   @elseif(row.handled().isEmpty())
-    @if(!row.reason().isEmpty())<p>${row.reason()}</p>@endif
+    @if(!row.reason().isEmpty())<p>@template.part.sentence(row.reason())</p>@endif
     @if(row.isBlocked())@template.port.failure(row)@endif
-    @if(!PortStory.next(port).isEmpty())<p><b>Next:</b> ${PortStory.next(port)}</p>@endif
+    @if(!PortStory.next(port).isEmpty())<p><b>Next:</b> @template.part.sentence(PortStory.next(port))</p>@endif
     @if(row.isBlocked() && row.signals().backout().isEmpty() && row.signals().deadLetter().isPresent())
       <p>No backout queue is known. Without one, a move goes to the dead-letter queue
         <bdi>${row.signals().deadLetter().get().queue()}</bdi>.</p>
     @endif
     @if(row.isBlocked())@template.port.actions(visit, port.lastFailedMessageId(), "INPUT")@endif
   @else
-    <p>${PortStory.capital(row.handled())}.</p>
+    <p>@template.part.sentence(PortStory.capital(row.handled())).</p>
     <p><b>Next:</b> Start the port.</p>
   @endif
   @template.port.everywhere(visit, port)

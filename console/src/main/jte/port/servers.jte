@@ -30,7 +30,7 @@
               <a href="${page.visit().link().at("port").with("server", port.server().id()).href()}#retrying"
                  >${Format.number(port.figures().retrying())} waiting for a retry</a>
             @endif
-            <bdi class="quiet">${page.brief(port.reason())}</bdi></td>
+            <bdi class="quiet">@template.part.sentence(page.brief(port.reason()))</bdi></td>
           @if(page.visit().operator())
             <td><p class="buttons">
               <button data-action="start" data-server="${port.server().id()}" data-server-name="${name}"

@@ -73,6 +73,8 @@
       <dt>Bean</dt><dd>${Format.or(port.application(), "Unknown")}</dd>
       <dt>Destination</dt><dd>${Format.or(port.destination(), "None")}</dd>
       @if(row.source() != PortRow.Source.NONE)
+      <dt>Capacity</dt><dd>${row.signals().input().map(QueueSignal::capacity).filter(most -> most >= 0)
+          .map(most -> Format.count(most, "message")).orElse("Unknown")}</dd>
       <dt>Backout queue</dt><dd>${row.signals().backout().map(QueueSignal::queue).orElse("None known")}</dd>
       <dt>Dead-letter queue</dt><dd>${row.signals().deadLetter().map(QueueSignal::queue).orElse("None known")}</dd>
       <dt>Maximum retries</dt><dd>${port.maximumRetries() < 0 ? "No limit" : Format.number(port.maximumRetries())}</dd>

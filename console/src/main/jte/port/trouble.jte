@@ -1,8 +1,11 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.member.FleetPort
-@import io.github.backstop.fleet.internal.member.KnownPort
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
+@import io.github.backstop.fleet.internal.member.FleetPort
+@import io.github.backstop.fleet.internal.member.KnownPort
+@import io.github.backstop.fleet.internal.ports.PortStory
+@import io.github.backstop.fleet.internal.ports.QueueSignal
+@import io.github.backstop.port.internal.status.QueueFill
 @param PortPage page
 !{FleetPort port = page.row().fleet();}
 @if(port.isMissing())
@@ -32,11 +35,20 @@
   @endif
   @if(port.figures().failing().count() > 0)
     <section id="failing" class="notice stack warn" data-key="failing">
-      <h2 class="toned">${port.figures().failing().text()}</h2>
+      <h2 class="toned">@template.part.sentence(port.figures().failing().exactText())</h2>
       <p><b>Next:</b> Fix the cause before the move, and the next retry succeeds. After the move, resend from the
         backout queue.</p>
     </section>
   @endif
+  @for(QueueSignal queue : page.row().signals().queues())
+    @if(queue.place().equals("INPUT") && queue.fill().isHigh())
+      <section class="notice stack warn" data-key="filling ${queue.queueManagerId()}">
+        <h2 class="toned">Queue <bdi>${queue.label()}</bdi> ${queue.fill().text()}</h2>
+        <p>${PortStory.capital(QueueFill.DANGER)}.</p>
+        <p><b>Next:</b> ${PortStory.capital(QueueFill.REMEDY)}.</p>
+      </section>
+    @endif
+  @endfor
   @if(port.servers() < port.expectedServers() || !port.refusal().isEmpty())
     <section class="notice stack warn" data-key="absent">
       <p><b>It is deployed on ${port.servers()} of the ${Format.count(port.expectedServers(), "server")} that should

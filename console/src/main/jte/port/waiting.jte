@@ -2,6 +2,7 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
 @import io.github.backstop.console.pages.port.WaitingSection
+@import io.github.backstop.fleet.internal.ports.WaitingGroup
 @import io.github.backstop.fleet.internal.ports.WaitingList
 @import io.github.backstop.fleet.internal.ports.WaitingMessage
 @param PortPage page
@@ -18,12 +19,14 @@
       @if(section.server().isPresent())<span class="quiet">on <bdi>${section.server().get().name()}</bdi></span>@endif
       @if(list.stopped())<span class="quiet">The port retries and moves nothing until it is started.</span>@endif
     </div>
-    @template.port.retryingGroups(page.visit(), list)
+    @template.port.retryingGroups(page)
     !{String cause = page.visit().get("cause");}
-    !{long chosen = cause.isEmpty() ? total : list.counts().causes().getOrDefault(cause, 0L);}
+    !{long chosen = cause.isEmpty() ? total
+        : list.group(cause).map(WaitingGroup::count).orElse(list.counts().causes().getOrDefault(cause, 0L));}
+    !{String label = list.group(cause).map(WaitingGroup::label).orElse(cause);}
     <p class="heading quiet">
       <span>${chosen > list.first().size() ? "The first " + list.first().size() + " of " : ""}
-        ${Format.count(chosen, "message")}@if(!cause.isEmpty()) with the cause <bdi class="wrap">${cause}</bdi>@endif,
+        ${Format.count(chosen, "message")}@if(!cause.isEmpty()) with the cause <bdi class="wrap">${label}</bdi>@endif,
         by earliest move</span>
       @if(!cause.isEmpty())
         <a href="${page.visit().link().at("port").without("cause").href()}#retrying">Show all causes</a>
@@ -48,7 +51,8 @@
           <td class="tight" data-label="Earliest move">
             @if(list.stopped())–@else@template.part.time(message.movesAt())@endif</td>
           <td class="fill">
-            <bdi class="clip" title="${message.cause()}">${Format.unqualified(message.cause())}</bdi></td>
+            <bdi class="clip" title="${message.cause()}"
+                 >${Format.unqualified(Format.withoutFrames(message.cause()))}</bdi></td>
           @if(page.visit().operator())
             <td class="actions"><p class="buttons">
               <button data-action="retry-waiting" data-message="${id}" data-server="${section.serverId()}"

@@ -37,7 +37,22 @@ function onMessage(button) {
 const onWaiting = ({ action, port, message, server }) =>
   post(`${action}?${new URLSearchParams({ port, id: message, ...(server && { server }) })}`);
 
-const onGroup = (verb, { port, cause, asOf }) => post(`${verb}-waiting?${new URLSearchParams({ port, cause, asOf })}`);
+const onGroup = (verb, { port, cause, asOf, server }) =>
+  post(`${verb}-waiting?${new URLSearchParams({ port, cause, asOf, ...(server && { server }) })}`);
+
+// The page refreshes behind the dialog, so this keeps the values that the operator has seen.
+async function moveGroup({ ...group }) {
+  return await confirmed({
+    title: `Move ${count(group.count, "message")}?`,
+    text: [
+      group.paused && `${group.port} is paused by an outage, so this is likely to move good messages.`,
+      `Messages with the cause ${group.name} get no further retry.`,
+      "They go to the backout queue, or else to the dead-letter queue.",
+      group.everywhere && "The count is that of one server. The others move their messages with this cause too.",
+    ].filter(Boolean).join(" "),
+    yes: "Move all",
+  }) && onGroup("move", group);
+}
 
 // A direct move needs no session and reports its result. Where only the port can get the message, as on a topic, the
 // port is asked instead.
@@ -100,12 +115,7 @@ export const portActions = {
 
   "retry-waiting": onWaiting,
   "retry-group": (button) => onGroup("retry", button),
-  "move-group": async (button) => await confirmed({
-    title: "Move all messages with this cause?",
-    text: `The messages that ${button.port} retries with the cause ${button.cause}, on any server, get no further ` +
-      "retry. As at the end of retryFor, they go to the backout queue, or else to the dead-letter queue.",
-    yes: "Move all",
-  }) && onGroup("move", button),
+  "move-group": moveGroup,
   move,
   skip: onMessage,
   resend: onMessage,

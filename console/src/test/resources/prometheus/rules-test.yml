@@ -125,3 +125,31 @@ tests:
       - expr: count by (port) (count_over_time(ALERTS{alertstate="firing"}[12m]))
         eval_time: 12m
         exp_samples: [{labels: '{port="burst"}', value: 1}, {labels: '{port="paused"}', value: 1}, {labels: '{port="full"}', value: 1}]
+
+  - name: a filling queue raises one alert, which outlasts a dip and a restart
+    interval: 1m
+    input_series:
+      - {series: 'backstop_input_queue_depth_messages{queue="Q"}', values: 79 79 80 72+0x6 stale _ 75 69+0x9}
+      - {series: 'backstop_input_queue_capacity_messages{queue="Q"}', values: 100+0x9 stale _ 100+0x10}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 1m}
+      - expr: min_over_time((count(ALERTS{alertname="BackstopInputQueueFilling"}) or vector(0))[13m:1m])
+        eval_time: 15m
+        exp_samples: [{labels: '{}', value: 1}]
+      - {expr: ALERTS, eval_time: 19m}
+
+  - name: the alert for failed messages gives their earliest expiry
+    interval: 1m
+    input_series:
+      - {series: 'backstop_distinct_queue_depth_messages{queue="B"}', values: 1+0x20}
+      - {series: 'backstop_queue_first_expiry_timestamp_seconds{queue="B"}', values: 3600+0x20}
+    alert_rule_test:
+      - alertname: BackstopFailedMessagesStay
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {queue: B, severity: warning}
+            exp_annotations:
+              summary: 1 failed messages are still on B
+              description: >-
+                Resend, move or delete them in the console. The earliest known expiry is at 1970-01-01 01:00:00 +0000 UTC,
+                so the end of this alert can mean that MQ has discarded them.

@@ -116,6 +116,22 @@ groups:
           summary: "A message on {{ $labels.queue }} is more than 15 minutes old"
           description: Its port is stopped, stuck or too slow, or no selector matches the message.
 
+      # It begins at 80 % and ends below 70 %. The range outlasts a restart.
+      - alert: BackstopInputQueueFilling
+        expr: |
+          max by (job, queue_manager, queue) (
+            backstop_input_queue_depth_messages / backstop_input_queue_capacity_messages
+          ) >= 0.8
+          or max by (job, queue_manager, queue) (
+            max_over_time(backstop_input_queue_depth_messages[5m])
+            / max_over_time(backstop_input_queue_capacity_messages[5m])
+          ) >= 0.7 and on (job, queue_manager, queue) ALERTS{alertname="BackstopInputQueueFilling"}
+        labels:
+          severity: critical
+        annotations:
+          summary: "Input queue {{ $labels.queue }} is {{ $value | humanizePercentage }} full"
+          description: When it is full, channels dead-letter good messages. Raise its MAXDEPTH, or remove what holds up its port.
+
       # It takes over when the two alerts below resolve.
       - alert: BackstopFailedMessagesStay
         expr: max by (job, queue_manager, queue) (backstop_distinct_queue_depth_messages) > 0
@@ -124,7 +140,11 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} failed messages are still on {{ $labels.queue }}"
-          description: Resend, move or delete them in the console.
+          description: >-
+            Resend, move or delete them in the console.{{ range printf
+            "min(backstop_queue_first_expiry_timestamp_seconds{job=%q,queue_manager=%q,queue=%q})"
+            $labels.job $labels.queue_manager $labels.queue | query }} The earliest known expiry is at
+            {{ .Value | humanizeTimestamp }}, so the end of this alert can mean that MQ has discarded them.{{ end }}
 
       # One alert for a queue, however many servers watch it.
       - alert: BackstopBackoutQueueGrowing
@@ -137,7 +157,11 @@ groups:
           severity: warning
         annotations:
           summary: "Backout queue {{ $labels.queue }} grew by {{ $value }} in 15 minutes"
-          description: Find the cause among the failed messages in the console, fix it, then resend them.
+          description: >-
+            Find the cause among the failed messages in the console, fix it, then resend them.{{ range printf
+            "min(backstop_queue_first_expiry_timestamp_seconds{job=%q,queue_manager=%q,queue=%q})"
+            $labels.job $labels.queue_manager $labels.queue | query }} The earliest known expiry is at
+            {{ .Value | humanizeTimestamp }}, so the end of this alert can mean that MQ has discarded them.{{ end }}
 
       - alert: BackstopDeadLetterQueueGrowing
         expr: |
@@ -149,7 +173,11 @@ groups:
           severity: warning
         annotations:
           summary: "Dead-letter queue {{ $labels.queue }} grew by {{ $value }} in 15 minutes"
-          description: Find the reason code among the dead letters in the console, fix it, then resend them.
+          description: >-
+            Find the reason code among the dead letters in the console, fix it, then resend them.{{ range printf
+            "min(backstop_queue_first_expiry_timestamp_seconds{job=%q,queue_manager=%q,queue=%q})"
+            $labels.job $labels.queue_manager $labels.queue | query }} The earliest known expiry is at
+            {{ .Value | humanizeTimestamp }}, so the end of this alert can mean that MQ has discarded them.{{ end }}
 
       - alert: BackstopTransactionInDoubt
         expr: backstop_xa_oldest_pending_branch_age_seconds > 300

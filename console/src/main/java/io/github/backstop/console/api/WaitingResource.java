@@ -5,11 +5,11 @@ import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.PortAudit;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.ports.WaitingList;
-import io.github.backstop.fleet.internal.ports.WaitingMessage;
 import io.github.backstop.fleet.internal.text.ViewerLimit;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,11 +22,9 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -38,7 +36,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class WaitingResource {
     private static final String SERVER = "A name or id from fleet/servers. Default: the server that answers, or one "
             + "that has the port.";
-    private static final String CAUSE = "A key of waitingCauses.";
+    private static final String CAUSE = "An id from waitingGroups, or a key of waitingCauses.";
     private static final String GROUP = CAUSE + " In place of id, it selects all such messages, by default on all "
             + "servers.";
     private static final String AS_OF = "With cause: leave out messages that first failed after this time.";
@@ -47,11 +45,6 @@ public class WaitingResource {
     private Fleet fleet;
     @Inject
     private HttpServletRequest request;
-
-    public record Waiting(
-            @Schema(description = "Messages that wait for a retry on that server.") long waitingCount,
-            @Schema(description = "The same by the class of the exception, or none.") Map<String, Long> waitingCauses,
-            @Schema(description = "The 100 that will be moved first.") List<WaitingMessage> waitingMessages) { }
 
     @GET
     @Path("waiting-messages")
@@ -65,7 +58,8 @@ public class WaitingResource {
         WaitingList list = fleet.portsOf(Optional.ofNullable(server), required("port", port)).waiting(port,
                 Objects.toString(cause, ""), Objects.toString(text, ""),
                 !ViewerLimit.appliesTo(Caller.of(request).operator()));
-        return new Waiting(list.counts().total(), list.counts().causes(), list.first());
+        return new Waiting(list.counts().total(), list.counts().causes(), list.first(),
+                cause == null && text == null ? list.groups() : List.of());
     }
 
     @POST

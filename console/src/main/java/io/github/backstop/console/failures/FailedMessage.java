@@ -3,6 +3,7 @@ package io.github.backstop.console.failures;
 
 import io.github.backstop.port.internal.cause.Cause;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * One row of a list.
@@ -16,8 +17,9 @@ import java.time.Instant;
  * @param time          of its last failure or, failing that, of its dead-letter header or its put
  * @param length        in bytes, headers included; -1 if unknown
  * @param detail        the start of the exception's message
+ * @param firstFailure  the earliest that the journal has, or else {@code time}
  */
 public record FailedMessage(String id, String messageId, String correlationId, String queueManager, String queue,
         boolean deadLetter, String port, String origin, String resendTarget, Instant time, int length, String format,
-        Cause cause, String detail) {
+        Cause cause, String detail, Instant firstFailure, Optional<Instant> expires) {
 }

@@ -4,6 +4,7 @@ package io.github.backstop.console.failures;
 import io.github.backstop.port.internal.cause.Cause;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The failed messages with one cause.
@@ -12,5 +13,5 @@ import java.util.List;
  * @param variants how many variants of the cause it holds
  */
 public record FailureGroup(String id, Cause cause, long count, Instant oldest, Instant newest, String example,
-        List<String> ports, List<String> queues, int variants) {
+        List<String> ports, List<String> queues, int variants, Instant firstFailure, Optional<Instant> firstExpiry) {
 }

@@ -17,16 +17,35 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** The messages that wait for a retry, on all servers. Each server has its own list, and they overlap. */
 public record RetryingMessages(Fleet fleet) {
 
     public record Match(FleetPort port, WaitingMessage message) { }
 
-    /** @param gaps a sentence for each server that could not be searched */
-    public record Found(List<Match> matches, List<String> gaps) {
+    /**
+     * @param gaps    a sentence for each server or queue that could not be searched
+     * @param running whether more may be found
+     */
+    public record Found(List<Match> matches, List<String> gaps, boolean running) {
+
         public static final int MAX_MATCHES = 100;
-        public static final Found NOTHING = new Found(List.of(), List.of());
+        public static final Found NOTHING = new Found(List.of(), List.of(), false);
+
+        /** Keeps each match once, in the order of their moves. */
+        public Found {
+            Map<List<String>, Match> distinct = new LinkedHashMap<>();
+            matches.stream().sorted(Comparator.comparing(match -> Instant.parse(match.message().movesAt())))
+                    .forEach(one -> distinct.putIfAbsent(List.of(one.port().name(), one.message().messageId()), one));
+            matches = distinct.values().stream().limit(MAX_MATCHES).toList();
+            gaps = gaps.stream().distinct().toList();
+        }
+
+        public Found and(Found other) {
+            return new Found(Stream.concat(matches.stream(), other.matches.stream()).toList(),
+                    Stream.concat(gaps.stream(), other.gaps.stream()).toList(), running || other.running);
+        }
     }
 
     /** Returns the ports that have some, or only the named one. */
@@ -35,7 +54,7 @@ public record RetryingMessages(Fleet fleet) {
                 .filter(port -> port.figures().retrying() > 0 && (name.isEmpty() || port.name().equals(name))).toList();
     }
 
-    /** Returns each match once, in the order of their moves. See {@link Ports#findWaiting}. */
+    /** Searches ids and exceptions. See {@link Ports#findWaiting}. */
     public Found find(String portName, String text, boolean inCause) {
         List<Match> matches = new ArrayList<>();
         List<String> gaps = new ArrayList<>();
@@ -43,10 +62,7 @@ public record RetryingMessages(Fleet fleet) {
             gaps.addAll(onEach(port.name(), (server, ports) -> ports.findWaiting(port.name(), "", text, inCause)
                     .forEach(message -> matches.add(new Match(port, message)))));
         }
-        matches.sort(Comparator.comparing(match -> Instant.parse(match.message().movesAt())));
-        Map<List<String>, Match> distinct = new LinkedHashMap<>();
-        matches.forEach(one -> distinct.putIfAbsent(List.of(one.port().name(), one.message().messageId()), one));
-        return new Found(distinct.values().stream().limit(Found.MAX_MATCHES).toList(), gaps);
+        return new Found(matches, gaps, false);
     }
 
     /**
@@ -90,7 +106,7 @@ public record RetryingMessages(Fleet fleet) {
     }
 
     /** Returns a sentence for each server that may have such messages, and was left out. */
-    private List<String> onEach(String port, BiConsumer<String, Ports> action) {
+    List<String> onEach(String port, BiConsumer<String, Ports> action) {
         List<String> gaps = new ArrayList<>();
         for (ServerPort one : fleet.servers(port)) {
             try {

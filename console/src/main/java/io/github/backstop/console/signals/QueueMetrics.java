@@ -64,6 +64,13 @@ final class QueueMetrics {
                 "a backout or dead-letter queue, however many ports share it", distinct(failed), failed);
         write("backstop_input_queue_depth_messages", "backstop_input_queue_oldest_message_age_seconds",
                 "an input queue", distinct(inputs), inputs);
+        metrics.gauge("backstop_input_queue_capacity_messages", "messages", "MAXDEPTH of an input queue on IBM MQ.");
+        distinct(inputs).stream().filter(use -> use.queue().capacity() >= 0)
+                .forEach(use -> metrics.sample(use.labels(), use.queue().capacity()));
+        metrics.gauge("backstop_queue_first_expiry_timestamp_seconds", "seconds",
+                "The earliest expiry seen on a port's backout or dead-letter queue.");
+        failed.forEach(use -> use.queue().firstExpiry()
+                .ifPresent(time -> metrics.sample(use.labels(), time.getEpochSecond())));
         metrics.gauge("backstop_port_queue", "", "1 for each watched queue that the port uses, shared or not.");
         uses.forEach(use -> metrics.sample(use.labels(), 1));
     }

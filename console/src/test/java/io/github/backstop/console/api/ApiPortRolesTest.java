@@ -15,6 +15,7 @@ import io.github.backstop.console.testing.Http;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class ApiPortRolesTest {
     /** Has one message, and has read no queue's users. */
     private static FailedMessages index() {
         FailedMessage message = new FailedMessage("m1", "ID:4711", "", "QM1", "BOQ", false, "orders", "ORDERS",
-                "ORDERS", FakeFailures.TIME, 2, "MQSTR", null, "");
+                "ORDERS", FakeFailures.TIME, 2, "MQSTR", null, "", FakeFailures.TIME, Optional.empty());
         return (FailedMessages) Proxy.newProxyInstance(FailedMessages.class.getClassLoader(),
                 new Class<?>[] {FailedMessages.class}, (self, method, arguments) -> method.getName().equals("find")
                         ? Stream.of(message) : new FailureOverview(Map.of(), List.of(), null));

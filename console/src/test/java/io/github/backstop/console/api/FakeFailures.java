@@ -39,7 +39,7 @@ public final class FakeFailures {
     private static final Cause CAUSE = new Cause("shop.NoStock", "shop.Work.on(Work.java:11)", 0, "", "");
     private static final Freshness FRESH = new Freshness(Optional.of(TIME), false, List.of("Cannot read OTHER."));
     private static final FailedMessage MESSAGE = new FailedMessage("m1", "ID:4711", "", "QM1", "BOQ", false, "orders",
-            "ORDERS", "ORDERS", TIME, 2, "MQSTR", CAUSE, "sold out");
+            "ORDERS", "ORDERS", TIME, 2, "MQSTR", CAUSE, "sold out", TIME, Optional.of(TIME));
     private static final MessageContent CONTENT = new MessageContent("m1",
             List.of(new MessageContent.Header("MQMD.Priority", "4")), "MQSTR", true, 500, "IBM500", 2,
             ByteBuffer.wrap("Hi".getBytes(Charset.forName("IBM500"))));
@@ -65,7 +65,7 @@ public final class FakeFailures {
         return switch (method) {
             case "groups", "variants", "groupsOfFleet" ->
                     new FailureGroups(List.of(new FailureGroup("g1", CAUSE, 3000, TIME,
-                    TIME, "sold out", List.of("orders"), List.of("BOQ"), 1)), FRESH);
+                    TIME, "sold out", List.of("orders"), List.of("BOQ"), 1, TIME, Optional.of(TIME))), FRESH);
             case "page" -> new MessagePage(List.of(MESSAGE), 3000, 0, "", "c2",
                     Optional.of(new SearchProgress("s1", state, 1000, 3000, "")), FRESH);
             case "read", "readOriginal" -> new MessageDetail(MESSAGE, CONTENT, new MessageKey("ID:4711", ""));

@@ -25,7 +25,7 @@ class WaitingApiTest {
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"old\""));
 
         assertThat(API.send("GET /waiting-messages?port=old").body.toString())
-                .isEqualTo("{\"waitingCount\":0,\"waitingCauses\":{},\"waitingMessages\":[]}");
+                .isEqualTo("{\"waitingCount\":0,\"waitingCauses\":{},\"waitingMessages\":[],\"waitingGroups\":[]}");
         Http refused = API.send("POST /retry-waiting?port=old&id=ID:1");
         assertThat(refused.status).isEqualTo(409);
         assertThat(refused.body.toString()).contains("older release");

@@ -37,6 +37,10 @@ class ConditionsTest extends WatchedOrders {
                     site.sender.connection().accessQueue("ORDERS", CMQC.MQOO_INPUT_EXCLUSIVE);
                     site.deploy("");
                 }),
+                new Case("a filling queue", Condition.STARTED, "filling", site -> {
+                    site.queueManager.mqsc("ALTER QLOCAL(ORDERS) MAXDEPTH(5)");
+                    site.deploy("messageSelector=region=1", "other", "other", "other", "other");
+                }),
                 new Case("poison", Condition.FAILING, "failing", site -> site.deploy(FLOW, "bad", "good")),
                 new Case("poison in order", Condition.RETRYING, "paused",
                         site -> site.deploy("profile=production keepOrder=true", "bad", "good")),

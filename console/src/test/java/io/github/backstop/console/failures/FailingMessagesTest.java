@@ -6,12 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.signals.Scrapes;
 import io.github.backstop.port.internal.status.Condition;
-import io.github.backstop.testing.FreePorts;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the operator hears of failures under the production profile. Prometheus must be on the PATH. */
 @Tag("console")
 class FailingMessagesTest extends WatchedOrders {
-    private static final Path RULES = Path.of("../tools/distribution/src/dist/setup/prometheus/backstop-rules.yml");
     private static final String FIRING = "failing firing " + PORT;
     private static final String RESOLVED = "failing resolved " + PORT;
 
@@ -53,39 +46,23 @@ class FailingMessagesTest extends WatchedOrders {
         failBetweenGoodOnes(30);
         passWithTraffic(120, 3);
 
-        assertThat(alertsOfPrometheus()).containsOnlyOnce("\"port\":").contains("BackstopMessagesFailing", "firing",
-                "30 messages of port LP.ORDERS keep failing", "before the earliest move, at 2");
+        assertThat(alertsOfPrometheus("keep failing")).containsOnlyOnce("\"port\":")
+                .contains("BackstopMessagesFailing", "firing", "30 messages of port LP.ORDERS keep failing",
+                        "before the earliest move, at 2");
         assertThat(queueManager.queue("BOQ").depth()).isZero();
         assertThat(chat.events()).containsExactly(FIRING);
         assertThat(List.of(chat.accepted.get(0).getString("text"), Scrapes.health(console.fleet), console.overview(),
                 console.page(PORT), command("fleet"), console.send("GET /check"))).allSatisfy(view ->
                 assertThat(view).contains("30 messages keep failing; the earliest move is at"));
 
+        assertThat(List.of(chat.accepted.get(0).getString("reason"), console.overview()))
+                .allMatch(view -> view.contains("IOException: no exchange rate"));
+        assertThat(chat.accepted.get(0).getString("text")).doesNotContain("exchange rate");
+        assertThat(List.of(console.overview(), console.page(PORT))).noneMatch(page -> page.contains(" UTC"));
         fixed = true;
         pass(180);
         passUntil(() -> chat.events().size() > 1);
         assertThat(chat.events()).containsExactly(FIRING, RESOLVED);
-    }
-
-    private String alertsOfPrometheus() throws Exception {
-        String listener = "127.0.0.1:" + FreePorts.one();
-        Path configuration = Files.writeString(directory.resolve("prometheus.yml"), """
-                global: {scrape_interval: 1s, evaluation_interval: 1s}
-                rule_files: ['%s']
-                scrape_configs: [{job_name: backstop, static_configs: [{targets: ['%s']}]}]
-                """.formatted(RULES.toAbsolutePath(), address()));
-        Process prometheus = new ProcessBuilder("prometheus", "--config.file=" + configuration,
-                "--storage.tsdb.path=" + directory.resolve("data"), "--web.listen-address=" + listener)
-                .redirectErrorStream(true).redirectOutput(Path.of("target", "prometheus-rules.log").toFile()).start();
-        try {
-            return await().ignoreExceptions().until(() -> {
-                try (InputStream in = URI.create("http://" + listener + "/api/v1/alerts").toURL().openStream()) {
-                    return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-                }
-            }, alerts -> alerts.contains("keep failing"));
-        } finally {
-            prometheus.destroyForcibly().waitFor();
-        }
     }
 
     @Test
@@ -132,6 +109,7 @@ class FailingMessagesTest extends WatchedOrders {
         deploy(FLOW, "outage", "outage", "outage", "outage", "outage");
         awaitCondition(Condition.PAUSED);
         pass(120);
+        assertThat(console.page(PORT)).as("the warning of Move all").contains("data-paused=\"yes\"");
         fixed = true;
         passUntil(() -> port.getCommitted() == 5);
         pass(60);

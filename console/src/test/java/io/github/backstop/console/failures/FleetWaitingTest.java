@@ -10,6 +10,7 @@ import io.github.backstop.console.testing.Http;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.TestServer;
 import io.github.backstop.fleet.internal.ports.Ports;
+import java.util.List;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,7 @@ class FleetWaitingTest extends FleetIncident {
         String id = retrying();
         try (Fleet one = join(); TestServer two = server("two", MBeanServerFactory.newMBeanServer())) {
             await().untilAsserted(() -> assertThat(MessagePages.search(two, "sold", Http.OPERATOR)).contains(id));
+            await().untilAsserted(() -> assertThat(MessagePages.search(two, "order 1", Http.OPERATOR)).contains(id));
 
             assertThat(two.send("POST /move-waiting?port=LP.ORDERS&cause=java.lang.IllegalStateException"))
                     .startsWith("200").contains("1 message on " + one.view().self());
@@ -67,6 +69,22 @@ class FleetWaitingTest extends FleetIncident {
 
             assertThat(new Ports(one.mbeans()).waiting("LP.ORDERS").first()).isEmpty();
         }
+    }
+
+    @Test
+    void theOverviewNamesTheCauseOfTheServerWithTheMostFailingMessages() throws Exception {
+        try (TestServer few = failing("few", 2, "shop.Rare"); TestServer many = failing("many", 17, "shop.Frequent");
+                TestServer asked = failing("asked", 1, "shop.Single")) {
+            await().untilAsserted(() -> assertThat(List.of(few.overview(), many.overview(), asked.overview()))
+                    .allSatisfy(page -> assertThat(page).contains("3 of 3", "17 messages keep", ">Frequent<")));
+        }
+    }
+
+    private TestServer failing(String server, int count, String cause) throws Exception {
+        MBeanServer own = MBeanServerFactory.newMBeanServer();
+        new FakePort("LP.ORDERS", "STARTED").with("Condition", "FAILING").with("FailingCount", count)
+                .with("FailingCause", cause).in(own);
+        return server(server, own);
     }
 
     private String retrying() throws Exception {

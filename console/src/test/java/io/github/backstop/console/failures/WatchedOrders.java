@@ -24,14 +24,17 @@ import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.TestTime;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +55,7 @@ abstract class WatchedOrders {
     static final String FLOW = "profile=production keepOrder=false";
     private static final MBeanServer MBEANS = ManagementFactory.getPlatformMBeanServer();
     private static final ObjectName NAME = new PortIdentity(PORT, "", "").objectName();
+    private static final Path RULES = Path.of("../tools/distribution/src/dist/setup/prometheus/backstop-rules.yml");
     private static final int STEP_SECONDS = 3;
 
     @TempDir
@@ -205,5 +209,27 @@ abstract class WatchedOrders {
                 "--user", "alice", "--password-file", password.toString())).toArray(String[]::new),
                 new PrintStream(out, true, StandardCharsets.UTF_8), System.err)).isZero();
         return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the alerts of a real Prometheus with the shipped rules, once they have this text. */
+    String alertsOfPrometheus(String awaited) throws Exception {
+        String listener = "127.0.0.1:" + FreePorts.one();
+        Path configuration = Files.writeString(directory.resolve("prometheus.yml"), """
+                global: {scrape_interval: 1s, evaluation_interval: 1s}
+                rule_files: ['%s']
+                scrape_configs: [{job_name: backstop, static_configs: [{targets: ['%s']}]}]
+                """.formatted(RULES.toAbsolutePath(), address()));
+        Process prometheus = new ProcessBuilder("prometheus", "--config.file=" + configuration,
+                "--storage.tsdb.path=" + directory.resolve("data"), "--web.listen-address=" + listener)
+                .redirectErrorStream(true).redirectOutput(Path.of("target", "prometheus-rules.log").toFile()).start();
+        try {
+            return await().ignoreExceptions().until(() -> {
+                try (InputStream in = URI.create("http://" + listener + "/api/v1/alerts").toURL().openStream()) {
+                    return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                }
+            }, alerts -> alerts.contains(awaited));
+        } finally {
+            prometheus.destroyForcibly().waitFor();
+        }
     }
 }

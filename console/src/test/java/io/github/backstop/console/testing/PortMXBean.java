@@ -13,6 +13,8 @@ public interface PortMXBean {
 
     int getFailingCount();
 
+    String getFailingCause();
+
     String getFirstMove();
 
     String getStateSince();

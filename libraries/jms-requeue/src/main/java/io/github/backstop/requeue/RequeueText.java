@@ -4,6 +4,8 @@ package io.github.backstop.requeue;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.requeue.Step;
+import java.time.Instant;
+import java.util.Optional;
 
 /** What became of a message, to be read after "message ID:..". */
 public final class RequeueText {
@@ -28,5 +30,12 @@ public final class RequeueText {
             case DISCARDED_FOR_WANT_OF_A_PLACE -> "was discarded, as neither backout queue nor dead-letter queue took "
                     + "it and it is not persistent" + why;
         };
+    }
+
+    /** Returns the clause that gives a moved message's deadline. A limit on its new queue can bring that forward. */
+    public static String deadline(Step.Commit where, Optional<Instant> expiry) {
+        boolean kept = where.disposition() == Step.Disposition.BACKED_OUT_TO_QUEUE
+                || where.disposition() == Step.Disposition.DEAD_LETTERED;
+        return expiry.filter(any -> kept).map(time -> "; it expires by " + time).orElse("");
     }
 }

@@ -138,6 +138,11 @@ public final class Activation {
         port.health().expiry.lookBehind(lifetimes);
     }
 
+    /** Warns if this message waits for a retry, and its remaining lifetime ends before it would be moved. */
+    public void checkExpiry(String messageId, Duration left) {
+        port.health().expiry.hasLeft(messageId, left);
+    }
+
     /** Returns the port's record of failures, which outlasts this life. */
     public FailureRecord failures() {
         return port.outages().record();

@@ -38,15 +38,24 @@ final class ExpiryWarnings {
         }
     }
 
-    /** See {@link Activation#checkExpiry}. */
+    void hasLeft(String messageId, Duration left) {
+        new WaitingMessages(guarded, consumer.outages).movesAt(messageId)
+                .ifPresent(movesAt -> beginsToWait(messageId, guarded.now().plus(left).toEpochMilli(), movesAt));
+    }
+
+    /** See {@link Activation#checkExpiry(Supplier)}. */
     void lookBehind(Supplier<Map<String, Duration>> lifetimes) {
         Optional<PortOutages.Status> pause = consumer.outages.status();
         if (pause.isEmpty() || !claim(nextLook, BETWEEN_LOOKS)) {
             return;
         }
-        new WaitingMessages(guarded, consumer.outages).first(1).forEach(first -> lifetimes.get().entrySet().stream()
-                .filter(other -> !other.getKey().equals(first.messageId())).min(Map.Entry.comparingByValue())
-                .ifPresent(other -> warn(other.getKey(), guarded.now().plus(other.getValue()), first.movesAt())));
+        for (WaitingMessages.Message first : new WaitingMessages(guarded, consumer.outages).first(1)) {
+            Map<String, Duration> left = lifetimes.get();
+            left.forEach(this::hasLeft);
+            left.entrySet().stream().filter(other -> !other.getKey().equals(first.messageId()))
+                    .min(Map.Entry.comparingByValue())
+                    .ifPresent(other -> warn(other.getKey(), guarded.now().plus(other.getValue()), first.movesAt()));
+        }
     }
 
     private void warn(String messageId, Instant expires, Instant waitsUntil) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.port.internal.cause.Variants;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.Retry;
@@ -11,7 +13,9 @@ import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.text.SafeText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +40,19 @@ public final class WaitingMessages {
      */
     public record Message(String messageId, String cause, int failures, Instant since, Duration failedFor,
             Instant nextRetry, Instant movesAt) { }
+
+    /**
+     * The messages with one cause. They form the same group on the backout queue.
+     *
+     * @param id      selects them wherever an exception class does
+     * @param title   the exception's class, or a phrase in its place
+     * @param frame   the application's frame nearest to the throw
+     * @param codes   such as {@code SQL state 23502}; empty if there are none
+     * @param mixed   whether it holds the various texts that are left when there are too many groups
+     * @param example the exception of the one that failed first
+     */
+    public record Group(String id, long count, Instant firstMove, String title, String frame, String codes,
+            boolean mixed, String example) { }
 
     private final GuardedState guarded;
     private final PortOutages outages;
@@ -63,6 +80,31 @@ public final class WaitingMessages {
                 describer().andThen(Message::movesAt), BinaryOperator.minBy(Instant::compareTo)));
     }
 
+    /** Returns the groups, the largest first. */
+    public List<Group> groups() {
+        Function<Retry, Instant> movesAt = describer().andThen(Message::movesAt);
+        List<Group> groups = new ArrayList<>();
+        byCause().forEach((cause, members) -> groups.add(new Group(cause.variantId(), members.size(),
+                members.stream().map(movesAt).min(Instant::compareTo).orElseThrow(), cause.title(), cause.frame(),
+                cause.variant().codes(), cause.variant().holdsOtherTexts(), members.get(0).cause())));
+        groups.sort(Comparator.comparingLong(Group::count).reversed());
+        return groups;
+    }
+
+    /** Returns an exception of the largest group whose cause is known, or an empty string. */
+    public String mostFrequentCause() {
+        return byCause().entrySet().stream().filter(group -> group.getKey().isKnown()).map(Map.Entry::getValue)
+                .max(Comparator.comparingInt(List::size)).map(members -> members.get(0).cause()).orElse("");
+    }
+
+    /** The oldest come first, so that a new failure pushes no message out of its group. */
+    private Map<Cause, List<Retry>> byCause() {
+        Variants variants = new Variants();
+        return record.states().waiting().stream().sorted(Comparator.comparing(Retry::since))
+                .collect(Collectors.groupingBy(retry -> variants.bounded(retry.last().group()), LinkedHashMap::new,
+                        Collectors.toList()));
+    }
+
     /** Returns those that will be moved first. */
     public List<Message> first(int most) {
         return find(null, "", false, most);
@@ -71,7 +113,7 @@ public final class WaitingMessages {
     /**
      * As {@link #first}, of those that match.
      *
-     * @param exceptionClass a key of {@link #causes}, or null for all
+     * @param exceptionClass a key of {@link #causes}, the id of a {@link Group}, or null for all
      * @param text           part of the id or the exception's class, in any case
      * @param inCause        whether it may also be part of the exception's text
      */
@@ -83,9 +125,21 @@ public final class WaitingMessages {
                 .map(describer()).sorted(Comparator.comparing(Message::movesAt)).limit(most).toList();
     }
 
-    private Stream<Retry> group(String exceptionClass) {
-        return record.states().waiting().stream()
-                .filter(retry -> exceptionClass == null || retry.last().exceptionClass().equals(exceptionClass));
+    private Stream<Retry> group(String classOrId) {
+        if (classOrId == null || !Cause.isId(classOrId)) {
+            return record.states().waiting().stream()
+                    .filter(retry -> classOrId == null || retry.last().exceptionClass().equals(classOrId));
+        }
+        // A cause that has its own group on another server may be among the other texts here.
+        return byCause().entrySet().stream().flatMap(group -> group.getKey().hasId(classOrId)
+                ? group.getValue().stream()
+                : group.getValue().stream().filter(retry -> retry.last().group().hasId(classOrId)));
+    }
+
+    /** Returns the earliest move of a waiting message with this id. */
+    Optional<Instant> movesAt(String messageId) {
+        return record.states().withId(messageId).stream().flatMap(key -> record.states().of(key).retry().stream())
+                .map(describer()).map(Message::movesAt).min(Instant::compareTo);
     }
 
     private Function<Retry, Message> describer() {
@@ -137,7 +191,7 @@ public final class WaitingMessages {
     }
 
     /**
-     * Does {@link #retryNow} or {@link #moveNow} for all whose latest failure has this class, and returns their ids.
+     * Does {@link #retryNow} or {@link #moveNow} for all with this class or group id, and returns their ids.
      *
      * @param asOf leaves out those that first failed later, which the operator has not seen
      * @throws IllegalStateException if there are some, and the port is stopped

@@ -15,6 +15,7 @@ import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.port.internal.platform.ProviderNames;
 import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.ra.requeue.Lifetimes;
 import io.github.backstop.ra.requeue.MessageOrigin;
 import io.github.backstop.ra.requeue.MessageTraits;
 import java.nio.ByteBuffer;
@@ -22,6 +23,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -113,7 +115,8 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
                 correlationId(), time(), length(), walk.format(),
                 MessageOrigin.jmsDestination(letter.descriptor(), letter.data()).orElse(""),
                 dead, property("usr.backstop_exception"), property("usr.backstop_at").split(" at ", 2)[0],
-                property("usr.backstop_message"), matches);
+                property("usr.backstop_message"), matches,
+                Lifetimes.expiry(letter.descriptor()).map(Instant::toEpochMilli).orElse(0L));
     }
 
     QueueAccessMXBean.MessageHeaders headers() {

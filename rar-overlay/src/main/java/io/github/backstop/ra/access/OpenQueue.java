@@ -44,6 +44,23 @@ final class OpenQueue implements AutoCloseable {
         return batch;
     }
 
+    /** Asks for each id, so a backlog adds no calls. Of messages that share an id, it reads one batch. */
+    List<ScannedMessage> scan(List<MessageName> ids, ContentFilter filter) throws MQException {
+        List<ScannedMessage> found = new ArrayList<>();
+        for (MessageName id : ids) {
+            queue.rewind();
+            for (int read = 0; read < BATCH_SIZE; read++) {
+                Optional<BrowsedMessage> next = complete(queue.cursor().next(id.bytes(), OperatorQueue.HEAD, 0),
+                        filter.readsBodies() ? QueueCursor.WHOLE : 0);
+                if (next.isEmpty()) {
+                    break;
+                }
+                found.add(next.get().summary(filter.matches(next.get())));
+            }
+        }
+        return found;
+    }
+
     Optional<BrowsedMessage> next(int bodyBytes) throws MQException {
         while (true) {
             Optional<MQMessage> head = queue.next(OperatorQueue.HEAD, 0);

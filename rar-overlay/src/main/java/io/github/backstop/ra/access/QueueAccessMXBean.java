@@ -47,6 +47,11 @@ public interface QueueAccessMXBean {
     /** Returns the next few messages, marking those that match; none at the end of the queue. */
     List<ScannedMessage> scan(String session, String queue, ContentFilter filter);
 
+    /** As {@link #scan}, of the messages that have these MsgIds. Moves the cursor. */
+    default List<ScannedMessage> scanIds(String session, String queue, List<String> ids, ContentFilter filter) {
+        throw new IllegalStateException("This port cannot search by id.");
+    }
+
     /** Returns the exact names of the messages that have this MsgId. */
     List<String> names(String session, String queue, String messageId);
 

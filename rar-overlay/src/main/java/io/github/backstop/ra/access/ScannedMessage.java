@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.access;
 
+import javax.management.ConstructorParameters;
+
 /**
  * What the console indexes of a message. It includes no part of the body.
  *
@@ -9,10 +11,21 @@ package io.github.backstop.ra.access;
  * @param jmsDestination the queue in {@code jms.Dst}, which the sender controls
  * @param deadLetter     null without a dead-letter header
  * @param exceptionClass from the properties that {@code failureDetails} adds, as are the next two
+ * @param expiresAt      in epoch milliseconds; 0 for never
  */
 public record ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
         int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
-        String frame, String detail, boolean matches) {
+        String frame, String detail, boolean matches, long expiresAt) {
+
+    /** An adapter up to 0.5.0 reports no expiry. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, 0);
+    }
 
     /** The fields of a dead-letter header. */
     public record DeadLetterInfo(int reasonCode, String reason, String advice, String queue, String queueManager) {

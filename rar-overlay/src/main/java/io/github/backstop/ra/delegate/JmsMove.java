@@ -12,6 +12,8 @@ import io.github.backstop.requeue.QueueMove;
 import io.github.backstop.requeue.RequeueConnection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import java.time.Instant;
+import java.util.Optional;
 
 /** One attempt to move one message, and what the port is told of it. */
 final class JmsMove implements BackoutRequeue.Move {
@@ -24,6 +26,7 @@ final class JmsMove implements BackoutRequeue.Move {
     private QueueMove move; // null if it was not even begun
     private Step end; // null if there was no connection
     private Exception broken;
+    private Optional<Instant> expiry = Optional.empty();
 
     JmsMove(JmsRequeue engine, Message message, int failures) {
         this.engine = engine;
@@ -36,6 +39,7 @@ final class JmsMove implements BackoutRequeue.Move {
         try {
             messageId = String.valueOf(message.getJMSMessageID());
             key = Fingerprint.of(JmsTraits.ifNeeded(messageId, message)).key(messageId);
+            expiry = Optional.of(message.getJMSExpiration()).filter(millis -> millis > 0).map(Instant::ofEpochMilli);
             move = new QueueMove(engine.request(message, key, failures), connection, engine.source());
             end = connection == null ? move.descend()
                     : ContextLoader.callAs(connection.factoryClass(), () -> move.descend());
@@ -57,7 +61,7 @@ final class JmsMove implements BackoutRequeue.Move {
         } else if (broken != null) {
             engine.notConnected(messageId, broken);
         } else if (end instanceof Step.Commit where && outcome == DeliveryOutcome.COMMITTED) {
-            engine.moved(messageId, key, failures, where);
+            engine.moved(messageId, key, failures, where, expiry);
         } else if (end instanceof Step.Commit) {
             engine.rolledBack(messageId, outcome);
         } else {

@@ -23,6 +23,7 @@ import io.github.backstop.requeue.RequeueConnection;
 import io.github.backstop.requeue.RequeueText;
 import jakarta.jms.Message;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -136,14 +137,14 @@ final class JmsRequeue implements BackoutRequeue {
 
     // ---- what one move tells, when its transaction is over
 
-    void moved(String messageId, String key, int failures, Step.Commit where) {
+    void moved(String messageId, String key, int failures, Step.Commit where, Optional<Instant> expiry) {
         rollbacks.set(0);
         String cause = history.causeText(key);
         RequeueRule reached = rule(key, failures);
         String why = verdict(key, failures + 1) instanceof Verdict.Move move ? move.why() : "";
         record.left(key);
-        activation.moved(new MovedMessage(messageId, where.disposition(), RequeueText.of(where, reached, why) + cause,
-                clock.instant()));
+        activation.moved(new MovedMessage(messageId, where.disposition(),
+                RequeueText.of(where, reached, why) + RequeueText.deadline(where, expiry) + cause, clock.instant()));
     }
 
     void kept(String messageId, String why) {

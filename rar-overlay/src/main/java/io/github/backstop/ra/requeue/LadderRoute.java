@@ -14,7 +14,9 @@ import io.github.backstop.port.requeue.Places;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.requeue.FailureDetails;
+import io.github.backstop.requeue.RequeueText;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +42,7 @@ final class LadderRoute implements Mover.Route {
     private final FailureDetails details;
     private final Refusals refusals;
     private Step last;
+    private Optional<Instant> expiry = Optional.empty();
 
     LadderRoute(MoveHandles handles, SourceQueue source, MoveOrder order, FailureDetails details, Refusals refusals) {
         this.handles = handles;
@@ -58,11 +61,17 @@ final class LadderRoute implements Mover.Route {
         return Optional.ofNullable(last);
     }
 
+    /** Returns a clause about the expiry of the message that was moved, or an empty string. */
+    String deadline() {
+        return last instanceof Step.Commit where ? RequeueText.deadline(where, expiry) : "";
+    }
+
     @Override
     public int send(MQMessage got, Mover.Output output) throws MQException {
         if (!order.counts().test(got.backoutCount)) {
             return CMQC.MQRC_NO_MSG_AVAILABLE;
         }
+        expiry = Lifetimes.expiry(got);
         PoisonedMessage message = PoisonedMessage.of(got);
         Writing writing = writing(message);
         List<Integer> reasons = new ArrayList<>();

@@ -9,35 +9,51 @@ import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 
-/** Reads how long the first messages of a queue have left before they expire. */
-record Lifetimes(String port, SourceQueue queue, MoverConnection connection) {
+/** Reads how long messages have left, from their descriptors. JMSExpiration does not show a queue's CAPEXPRY. */
+public final class Lifetimes {
+
     private static final int MOST = 10;
 
-    /** Returns them by id, without those that never expire. It only serves a warning, so it fails quietly. */
-    Map<String, Duration> read() {
+    private Lifetimes() { }
+
+    /** Empty if the message never expires. The descriptor counts in tenths of a second. */
+    static Optional<Duration> left(MQMessage message) {
+        return message.expiry == CMQC.MQEI_UNLIMITED ? Optional.empty()
+                : Optional.of(Duration.ofMillis(100L * message.expiry));
+    }
+
+    /** Returns when a message expires that has just been read. */
+    public static Optional<Instant> expiry(MQMessage message) {
+        return left(message).map(left -> Instant.now().plus(left).truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** Returns those of the first messages that expire, by id. It only serves a warning, so it fails quietly. */
+    static Map<String, Duration> read(String port, SourceQueue queue, MoverConnection connection) {
         try {
-            return connection.call(this::browse);
+            return connection.call(manager -> browse(manager, queue));
         } catch (MQException e) {
             AdapterMessage.PROVIDER_ERROR.debug(port, MqFailure.of(e).text());
             return Map.of();
         }
     }
 
-    private Map<String, Duration> browse(MQQueueManager manager) throws MQException {
+    private static Map<String, Duration> browse(MQQueueManager manager, SourceQueue queue) throws MQException {
         Map<String, Duration> lifetimes = new HashMap<>();
         try (QueueCursor cursor = QueueCursor.open(manager, queue.name(), QueueCursor.BROWSE)) {
             for (int i = 0; i < MOST; i++) {
                 MQMessage message = cursor.next(null, 0, 0).orElse(null);
                 if (message == null) {
                     break;
-                } else if (message.expiry != CMQC.MQEI_UNLIMITED) { // in tenths of a second
-                    lifetimes.putIfAbsent("ID:" + HexFormat.of().formatHex(message.messageId),
-                            Duration.ofMillis(100L * message.expiry));
                 }
+                left(message).ifPresent(left ->
+                        lifetimes.putIfAbsent("ID:" + HexFormat.of().formatHex(message.messageId), left));
             }
         }
         return lifetimes;

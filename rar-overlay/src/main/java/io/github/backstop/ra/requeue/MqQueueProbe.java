@@ -74,8 +74,10 @@ public final class MqQueueProbe implements QueueProbe {
         if (queue.depth() < 0) {
             return Optional.empty();
         }
-        QueueDepth depth = new QueueDepth(place, name, queue.depth(), oldest(link, place, name, queue.depth(), poll));
-        return Optional.of(new QueueSample(depth, queue.baseName(), link.name(), link.id(), false, Instant.now()));
+        Optional<Head> head = Optional.ofNullable(head(link, place, name, queue.depth(), poll));
+        QueueDepth depth = new QueueDepth(place, name, queue.depth(), head.map(Head::oldest).orElse(null));
+        return Optional.of(new QueueSample(depth, queue.baseName(), link.name(), link.id(), false, Instant.now(),
+                queue.capacity(), head.flatMap(Head::firstExpiry)));
     }
 
     private Link connect(QueuePoll poll, String wanted) {
@@ -102,7 +104,7 @@ public final class MqQueueProbe implements QueueProbe {
         });
     }
 
-    private Instant oldest(Link link, MessagePlace place, String name, int depth, QueuePoll poll) {
+    private Head head(Link link, MessagePlace place, String name, int depth, QueuePoll poll) {
         ProbeNotes notes = notes(poll);
         String key = link.id() + " " + name;
         if (depth == 0) {
@@ -111,12 +113,12 @@ public final class MqQueueProbe implements QueueProbe {
         }
         int limit = place == MessagePlace.INPUT ? WAITING_MESSAGES_BROWSED : FAILED_MESSAGES_BROWSED;
         try {
-            return ask(poll, Instant.class, link.id(), name, () -> {
+            return ask(poll, Head.class, link.id(), name, () -> {
                 notes.spent(OPEN_AND_CLOSE);
                 try (QueueCursor cursor = QueueCursor.open(link.manager(), name, QueueCursor.BROWSE)) {
                     Optional<Head> found = browse(cursor, depth, Math.min(depth, limit), notes.head(key), notes);
                     notes.noteHead(key, found);
-                    return found.map(Head::oldest).orElse(null);
+                    return found.orElse(null);
                 }
             });
         } catch (MessageRefusedException notBrowsable) {
@@ -128,6 +130,7 @@ public final class MqQueueProbe implements QueueProbe {
     private static Optional<Head> browse(QueueCursor cursor, int depth, int count, Optional<Head> before,
             ProbeNotes notes) throws MQException {
         List<Instant> times = new ArrayList<>();
+        List<Instant> expiries = new ArrayList<>();
         for (int seen = 0; seen < count; seen++) {
             notes.spent(1);
             Optional<MQMessage> message = cursor.next(null, 0, 0);
@@ -135,18 +138,22 @@ public final class MqQueueProbe implements QueueProbe {
                 break;
             }
             message.map(found -> found.putDateTime).ifPresent(put -> times.add(put.toInstant()));
+            message.flatMap(Lifetimes::expiry).ifPresent(expiries::add);
             if (before.isPresent() && times.size() == 1) {
                 Head last = before.get();
                 Instant first = times.get(0);
                 boolean same = first.equals(last.first());
-                if ((same && last.browsedDepth() == depth)
+                if ((same && last.browsedDepth() == depth
+                        && last.firstExpiry().filter(Instant.now()::isAfter).isEmpty())
                         || Duration.between(last.browsedAt(), Instant.now()).abs().compareTo(BROWSE_LASTS) < 0) {
-                    return same ? before : Optional.of(new Head(first, first, 0, last.browsedAt()));
+                    return same ? before
+                            : Optional.of(new Head(first, first, 0, last.browsedAt(), expiries.stream().findFirst()));
                 }
             }
         }
         return times.isEmpty() ? Optional.empty()
-                : Optional.of(new Head(times.get(0), Collections.min(times), depth, Instant.now()));
+                : Optional.of(new Head(times.get(0), Collections.min(times), depth, Instant.now(),
+                        expiries.stream().min(Instant::compareTo)));
     }
 
     private static ProbeNotes notes(QueuePoll poll) {

@@ -59,16 +59,18 @@ final class OperatorsMove {
     /** Whatever the threshold, and never to nowhere. Without a backout queue it goes to the dead-letter queue. */
     String move(SourceQueue source, String backoutQueue) throws MQException {
         Step end;
+        LadderRoute route;
         try (MoveHandles handles = new MoveHandles(manager, open.cursor())) {
-            end = new LadderRoute(handles, source, MoveOrder.operators(backoutQueue), FailureDetails.NONE,
-                    this::refused).move().orElseThrow(() -> notThere(queue));
+            route = new LadderRoute(handles, source, MoveOrder.operators(backoutQueue), FailureDetails.NONE,
+                    this::refused);
+            end = route.move().orElseThrow(() -> notThere(queue));
         }
         if (end instanceof Step.Keep kept) {
             throw new MessageRefusedException(refusals.isEmpty() ? kept.why() + "; name a backout queue (BOQNAME of "
                     + queue + ", or backoutRequeueQueue of the port) or a dead-letter queue (DEADQ)"
                     : String.join(", ", refusals) + "; " + kept.why());
         }
-        return text((Step.Commit) end);
+        return text((Step.Commit) end) + route.deadline();
     }
 
     private void refused(Step.Put put, String place, String why) {

@@ -32,7 +32,7 @@ import io.github.backstop.requeue.RequeueText;
 import jakarta.jms.Message;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * The port's engine: decides by the port's rule and moves on a shared connection, outside the delivery's unit of
@@ -149,7 +149,12 @@ final class PortRequeue implements Requeue {
 
     @Override
     public MessageReference reference(MQMessage browsed, byte[] token) {
-        return MessageTraits.reference(origin.queue().queueManagerId(), origin.queue().name(), browsed, token);
+        MessageReference message =
+                MessageTraits.reference(origin.queue().queueManagerId(), origin.queue().name(), browsed, token);
+        if (browsed.backoutCount > 0) { // each retrying message is browsed, so its lifetime costs no round trip here
+            Lifetimes.left(browsed).ifPresent(left -> activation.checkExpiry(message.messageId(), left));
+        }
+        return message;
     }
 
     @Override
@@ -193,7 +198,7 @@ final class PortRequeue implements Requeue {
     @Override
     public MoveOutcome moveUnwanted(MessageReference message) {
         return move(message, MoveOrder.unwanted(message.backoutCount()), FailureDetails.NONE,
-                where -> RequeueText.of(where, NO_RULE));
+                (where, deadline) -> RequeueText.of(where, NO_RULE) + deadline);
     }
 
     @Override
@@ -206,8 +211,8 @@ final class PortRequeue implements Requeue {
         }
         MoveOrder order = MoveOrder.unreadable(usual.backoutQueue(), origin.keepsAll());
         return move(message, usual.equals(rule) ? order : order.withoutDiscarding(), FailureDetails.NONE,
-                where -> {
-                    String done = RequeueText.of(where, new RequeueRule(1, ""));
+                (where, deadline) -> {
+                    String done = RequeueText.of(where, new RequeueRule(1, "")) + deadline;
                     MoverMessage.UNREADABLE.log(origin.port(), message, done, why);
                     JournalRecorder.OF_THIS_SERVER.failed(origin.port(), origin.destination(), origin.bean(),
                             new FailedDelivery(message.messageId(), message.backoutCount(),
@@ -220,7 +225,7 @@ final class PortRequeue implements Requeue {
     @Override
     public MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
         putBackWhatIsDue();
-        activation.checkExpiry(new Lifetimes(origin.port(), origin.queue(), connection)::read);
+        activation.checkExpiry(() -> Lifetimes.read(origin.port(), origin.queue(), connection));
         boolean byThreshold = moves && settings.requeueAt() == RequeueAt.FAILURE;
         return verdict(message, message.deliveryCount() + 1, byThreshold) instanceof Verdict.Move due
                 ? move(message, due) : MoveOutcome.NOT_DUE;
@@ -295,37 +300,40 @@ final class PortRequeue implements Requeue {
                 : FailureDetails.NONE;
         MoveOrder order = MoveOrder.poison(onQueue, origin.keepsAll());
         return move(message, !due.queue().isEmpty() || usual.equals(rule) ? order : order.withoutDiscarding(), details,
-                where -> RequeueText.of(where, reached, due.why()) + cause);
+                (where, deadline) -> RequeueText.of(where, reached, due.why()) + deadline + cause);
     }
 
     private MoveOutcome move(MessageReference message, MoveOrder order, FailureDetails details,
-                             Function<Step.Commit, String> describe) {
+                             BiFunction<Step.Commit, String, String> describe) {
         if (!origin.queue().holds(message)) {
             return MoveOutcome.NOT_THERE;
         }
-        Optional<Step> end;
+        record Ending(Step step, String deadline) { }
+        Optional<Ending> end;
         try {
-            end = connection.move(handles -> search.find(handles.cursor(), message, order.counts())
-                    ? new LadderRoute(handles, origin.queue(), order, details,
-                            (put, queue, why) -> refused(message.messageId(), put, queue, why)).move()
-                    : Optional.empty());
+            end = connection.move(handles -> {
+                LadderRoute route = new LadderRoute(handles, origin.queue(), order, details,
+                        (put, queue, why) -> refused(message.messageId(), put, queue, why));
+                return search.find(handles.cursor(), message, order.counts())
+                        ? route.move().map(step -> new Ending(step, route.deadline())) : Optional.empty();
+            });
         } catch (MQException e) {
             failed(message.messageId(), e);
             return MoveOutcome.FAILED;
         }
         if (end.isEmpty()) {
             return missed(message);
-        } else if (end.get() instanceof Step.Keep keep) {
+        } else if (end.get().step() instanceof Step.Keep keep) {
             unmovedId = message.messageId();
             activation.noPlaceForMessage("message " + message + ": " + keep.why());
             return MoveOutcome.KEPT;
         }
-        Step.Commit where = (Step.Commit) end.get();
+        Step.Commit where = (Step.Commit) end.get().step();
         lastMovedId = message.messageId();
         record.left(historyKey(message));
         search.moved(message, settings.maximumSessions());
-        activation.moved(new MovedMessage(message.messageId(), where.disposition(), describe.apply(where),
-                clock.instant()));
+        activation.moved(new MovedMessage(message.messageId(), where.disposition(),
+                describe.apply(where, end.get().deadline()), clock.instant()));
         return MoveOutcome.MOVED;
     }
 

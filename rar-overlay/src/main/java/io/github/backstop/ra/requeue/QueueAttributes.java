@@ -11,18 +11,18 @@ import com.ibm.mq.constants.CMQC;
  *
  * @param depth negative if there is no such local queue
  */
-record QueueAttributes(String baseName, int depth, String backoutQueue) {
+record QueueAttributes(String baseName, int depth, int capacity, String backoutQueue) {
 
-    private static final QueueAttributes NOT_LOCAL = new QueueAttributes("", -1, "");
-    private static final int[] SELECTORS =
-            {CMQC.MQIA_Q_TYPE, CMQC.MQIA_CURRENT_Q_DEPTH, CMQC.MQCA_BACKOUT_REQ_Q_NAME, CMQC.MQCA_BASE_Q_NAME};
+    private static final QueueAttributes NOT_LOCAL = new QueueAttributes("", -1, -1, "");
+    private static final int[] SELECTORS = {CMQC.MQIA_Q_TYPE, CMQC.MQIA_CURRENT_Q_DEPTH, CMQC.MQIA_MAX_Q_DEPTH,
+        CMQC.MQCA_BACKOUT_REQ_Q_NAME, CMQC.MQCA_BASE_Q_NAME};
 
     static QueueAttributes read(MQQueueManager manager, String name) throws MQException {
         return name.isEmpty() ? NOT_LOCAL : read(manager, name, true);
     }
 
     private static QueueAttributes read(MQQueueManager manager, String name, boolean followAlias) throws MQException {
-        int[] numbers = {-1, -1};
+        int[] numbers = {-1, -1, -1};
         byte[] names = new byte[2 * CMQC.MQ_Q_NAME_LENGTH];
         try {
             MQQueue queue = manager.accessQueue(name, CMQC.MQOO_INQUIRE | CMQC.MQOO_FAIL_IF_QUIESCING);
@@ -32,7 +32,7 @@ record QueueAttributes(String baseName, int depth, String backoutQueue) {
                 queue.close();
             }
         } catch (MQException e) {
-            // No queue type has all four attributes. A missing queue was reported when the port started.
+            // No queue type has all these attributes. A missing queue was reported when the port started.
             if (e.getReason() != CMQC.MQRC_SELECTOR_NOT_FOR_TYPE && e.getReason() != CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
                 throw e;
             }
@@ -40,7 +40,7 @@ record QueueAttributes(String baseName, int depth, String backoutQueue) {
         if (numbers[0] == CMQC.MQQT_ALIAS && followAlias) {
             return read(manager, QueueInquiry.name(names, CMQC.MQ_Q_NAME_LENGTH), false);
         }
-        return numbers[0] == CMQC.MQQT_LOCAL ? new QueueAttributes(name, numbers[1], QueueInquiry.name(names, 0))
-                : NOT_LOCAL;
+        return numbers[0] == CMQC.MQQT_LOCAL
+                ? new QueueAttributes(name, numbers[1], numbers[2], QueueInquiry.name(names, 0)) : NOT_LOCAL;
     }
 }

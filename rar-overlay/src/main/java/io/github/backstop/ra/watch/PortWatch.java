@@ -83,6 +83,6 @@ public final class PortWatch implements WatchedQueues {
         QueueDepth depth = new QueueDepth(own.depth().place(), own.depth().queue(), other.depth().depth(),
                 other.depth().oldest());
         return new QueueSample(depth, own.baseQueue(), own.queueManager(), own.queueManagerId(), other.capped(),
-                other.sampledAt());
+                other.sampledAt(), other.capacity(), other.firstExpiry());
     }
 }

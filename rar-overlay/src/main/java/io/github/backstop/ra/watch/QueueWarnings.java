@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.watch;
 
+import io.github.backstop.port.internal.log.LogMessage;
+import io.github.backstop.port.internal.status.QueueFill;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
@@ -15,15 +17,28 @@ final class QueueWarnings {
 
     private record QueueKey(String queueManagerId, String baseQueue) { }
 
+    private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
+    private static final LogMessage FILLING = new LogMessage(LOG, "BSTP5300W",
+            "port %s: input queue %s on %s %s; " + QueueFill.DANGER + "; " + QueueFill.REMEDY);
+    private static final LogMessage HAS_ROOM = new LogMessage(LOG, "BSTP5301I",
+            "port %s: input queue %s on %s has room again: it %s");
+
+    private final Set<QueueKey> filling = ConcurrentHashMap.newKeySet();
     private final Set<QueueKey> warned = ConcurrentHashMap.newKeySet();
     private final Set<QueueKey> tooOld = ConcurrentHashMap.newKeySet();
 
     void check(String port, QueueSample sample, QueueWatchSettings settings) {
         QueueDepth queue = sample.depth();
+        QueueKey key = new QueueKey(sample.queueManagerId(), sample.baseQueue());
         if (queue.place() == MessagePlace.INPUT) {
+            QueueFill fill = new QueueFill(queue.depth(), sample.capacity());
+            if (fill.isHigh() && filling.add(key)) {
+                FILLING.log(port, sample.baseQueue(), sample.queueManager(), fill.text());
+            } else if (fill.isLow() && filling.remove(key)) {
+                HAS_ROOM.log(port, sample.baseQueue(), sample.queueManager(), fill.text());
+            }
             return;
         }
-        QueueKey key = new QueueKey(sample.queueManagerId(), sample.baseQueue());
         // a user who may not browse cannot take back what another user found out about the age
         if (queue.oldest() != null || queue.depth() == 0) {
             QueueDepth ageOnly = new QueueDepth(queue.place(), queue.queue(), 0, queue.oldest());

@@ -70,4 +70,16 @@ class ExpiryTest extends IbmSite {
         assertThat(warningsAfterSomeRetries(retryFor, "false")).hasSize(count)
                 .allSatisfy(line -> assertThat(line).contains("BSTP1741W", "never reaches the backout queue"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", ", true"})
+    void aCapOnTheQueueCountsAlthoughTheSenderAllowsADay(String keepOrder, boolean wrapped) throws Exception {
+        if (wrapped) {
+            route = behind("habit=EAGER");
+        }
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) CAPEXPRY(6000)");
+        site.sendTo("queue:///Q1?expiry=86400000", "bad");
+
+        assertThat(warningsAfterSomeRetries("900", keepOrder)).singleElement().asString().contains("BSTP1741W");
+    }
 }

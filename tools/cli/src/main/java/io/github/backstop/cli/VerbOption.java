@@ -19,8 +19,8 @@ enum VerbOption {
     FORMAT("--format", "FORMAT", "format", "The format of an export: backstop (the default) or dmpmqmsg."),
     PORT("--port", "PORT", "port", "Only those of this listener port."),
     SERVER("--server", "SERVER", "server", "A name or id that servers lists. Default: the server that answers."),
-    CAUSE("--cause", "CLASS", "cause", "An exception class that waiting lists. An action then covers all servers, "
-            + "unless --server names one."),
+    CAUSE("--cause", "CLASS", "cause", "A group's id or an exception class that waiting lists. An action then covers "
+            + "all servers, unless --server names one."),
     CAUSE_TEXT("--text", "TEXT", "text", "Search ids and exceptions."),
     MISSING("--missing", "", "missing", "Also list the ports that should run and do not."),
     FLEET("--fleet", "", "scope", "Also cover the other servers that share the journal."),

@@ -29,7 +29,7 @@ class DoctorTest {
         "ALTER QL(IN) BOQNAME('lower.case')", "ALTER QL(IN) BOQNAME(ALIAS)", "ALTER QL(IN) BOQNAME(DLQ)",
         "ALTER QL(IN) NOSHARE", "ALTER QALIAS(ALIAS) GET(DISABLED)", "ALTER QL(BOQ) PUT(DISABLED)",
         "ALTER QL(BOQ) MAXDEPTH(0)", "ALTER QL(BOQ) MAXMSGL(9999)", "ALTER QL(DLQ) MAXMSGL(10000)",
-        "ALTER QMGR DEADQ(' ')"})
+        "ALTER QMGR DEADQ(' ')", "ALTER QL(IN) MAXDEPTH(0)"})
     void thePrintedMqscFixesTheFinding(String fault) {
         try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1")
                 .mqsc(QUEUES + "ALTER QL(IN) BOTHRESH(0)\n" + fault).start()) {
@@ -51,6 +51,18 @@ class DoctorTest {
             assertThat(CommandRun.on(mq, "doctor ORDERS --maximum-retries 3").out())
                     .contains("OK      dead-letter queue DEAD.LETTERS", "WARNING TLS", "stops the port",
                             "Errors: 0, warnings: 2");
+        }
+    }
+
+    @Test
+    void theProductionQueuesGrantWhatThePortNeeds(@TempDir Path directory) throws IOException {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").user("orders", "secret")
+                .mqscFile(Path.of("../distribution/src/dist/setup/production/queues.mqsc")).start()) {
+            mq.mqsc("ALTER CHANNEL(ORDERS.SVRCONN) CHLTYPE(SVRCONN) SSLCIPH(' ') SSLPEER(' ')");
+
+            assertThat(CommandRun.of("doctor", "ORDERS", "--setting=profile=production", "--channel=ORDERS.SVRCONN",
+                    "--user=orders", "--password-file=" + Files.writeString(directory.resolve("password"), "secret"),
+                    "--address=127.0.0.1(" + mq.port() + ")").out()).contains("Errors: 0").doesNotContain("AUTHADD");
         }
     }
 

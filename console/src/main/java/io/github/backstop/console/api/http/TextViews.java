@@ -4,24 +4,35 @@ package io.github.backstop.console.api.http;
 import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.check.CheckReport;
 import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
+import io.github.backstop.fleet.internal.ports.WaitingMessage;
 import io.github.backstop.port.internal.cause.Variant;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Chooses the columns for answers that are too wide or too deeply nested for a terminal. */
 final class TextViews {
 
-    public record GroupRow(String id, long count, Instant newest, String ports, String cause, String variant) { }
+    public record GroupRow(String id, long count, Instant newest, String ports, String cause, String variant,
+            Optional<Instant> firstExpiry) { }
 
-    public record MessageRow(String id, Instant time, String queue, String origin, String cause) { }
+    public record MessageRow(String id, Instant time, String queue, String origin, String cause,
+            Optional<Instant> expires) { }
+
+    public record WaitingGroupRow(String id, long count, String codes, String cause) { }
+
+    /** Released commands read everything after the heading of the messages as their table. */
+    public record WaitingText(long waitingCount, Map<String, Long> waitingCauses, List<WaitingGroupRow> waitingGroups,
+            List<WaitingMessage> waitingMessages) { }
 
     public record JobRow(String id, Instant started, String action, JobState state, int total, int done, int refused,
             String operator) { }
@@ -36,10 +47,15 @@ final class TextViews {
         if (answer instanceof FailureGroups groups) {
             return table(groups.groups(), group -> new GroupRow(group.id(), group.count(), group.newest(),
                     String.join(",", group.ports()), joined(group.cause().title(), " at ", group.cause().frame()),
-                    variant(group)));
+                    variant(group), group.firstExpiry()));
         } else if (answer instanceof MessagePage page) {
             return table(page.messages(), message -> new MessageRow(message.id(), message.time(), message.queue(),
-                    message.origin(), cause(message.cause().title(), message.detail())));
+                    message.origin(), cause(message.cause().title(), message.detail()), message.expires()));
+        } else if (answer instanceof Waiting waiting) {
+            return new WaitingText(waiting.waitingCount(), waiting.waitingCauses(), waiting.waitingGroups().stream()
+                    .map(group -> new WaitingGroupRow(group.id(), group.count(), group.codes(),
+                            group.example().isEmpty() ? group.title() : group.example())).toList(),
+                    waiting.waitingMessages());
         } else if (answer instanceof JobList list) {
             return table(list.jobs(), job -> new JobRow(job.id(), job.started(),
                     job.action() + (job.dryRun() ? " (dry run)" : ""), job.state(), job.total(), job.done(),

@@ -7,6 +7,7 @@ import io.github.backstop.port.internal.cause.Variant;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A row of the index. Rows are numbered in the order in which they were found, and no number is used twice. */
@@ -20,7 +21,8 @@ public record IndexedMessage(int number, String queueKey, Instant indexedAt, Str
                 message.origin(), message.resendTarget(), message.time().toEpochMilli(), message.length(),
                 message.format(), cause.exceptionClass(), cause.frame(), cause.reasonCode(), cause.reason(),
                 cause.advice(), cause.variant().sqlState(), cause.variant().errorCode(), cause.variant().pattern(),
-                message.detail()).map(Object::toString).toArray(String[]::new);
+                message.detail(), message.firstFailure().toEpochMilli(),
+                message.expires().map(Instant::toString).orElse("")).map(Object::toString).toArray(String[]::new);
     }
 
     static IndexedMessage decode(int number, String[] fields) {
@@ -29,7 +31,8 @@ public record IndexedMessage(int number, String queueKey, Instant indexedAt, Str
                 in.next(), in.next(), in.next(), in.next(), Boolean.parseBoolean(in.next()), in.next(), in.next(),
                 in.next(), instant(in.next()), Integer.parseInt(in.next()), in.next(),
                 new Cause(in.next(), in.next(), Integer.parseInt(in.next()), in.next(), in.next(),
-                        new Variant(in.next(), in.next(), in.next())), in.next()));
+                        new Variant(in.next(), in.next(), in.next())), in.next(), instant(in.next()),
+                Optional.of(in.next()).filter(time -> !time.isEmpty()).map(Instant::parse)));
     }
 
     private static Instant instant(String millis) {

@@ -32,6 +32,8 @@ public final class MessageIndex implements AutoCloseable {
     // By row: correlation ids are random, and sorting by them would rewrite a page for every message.
     private final MVMap<Integer, String> correlationIds;
     private final Timeline timeline;
+    private final Timeline firstFailures;
+    private final Timeline expiries;
     private final Map<String, BitSet> queues = new HashMap<>();
     private int nextNumber;
     private Optional<List<Bucket.Totals>> totals = Optional.empty();
@@ -41,7 +43,10 @@ public final class MessageIndex implements AutoCloseable {
         rows = file.store().openMap("rows");
         ids = file.store().openMap("ids");
         correlationIds = file.store().openMap("correlationIds");
-        timeline = new Timeline(file.store().openMap("timeline"));
+        timeline = new Timeline(file.store().openMap("timeline"), message -> Optional.of(message.time()));
+        firstFailures = new Timeline(file.store().openMap("firstFailures"),
+                message -> Optional.of(message.firstFailure()));
+        expiries = new Timeline(file.store().openMap("expiries"), FailedMessage::expires);
     }
 
     /** Adds or updates a row, and returns its number. */
@@ -54,7 +59,7 @@ public final class MessageIndex implements AutoCloseable {
             rows.put(row.number(), row.encode());
             idKeys(row).forEach(key -> ids.put(key, row.number()));
             correlationIds.put(row.number(), correlationDigits(message.correlationId()));
-            timeline.add(row);
+            List.of(timeline, firstFailures, expiries).forEach(times -> times.add(row));
             queues.computeIfAbsent(queueKey, any -> new BitSet()).set(row.number());
             changed();
         }
@@ -66,7 +71,7 @@ public final class MessageIndex implements AutoCloseable {
             rows.remove(number);
             idKeys(row).forEach(ids::remove);
             correlationIds.remove(number);
-            timeline.remove(row);
+            List.of(timeline, firstFailures, expiries).forEach(times -> times.remove(row));
             queues.get(row.queueKey()).clear(number);
             changed();
         });
@@ -116,8 +121,9 @@ public final class MessageIndex implements AutoCloseable {
 
     public synchronized List<Bucket.Totals> totals() {
         totals = totals.or(() -> Optional.of(timeline.buckets().stream().map(bucket -> new Bucket.Totals(bucket,
-                timeline.count(bucket, Timeline.Range.ALL), message(timeline.first(bucket)).time(),
-                message(timeline.last(bucket)))).toList()));
+                timeline.count(bucket, Timeline.Range.ALL), message(timeline.first(bucket).orElseThrow()).time(),
+                message(timeline.last(bucket)), message(firstFailures.first(bucket).orElseThrow()).firstFailure(),
+                expiries.first(bucket).map(this::message).flatMap(FailedMessage::expires))).toList()));
         return totals.orElseThrow();
     }
 

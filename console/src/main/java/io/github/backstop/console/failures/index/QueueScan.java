@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.journal.JournalEntry;
+import io.github.backstop.fleet.internal.journal.FailureSpan;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.queues.ContentFilter;
@@ -37,13 +37,13 @@ final class QueueScan {
             if (batch.isEmpty()) {
                 return;
             }
-            Map<MessageKey, JournalEntry> causes = causes(batch);
+            Map<MessageKey, FailureSpan> causes = causes(batch);
             batch.forEach(message -> store(message, Optional.ofNullable(causes.get(key(message))), session));
             count += batch.size();
         }
     }
 
-    private void store(ScannedMessage message, Optional<JournalEntry> failure, QueueSession session) {
+    private void store(ScannedMessage message, Optional<FailureSpan> failure, QueueSession session) {
         Optional<Integer> known = context.index().numberOf(queueKey, message.name());
         causeMissing |= known.isEmpty() && failure.isEmpty();
         // An outage of the journal must not erase a cause that is already known.
@@ -52,7 +52,7 @@ final class QueueScan {
         last = Optional.of(message.name());
     }
 
-    private Map<MessageKey, JournalEntry> causes(List<ScannedMessage> batch) {
+    private Map<MessageKey, FailureSpan> causes(List<ScannedMessage> batch) {
         journalFailed |= !context.journal().status().available();
         if (journalFailed) {
             return Map.of();

@@ -5,6 +5,7 @@ import static io.github.backstop.port.internal.cause.Cause.cut;
 
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.fleet.internal.journal.Failure;
+import io.github.backstop.fleet.internal.journal.FailureSpan;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.QueueSession;
@@ -34,14 +35,17 @@ final class RowFactory {
         variants.forget();
     }
 
-    FailedMessage row(ScannedMessage message, Optional<JournalEntry> entry, QueueSession session) {
+    FailedMessage row(ScannedMessage message, Optional<FailureSpan> failures, QueueSession session) {
+        Optional<JournalEntry> entry = failures.map(FailureSpan::latest);
         Origins.Origin origin = origins.of(message, entry, session);
         long time = entry.map(known -> known.at().toEpochMilli()).orElse(message.time());
         return new FailedMessage(message.name(), cut(message.messageId()), cut(message.correlationId()),
                 queue.queueManager(), queue.name(), deadLetterQueue && (message.deadLetter() != null || !backoutQueue),
                 origin.port(), origin.queue(), origin.resendTarget(), Instant.ofEpochMilli(time), message.length(),
                 message.format(), cause(message, entry.flatMap(JournalEntry::failure)),
-                cut(entry.map(JournalEntry::text).orElse(message.detail())));
+                cut(entry.map(JournalEntry::text).orElse(message.detail())),
+                Instant.ofEpochMilli(failures.map(known -> known.since().toEpochMilli()).orElse(time)),
+                Optional.of(message.expiresAt()).filter(millis -> millis > 0).map(Instant::ofEpochMilli));
     }
 
     private Cause cause(ScannedMessage message, Optional<Failure> failure) {

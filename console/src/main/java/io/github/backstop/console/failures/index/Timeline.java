@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
+import io.github.backstop.console.failures.FailedMessage;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -8,8 +9,10 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.h2.mvstore.MVMap;
 
@@ -44,19 +47,26 @@ final class Timeline {
 
     private final MVMap<String, Boolean> keys;
     private final Map<Bucket, String> prefixes = new HashMap<>();
+    private final Function<FailedMessage, Optional<Instant>> timeOf;
     private int nextPrefix;
 
-    Timeline(MVMap<String, Boolean> keys) {
+    /** @param timeOf is empty for a message that is to be left out */
+    Timeline(MVMap<String, Boolean> keys, Function<FailedMessage, Optional<Instant>> timeOf) {
         this.keys = keys;
+        this.timeOf = timeOf;
     }
 
     void add(IndexedMessage row) {
-        keys.put(prefixes.computeIfAbsent(Bucket.of(row), any -> HEX.toHexDigits(nextPrefix++)) + position(row), true);
+        position(row).ifPresent(position -> keys.put(
+                prefixes.computeIfAbsent(Bucket.of(row), any -> HEX.toHexDigits(nextPrefix++)) + position, true));
     }
 
     void remove(IndexedMessage row) {
-        Bucket bucket = Bucket.of(row);
-        keys.remove(prefixes.get(bucket) + position(row));
+        position(row).ifPresent(position -> remove(Bucket.of(row), position));
+    }
+
+    private void remove(Bucket bucket, String position) {
+        keys.remove(prefixes.get(bucket) + position);
         if (count(bucket, Range.ALL) == 0) {
             prefixes.remove(bucket);
         }
@@ -75,8 +85,9 @@ final class Timeline {
                 : buckets().stream().filter(filter.buckets()).mapToLong(bucket -> count(bucket, range)).sum();
     }
 
-    int first(Bucket bucket) {
-        return number(keys.ceilingKey(prefixes.get(bucket)).substring(PREFIX_DIGITS));
+    Optional<Integer> first(Bucket bucket) {
+        return Optional.ofNullable(prefixes.get(bucket))
+                .map(prefix -> number(keys.ceilingKey(prefix).substring(PREFIX_DIGITS)));
     }
 
     int last(Bucket bucket) {
@@ -126,8 +137,8 @@ final class Timeline {
         return HexFormat.fromHexDigits(position, TIME_DIGITS, position.length());
     }
 
-    private static String position(IndexedMessage row) {
-        return digits(row.message().time()) + HEX.toHexDigits(row.number());
+    private Optional<String> position(IndexedMessage row) {
+        return timeOf.apply(row.message()).map(time -> digits(time) + HEX.toHexDigits(row.number()));
     }
 
     private static String digits(Instant time) {

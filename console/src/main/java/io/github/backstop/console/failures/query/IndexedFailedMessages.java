@@ -123,7 +123,9 @@ public final class IndexedFailedMessages implements FailedMessages {
         Cause cause = variants == 1 ? newest.cause() : newest.cause().with(Variant.NONE);
         return new FailureGroup(id, cause, sum(parts, any -> true),
                 parts.stream().map(Bucket.Totals::oldest).min(Comparator.naturalOrder()).orElseThrow(), newest.time(),
-                newest.detail(), names(parts, Bucket::port), names(parts, Bucket::queue), variants);
+                newest.detail(), names(parts, Bucket::port), names(parts, Bucket::queue), variants,
+                parts.stream().map(Bucket.Totals::firstFailure).min(Comparator.naturalOrder()).orElseThrow(),
+                parts.stream().flatMap(part -> part.firstExpiry().stream()).min(Comparator.naturalOrder()));
     }
 
     private static List<String> names(List<Bucket.Totals> parts, Function<Bucket, String> name) {

@@ -11,6 +11,7 @@ import io.github.backstop.console.failures.query.IndexedFailedMessages;
 import io.github.backstop.console.failures.query.Searches;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.failures.query.SharedPlans;
+import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.port.internal.threads.DaemonThreads;
@@ -28,6 +29,7 @@ public final class FailureServices implements AutoCloseable {
     private static final Duration SHUTDOWN = Duration.ofSeconds(5);
 
     private final ExecutorService threads = Executors.newCachedThreadPool(named("backstop-failures-job"));
+    private final ContentSearches retryingSearches = new ContentSearches(threads);
     private final Indexer indexer;
     private final Searches searches;
     private final FailedMessages messages;
@@ -59,6 +61,10 @@ public final class FailureServices implements AutoCloseable {
 
     public MessageContents contents() {
         return contents;
+    }
+
+    public ContentSearches retryingSearches() {
+        return retryingSearches;
     }
 
     public BulkJobs jobs() {

@@ -9,6 +9,7 @@ import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalStatus;
@@ -31,6 +32,7 @@ public class FailuresServlet extends ViewServlet {
     @Inject transient FailedMessages messages;
     @Inject transient Journal journal;
     @Inject transient Fleet fleet;
+    @Inject transient ContentSearches retryingSearches;
 
     /** The groups of one port, or of all. */
     public record Groups(Visit visit, FailureGroups found, JournalStatus journal, List<FleetPort> retrying) { }
@@ -41,7 +43,7 @@ public class FailuresServlet extends ViewServlet {
 
         /** A finished list stands still, so that its rows can be read and ticked. */
         public boolean isGrowing() {
-            return page.freshness().indexing()
+            return page.freshness().indexing() || retrying.running()
                     || page.search().filter(search -> search.state() == JobState.RUNNING).isPresent();
         }
 
@@ -62,13 +64,16 @@ public class FailuresServlet extends ViewServlet {
                 retrying(visit, criteria)));
     }
 
-    /** A port knows only the id and the exception of such a message, so it cannot judge other conditions. */
+    /** These messages are not in the index, so only a text or an id alone finds them. */
     private RetryingMessages.Found retrying(Visit visit, Criteria criteria) {
         Set<String> conditions = criteria.link().without("port").parameters().keySet();
         if (conditions.size() != 1 || !criteria.hasAny("text", "messageId") || !visit.get("cursor").isEmpty()) {
             return RetryingMessages.Found.NOTHING;
         }
-        return new RetryingMessages(fleet).find(visit.get("port"), visit.get(conditions.iterator().next()),
+        String text = visit.get(conditions.iterator().next());
+        RetryingMessages.Found found = new RetryingMessages(fleet).find(visit.get("port"), text,
                 criteria.hasAny("text") && !ViewerLimit.appliesTo(visit.operator()));
+        return criteria.hasAny("text")
+                ? found.and(retryingSearches.find(fleet, visit.get("port"), text, visit.operator())) : found;
     }
 }

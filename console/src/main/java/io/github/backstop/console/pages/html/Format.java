@@ -12,6 +12,7 @@ public final class Format {
     private static final Pattern PACKAGE = Pattern.compile("(?:^|(?<=\\) after ))(?:[a-z]\\w*+\\.)++(?=[A-Z])");
 
     private static final Pattern CLASS_NAMES = Pattern.compile("(?:^|(?<=; caused by ))(?:[\\w$]++\\.)++[\\w$]++: ");
+    private static final Pattern FRAME = Pattern.compile(" at [\\w$.<>]++\\([^()]*+\\)(?=$|; wrapped in )");
 
     private Format() { }
 
@@ -46,6 +47,11 @@ public final class Format {
     /** Returns only the messages of an exception chain, for a row that already names the class. */
     public static String withoutClasses(String chain) {
         return CLASS_NAMES.matcher(chain).replaceAll("");
+    }
+
+    /** Removes the frame that threw, which is usually a library's. */
+    public static String withoutFrames(String exception) {
+        return FRAME.matcher(exception).replaceAll("");
     }
 
     /** The ids of one queue manager differ only at their end. */

@@ -36,7 +36,7 @@ public record PortOrder(String column, boolean reversed) {
             case "oldest" -> Comparator.comparing(row -> row.oldest().orElse(Instant.MAX));
             default -> Comparator.comparing((PortRow row) -> !row.fleet().isMissing())
                     .thenComparing(row -> !row.isDown()).thenComparing(row -> !row.fleet().isStuck())
-                    .thenComparing(row -> !row.needsAttention())
+                    .thenComparing(row -> row.failing() == 0).thenComparing(row -> !row.needsAttention())
                     .thenComparing(largestFirst(PortOrder::affected))
                     .thenComparingInt(row -> PortStory.urgencyOf(row.tone()));
         };
@@ -45,7 +45,10 @@ public record PortOrder(String column, boolean reversed) {
 
     /** The backlog of a running port does not count, or healthy rows would change places at each refresh. */
     private static long affected(PortRow row) {
-        return row.failed() + (row.isDown() ? Math.max(0, row.waiting().value()) : 0);
+        if (row.isDown()) {
+            return row.failed() + Math.max(0, row.waiting().value());
+        }
+        return row.failing() > 0 ? row.failing() : row.failed();
     }
 
     private static Comparator<PortRow> largestFirst(ToLongFunction<PortRow> value) {

@@ -59,6 +59,15 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
         return fleet.figures().retrying();
     }
 
+    /** Returns how many of those keep failing while the port delivers others. */
+    public long failing() {
+        return fleet.figures().failing().count();
+    }
+
+    public boolean isPausedSomewhere() {
+        return fleet.conditions().stream().anyMatch(share -> share.condition().kind() == Condition.PAUSED);
+    }
+
     public long failed() {
         return Math.max(0, backedOut().value()) + Math.max(0, deadLettered().value());
     }
@@ -113,7 +122,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
             return Format.or(fleet.refusal(), "No server runs this port");
         }
         if (worst().kind() == Condition.FAILING) {
-            return Format.or(fleet.refusal(), fleet.figures().failing().text());
+            return Format.or(fleet.refusal(), fleet.figures().failing().exactText());
         }
         boolean stateSaysWhy = isDown() && !worst().state().equals("STARTED");
         if (stateSaysWhy || fleet.stall().isEmpty()) {

@@ -6,7 +6,9 @@ import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetServer;
 import io.github.backstop.fleet.internal.member.ServerPort;
+import io.github.backstop.fleet.internal.ports.WaitingGroup;
 import io.github.backstop.fleet.internal.ports.WaitingList;
+import io.github.backstop.port.internal.cause.Cause;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -40,5 +42,10 @@ public record WaitingSection(Optional<FleetServer> server, WaitingList list, Str
     /** Returns null with a single server, so that the buttons name none. */
     public String serverId() {
         return server.map(FleetServer::id).orElse(null);
+    }
+
+    /** Returns null if an action covers all servers. A mixed or unknown group holds other messages on each. */
+    public String onlyServerOf(WaitingGroup group) {
+        return group.mixed() || Cause.UNKNOWN.hasId(group.id()) ? serverId() : null;
     }
 }

@@ -29,7 +29,8 @@ class MessageIndexTest {
                 String id = "ID:" + random.nextInt(3000);
                 FailedMessage message = new FailedMessage(id, id, "", "QM1", "BOQ", false, "LP", "Q", "Q",
                         Instant.ofEpochSecond(random.nextInt(100)), 1, "MQSTR",
-                        new Cause("Problem" + random.nextInt(5), "", 0, "", ""), "x".repeat(300));
+                        new Cause("Problem" + random.nextInt(5), "", 0, "", ""), "x".repeat(300), Instant.EPOCH,
+                        Optional.empty());
                 int number = index.put("BOQ", "", message, Instant.EPOCH);
                 expected.put(number, message);
                 if (random.nextInt(4) == 0) {

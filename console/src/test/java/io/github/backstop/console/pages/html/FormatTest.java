@@ -3,6 +3,7 @@ package io.github.backstop.console.pages.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,5 +15,13 @@ class FormatTest {
         "com.shop.Db.save(Db.java:16), Db.save(Db.java:16)", "Cause not known, Cause not known"})
     void unqualifiedRemovesOnlyTheFirstPackage(String text, String expected) {
         assertThat(Format.unqualified(text)).isEqualTo(expected);
+    }
+
+    @Test
+    void theTimesOfASentenceAreMarkedButNotThoseThatAnExceptionQuotes() {
+        assertThat(SentencePart.of("by 2026-01-02T03:04:05Z or at 2026-01-02 03:04 UTC; cause: at 2026-01-02T03:04Z"))
+                .containsExactly(new SentencePart("by ", "2026-01-02T03:04:05Z"),
+                        new SentencePart(" or at ", "2026-01-02T03:04Z"),
+                        new SentencePart("; cause: at 2026-01-02T03:04Z", ""));
     }
 }

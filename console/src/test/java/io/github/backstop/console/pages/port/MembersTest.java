@@ -16,6 +16,7 @@ import io.github.backstop.fleet.internal.ports.QueueSignal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ class MembersTest {
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
 
     private static QueueSignal input(String member, int depth) {
-        return new QueueSignal("INPUT", "Q", "Q", member, member + "_id", depth, false, null, Instant.EPOCH);
+        return new QueueSignal("INPUT", "Q", "Q", member, member + "_id", depth, false, null, Instant.EPOCH, -1,
+                Optional.empty());
     }
 
     @Test

@@ -50,6 +50,18 @@ class OverviewTest {
     }
 
     @Test
+    void aFailingPortRanksAboveBackedOutMessagesAndNamesItsCause() throws Exception {
+        new FakePort("b", "STARTED").with("Condition", "FAILING").with("FailingCount", 17)
+                .with("FailingCause", "shop.NoStock: <b>sold out").with("FirstMove", "2026-01-02T03:19:02Z").in(server);
+        PortRow failing = row("b", 17, 0);
+
+        assertThat(sorted(List.of(row("a", "", 0, 3000), failing, row("c", "POISON", 1, 0)), "state", false))
+                .isEqualTo("cba");
+        assertThat(html(failing, RECORDING, List.of()))
+                .contains("NoStock: &lt;b&gt;sold out", "<time datetime=\"2026-01-02T03:19:02Z\"");
+    }
+
+    @Test
     void aRunningPortWithFailedMessagesIsNotGreenAndAnUnknownCountIsNotZero() throws Exception {
         assertThat(html(row("a", "", 0, 3000), RECORDING, List.of()))
                 .contains("badge warn", ">3,000</a>", "aria-label=\"Not known\"")
@@ -73,6 +85,10 @@ class OverviewTest {
 
     private PortRow row(String name, String stoppedBy, int waiting, int backedOut) throws Exception {
         new FakePort(name, stoppedBy.isEmpty() ? "STARTED" : "STOPPED").with("StoppedBy", stoppedBy).in(server);
+        return row(name, waiting, backedOut);
+    }
+
+    private PortRow row(String name, int waiting, int backedOut) {
         PortSignals port = new PortSignals(ports.view(name), Map.of(), Map.of(), null,
                 List.of(queue("INPUT", waiting), queue("BACKOUT", backedOut)));
         return new PortRow(port, QueueCounting.figures(port, Optional.empty()), ActivityChart.of(List.of()), "",
@@ -81,7 +97,7 @@ class OverviewTest {
 
     private static QueueSignal queue(String place, int depth) {
         return new QueueSignal(place, "Q", "Q", "QM1", "", depth, false,
-                depth == 0 ? null : Instant.EPOCH.minusSeconds(depth), Instant.EPOCH);
+                depth == 0 ? null : Instant.EPOCH.minusSeconds(depth), Instant.EPOCH, -1, Optional.empty());
     }
 
     private static String sorted(List<PortRow> rows, String column, boolean reversed) {

@@ -142,6 +142,21 @@ public interface ListenerPortMXBean {
         return Map.of();
     }
 
+    /** Returns them grouped by class, line, codes and text, the largest group first. */
+    default List<OpenWaitingGroup> getWaitingGroups() {
+        return List.of();
+    }
+
+    /** Returns their most frequent cause while {@link #getFailingCount} is above 0, or else an empty string. */
+    default String getFailingCause() {
+        return "";
+    }
+
+    /** As {@link #getWaitingMessages}, with another limit. */
+    default List<OpenWaitingMessage> listWaiting(int most) {
+        return List.of();
+    }
+
     /** Returns the 100 of them that will be moved first. */
     default List<OpenWaitingMessage> getWaitingMessages() {
         return List.of();
@@ -175,7 +190,7 @@ public interface ListenerPortMXBean {
     /**
      * As {@link #getWaitingMessages}, of those that match.
      *
-     * @param exceptionClass a key of {@link #getWaitingCauses}, or null for all
+     * @param exceptionClass a key of {@link #getWaitingCauses}, an id of {@link #getWaitingGroups}, or null for all
      * @param text           part of the id or the exception's class, in any case
      * @param inCause        whether it may also be part of the exception's text
      */
@@ -184,7 +199,7 @@ public interface ListenerPortMXBean {
     }
 
     /**
-     * Does {@link #retryWaiting} or {@link #moveWaiting} for all with this exception class, and returns their number.
+     * Does {@link #retryWaiting} or {@link #moveWaiting} for all with this class or group id, and counts them.
      *
      * @param asOfMillis since 1970; leaves out those that first failed later
      */

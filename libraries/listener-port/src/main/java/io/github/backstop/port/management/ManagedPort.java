@@ -26,14 +26,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The MXBean as a view of the port. */
-final class ManagedPort implements ListenerPortMXBean {
+final class ManagedPort extends ManagedRetries {
     private final ListenerPort port;
 
     ManagedPort(ListenerPort port) {
+        super(port);
         this.port = port;
     }
 
@@ -146,58 +146,6 @@ final class ManagedPort implements ListenerPortMXBean {
     public void dismissOutage(String operator) {
         port.outages().dismiss();
         port.messages().asked("dismiss the outage", operator);
-    }
-
-    @Override
-    public int getWaitingCount() {
-        return port.waiting().count();
-    }
-
-    @Override
-    public Map<String, Long> getWaitingCauses() {
-        return port.waiting().causes();
-    }
-
-    @Override
-    public List<OpenWaitingMessage> getWaitingMessages() {
-        return findWaiting(null, "", false);
-    }
-
-    @Override
-    public void retryWaiting(String messageId, String operator) {
-        port.waiting().retryNow(messageId);
-        port.messages().asked("retry of waiting message " + messageId, messageId, operator);
-    }
-
-    @Override
-    public void moveWaiting(String messageId, String operator) {
-        port.waiting().moveNow(messageId);
-        port.messages().asked("move of waiting message " + messageId, messageId, operator);
-    }
-
-    @Override
-    public Map<String, Long> getWaitingMoves() {
-        return port.waiting().firstMoves().entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, move -> move.getValue().toEpochMilli()));
-    }
-
-    @Override
-    public List<OpenWaitingMessage> findWaiting(String exceptionClass, String text, boolean inCause) {
-        return port.waiting().find(exceptionClass, text, inCause, 100).stream().map(OpenWaitingMessage::of).toList();
-    }
-
-    @Override
-    public int endWaiting(String exceptionClass, long asOfMillis, boolean move, String operator) {
-        List<String> ids = port.waiting().endWait(exceptionClass, Instant.ofEpochMilli(asOfMillis), move);
-        if (!ids.isEmpty()) {
-            port.messages().audit(operator, (move ? "move" : "retry") + " of retrying messages requested", ids);
-        }
-        return ids.size();
-    }
-
-    @Override
-    public void removedElsewhere(String messageId) {
-        port.waiting().removedElsewhere(messageId);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import javax.management.openmbean.CompositeData;
 
 /** One of a port's queues at one poll; composite data for JMX. */
@@ -22,9 +23,13 @@ public final class OpenQueueSample {
         String oldest = (String) data.get("oldestPutTime");
         QueueDepth depth = new QueueDepth(MessagePlace.of((String) data.get("place")), (String) data.get("queue"),
                 (Long) data.get("depth"), oldest.isEmpty() ? null : Instant.parse(oldest));
+        // A port of 0.5.0 or earlier reports neither an expiry nor a capacity.
+        String expiry = data.containsKey("firstExpiry") ? (String) data.get("firstExpiry") : "";
         return new OpenQueueSample(new QueueSample(depth, (String) data.get("baseQueue"),
                 (String) data.get("queueManager"), (String) data.get("queueManagerId"), (Boolean) data.get("capped"),
-                Instant.parse((String) data.get("sampledAt"))));
+                Instant.parse((String) data.get("sampledAt")),
+                data.containsKey("capacity") ? (Long) data.get("capacity") : -1,
+                expiry.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(expiry))));
     }
 
     /** INPUT, BACKOUT or DEAD_LETTER. */
@@ -70,5 +75,15 @@ public final class OpenQueueSample {
     /** ISO-8601. */
     public String getSampledAt() {
         return sample.sampledAt().toString();
+    }
+
+    /** Its MAXDEPTH; -1 if that is unknown. */
+    public long getCapacity() {
+        return sample.capacity();
+    }
+
+    /** ISO-8601, the earliest among the first messages; empty if none is known. */
+    public String getFirstExpiry() {
+        return sample.firstExpiry().map(Instant::toString).orElse("");
     }
 }

@@ -6,6 +6,7 @@ import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.explain.Situation;
+import io.github.backstop.port.internal.check.CapacityFindings;
 import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.ChannelUse.Consumer;
 import io.github.backstop.port.internal.check.FailureFindings;
@@ -86,6 +87,7 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         FailureFindings.ofDeliveries(subject(), port).ifPresent(found::add);
         found.addAll(FailureFindings.ofExceptions(subject(), settings, unloadable.get()));
         sharedQueue().ifPresent(found::add);
+        port.messages().watchedQueues().map(CapacityFindings::of).ifPresent(found::addAll);
         if (config.delegate().isPresent()) {
             found.add(Finding.unchecked(subject(), "the wrapped provider's queues, delivery limit, TLS and recovery",
                     "look for BSTP0162W and BSTP1671W in the log"));

@@ -15,7 +15,8 @@ public final class ProbeNotes {
      * @param first        the put time of the first message
      * @param browsedDepth the queue's depth when the messages behind the first were read
      */
-    public record Head(Instant first, Instant oldest, int browsedDepth, Instant browsedAt) { }
+    public record Head(Instant first, Instant oldest, int browsedDepth, Instant browsedAt,
+            Optional<Instant> firstExpiry) { }
 
     private final Map<String, Head> heads = new HashMap<>();
     private int calls;

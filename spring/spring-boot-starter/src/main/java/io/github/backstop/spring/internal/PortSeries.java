@@ -80,9 +80,16 @@ final class PortSeries {
         gauge("port.queue", tags, 1);
         if (!input) {
             depthAndAge("queue", tags, queue);
+            if (!queue.getFirstExpiry().isEmpty()) {
+                gauge("queue.first.expiry.timestamp.seconds", tags,
+                        Instant.parse(queue.getFirstExpiry()).getEpochSecond());
+            }
         }
         if (queuesSeen.add(List.of(String.valueOf(input), queue.getQueueManagerId(), queue.getBaseQueue()))) {
             depthAndAge(input ? "input.queue" : "distinct.queue", tags, queue);
+            if (input && queue.getCapacity() >= 0) {
+                gauge("input.queue.capacity.messages", tags, queue.getCapacity());
+            }
         }
     }
 

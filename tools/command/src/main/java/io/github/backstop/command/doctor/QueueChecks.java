@@ -6,6 +6,7 @@ import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.Reasons;
+import io.github.backstop.port.internal.status.QueueFill;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,6 +45,11 @@ final class QueueChecks {
                     report.accept(Finding.warning(subject, "it admits one consumer at a time, so a port on a further "
                             + "server stands by; unless you want that for the order, share it",
                             queue.alter("SHARE DEFSOPT(SHARED)")));
+                }
+                QueueFill fill = new QueueFill(queue.depth(), queue.maxDepth());
+                if (fill.isHigh()) {
+                    report.accept(Finding.warning(subject, "it " + fill.text() + "; " + QueueFill.DANGER,
+                            enlarge(queue)));
                 }
                 ports.run(name, queue);
                 backoutQueue(subject, queue, deadLetterQueue);
@@ -88,8 +94,8 @@ final class QueueChecks {
         Optional<QueueAttributes> target = open(subject, name, resource, needed);
         target.ifPresent(queue -> {
             if (queue.depth() >= queue.maxDepth()) {
-                report.accept(Finding.error(subject, "it is full, with " + queue.depth() + " messages", queue.alter(
-                        "MAXDEPTH(" + Math.min(LARGEST_MAXDEPTH, Math.max(5000, 2L * queue.depth())) + ")")));
+                report.accept(Finding.error(subject, "it is full, with " + queue.depth() + " messages",
+                        enlarge(queue)));
             }
             if (queue.maxLength() < needed) {
                 report.accept(Finding.warning(subject, "it takes messages of " + queue.maxLength()
@@ -97,6 +103,10 @@ final class QueueChecks {
             }
         });
         return target;
+    }
+
+    private static String enlarge(QueueAttributes queue) {
+        return queue.alter("MAXDEPTH(" + Math.min(LARGEST_MAXDEPTH, Math.max(5000, 2L * queue.depth())) + ")");
     }
 
     /** Opens a queue as a port does, and returns the local queue that it resolves to. */

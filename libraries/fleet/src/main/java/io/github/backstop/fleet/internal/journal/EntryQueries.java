@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.journal;
 
+import io.github.backstop.fleet.internal.journal.FailureMatches.Candidate;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -61,18 +62,20 @@ final class EntryQueries {
                 .toList();
     }
 
-    static Map<MessageKey, JournalEntry> causes(Connection connection, Collection<MessageKey> messages)
+    static Map<MessageKey, FailureSpan> spans(Connection connection, Collection<MessageKey> messages)
             throws SQLException {
-        Map<MessageKey, List<Long>> matches = FailureMatches.of(connection, messages);
-        Map<Long, JournalEntry> entries = byId(connection, matches.values().stream().map(ids -> ids.get(0)).toList());
-        Map<MessageKey, JournalEntry> causes = new HashMap<>();
-        matches.forEach((key, ids) -> causes.computeIfAbsent(key, absent -> entries.get(ids.get(0))));
-        return causes;
+        Map<MessageKey, List<Candidate>> matches = FailureMatches.of(connection, messages);
+        Map<Long, JournalEntry> entries =
+                byId(connection, matches.values().stream().map(all -> all.get(0).id()).toList());
+        Map<MessageKey, FailureSpan> spans = new HashMap<>();
+        matches.forEach((key, all) -> Optional.ofNullable(entries.get(all.get(0).id()))
+                .ifPresent(latest -> spans.put(key, new FailureSpan(all.get(all.size() - 1).at(), latest))));
+        return spans;
     }
 
     static List<JournalEntry> failures(Connection connection, MessageKey message) throws SQLException {
         List<Long> ids = FailureMatches.of(connection, List.of(message)).getOrDefault(message, List.of()).stream()
-                .limit(HistoryQuery.MAX_LIMIT).toList();
+                .limit(HistoryQuery.MAX_LIMIT).map(Candidate::id).toList();
         return ids.stream().map(byId(connection, ids)::get).filter(Objects::nonNull).toList();
     }
 

@@ -25,8 +25,9 @@ final class FailureMatches {
     private static final String SELECT = "select id, kind, occurred_at, message_id, fingerprint, put_time_hash "
             + "from backstop_entry where ";
 
-    private record Candidate(long id, boolean failure, Instant at, String messageId, String putTime,
-                             Map<String, String> traits) {
+    /** A row of the journal, without its texts. */
+    record Candidate(long id, boolean failure, Instant at, String messageId, String putTime,
+                     Map<String, String> traits) {
 
         static Candidate read(ResultSet row) throws SQLException {
             return new Candidate(row.getLong(1), row.getString(2).equals("FAILURE"),
@@ -42,9 +43,10 @@ final class FailureMatches {
 
     private FailureMatches() { }
 
-    /** Returns the ids of each message's entries, newest first. Messages that have none are absent. */
-    static Map<MessageKey, List<Long>> of(Connection connection, Collection<MessageKey> messages) throws SQLException {
-        Map<MessageKey, List<Long>> matches = new HashMap<>();
+    /** Returns each message's entries, newest first. Messages that have none are absent. */
+    static Map<MessageKey, List<Candidate>> of(Connection connection, Collection<MessageKey> messages)
+            throws SQLException {
+        Map<MessageKey, List<Candidate>> matches = new HashMap<>();
         List<MessageKey> keys = messages.stream().filter(key -> !key.messageId().isEmpty()).distinct().toList();
         for (List<MessageKey> part : Sql.partition(keys, IDS_PER_QUERY)) {
             // A condition on the kind would tempt H2 to scan that index instead.
@@ -53,10 +55,10 @@ final class FailureMatches {
             Map<String, List<Candidate>> byId = all.stream().filter(Candidate::failure)
                     .collect(Collectors.groupingBy(Candidate::messageId));
             for (MessageKey key : part) {
-                List<Long> ids = closest(key, all.size() < MAX_CANDIDATES
+                List<Candidate> found = closest(key, all.size() < MAX_CANDIDATES
                         ? byId.getOrDefault(key.messageId(), List.of()) : narrowed(connection, key));
-                if (!ids.isEmpty()) {
-                    matches.put(key, ids);
+                if (!found.isEmpty()) {
+                    matches.put(key, found);
                 }
             }
         }
@@ -73,7 +75,7 @@ final class FailureMatches {
      * fit one message only: no cause is better than another message's.
      */
     private static void matchByContent(Connection connection, List<MessageKey> keys,
-                                       Map<MessageKey, List<Long>> matches) throws SQLException {
+                                       Map<MessageKey, List<Candidate>> matches) throws SQLException {
         Object[] putTimes = keys.stream().map(MessageKey::putTimeHash).distinct().toArray();
         Map<String, List<Candidate>> byPutTime = Sql.query(connection, SELECT + "put_time_hash in ("
                 + Sql.placeholders(putTimes.length) + ")", Candidate::read, putTimes).stream()
@@ -98,7 +100,7 @@ final class FailureMatches {
                         key.messageId(), key.putTimeHash());
     }
 
-    private static List<Long> closest(MessageKey key, List<Candidate> candidates) {
+    private static List<Candidate> closest(MessageKey key, List<Candidate> candidates) {
         String putTime = key.putTimeHash();
         Map<String, String> traits = key.traits();
         Map<Long, List<Candidate>> byDifferences = candidates.stream()
@@ -106,6 +108,6 @@ final class FailureMatches {
                 .collect(Collectors.groupingBy(one -> one.differences(traits)));
         return byDifferences.isEmpty() ? List.of() : byDifferences.get(Collections.min(byDifferences.keySet())).stream()
                 .sorted(Comparator.comparing(Candidate::at).thenComparingLong(Candidate::id).reversed())
-                .map(Candidate::id).toList();
+                .toList();
     }
 }

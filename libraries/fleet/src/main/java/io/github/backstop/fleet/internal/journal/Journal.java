@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import javax.management.MBeanServer;
 import javax.naming.InitialContext;
 import javax.sql.DataSource;
@@ -101,7 +102,8 @@ public final class Journal implements AutoCloseable {
 
     /** Returns the latest failure of each message. Messages without a known cause are absent. */
     public Map<MessageKey, JournalEntry> causes(Collection<MessageKey> messages) {
-        return read(connection -> EntryQueries.causes(connection, messages));
+        return read(connection -> EntryQueries.spans(connection, messages)).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, span -> span.getValue().latest()));
     }
 
     /** Returns the failed deliveries of a message, newest first; at most {@value HistoryQuery#MAX_LIMIT}. */
@@ -150,10 +152,10 @@ public final class Journal implements AutoCloseable {
      * Returns the messages' causes and exempts them from retention. Call it when a message is first seen on a queue,
      * and at least hourly while it stays there.
      */
-    public Map<MessageKey, JournalEntry> retain(Collection<MessageKey> messages) {
-        Map<MessageKey, JournalEntry> causes = causes(messages);
+    public Map<MessageKey, FailureSpan> retain(Collection<MessageKey> messages) {
+        Map<MessageKey, FailureSpan> causes = read(connection -> EntryQueries.spans(connection, messages));
         return database.transaction(connection -> {
-            Retention.mark(connection, causes.values(), clock.instant());
+            Retention.mark(connection, causes.values().stream().map(FailureSpan::latest).toList(), clock.instant());
             return causes;
         });
     }

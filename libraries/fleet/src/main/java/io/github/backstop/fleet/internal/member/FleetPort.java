@@ -4,6 +4,7 @@ package io.github.backstop.fleet.internal.member;
 import io.github.backstop.fleet.internal.ports.PortActivity;
 import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.port.internal.status.Condition;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public record FleetPort(String name, String application, String destination, int
      * How many servers have the port in one condition.
      *
      * @param other  the name of one of them; empty if there is only the server that asks
-     * @param reason that of one of them
+     * @param reason that of the one with the most failing messages
      */
     public record Share(PortCondition condition, int servers, String other, String reason) {
         private Share plus(Share more) {
@@ -41,9 +42,11 @@ public record FleetPort(String name, String application, String destination, int
     }
 
     static FleetPort of(List<PortReport> reports, Optional<FleetStop> stop, Optional<KnownPort> known) {
-        Map<PortCondition, Share> shares = reports.stream().collect(Collectors.toMap(PortReport::condition,
-                report -> new Share(report.condition(), report.servers(), report.server(), report.reason()),
-                Share::plus));
+        Map<PortCondition, Share> shares = reports.stream()
+                .sorted(Comparator.comparingLong(report -> -report.figures().failing().count()))
+                .collect(Collectors.toMap(PortReport::condition,
+                        report -> new Share(report.condition(), report.servers(), report.server(), report.reason()),
+                        Share::plus));
         PortReport first = reports.get(0);
         return new FleetPort(first.port(), first.application(), first.destination(),
                 reports.stream().mapToInt(PortReport::servers).sum(),
@@ -83,6 +86,17 @@ public record FleetPort(String name, String application, String destination, int
 
     public Share worst() {
         return conditions.get(0);
+    }
+
+    /** Returns the reason of a server whose messages keep failing, which names their cause; or an empty string. */
+    public String failingReason() {
+        return conditions.stream().map(Share::reason).filter(reason -> reason.contains(PortReport.FAILING_CAUSE))
+                .findFirst().orElse("");
+    }
+
+    /** Returns only the exception in {@link #failingReason}. */
+    public String failingCause() {
+        return failingReason().replaceFirst("(?s)^.*?" + PortReport.FAILING_CAUSE, "");
     }
 
     public int started() {

@@ -85,7 +85,8 @@ final class FleetRows {
     /** Lets the database add up, so that the answer grows with the ports and not with the servers. */
     static List<PortReport> ofOthers(Connection connection, String self) throws SQLException {
         return Sql.query(connection, "select port, min(application) as application, min(destination) as destination, "
-                + "count(*) as servers, min(s.name) as first_server, max(reason) as reason, max(stall) as stall, "
+                + "count(*) as servers, min(s.name) as first_server, max(stall) as stall, "
+                + "(array_agg(reason order by failing desc, reason desc))[1] as reason, "
                 + "max(retrying) as retrying, sum(retrying) as retrying_sum, max(failing) as failing, "
                 + "coalesce(min(nullif(first_move, '')), '') as first_move, " + CONDITION + ", "
                 + FIGURES.stream().map(name -> "sum(" + name + ") as " + name).collect(Collectors.joining(", "))

@@ -14,9 +14,17 @@ import io.github.backstop.fleet.internal.ports.PortView;
 record PortReport(String port, String application, String destination, PortCondition condition, String reason,
         String stall, PortFigures figures, int servers, String server) {
 
+    /** Introduces the exception in the reason of a started port whose messages keep failing. */
+    static final String FAILING_CAUSE = "most frequent cause: ";
+
     static PortReport of(PortView port, String stall) {
         return new PortReport(port.name(), port.application(), port.destination(),
-                PortCondition.of(port, stall), port.isStarted() ? port.problem() : PortStory.reason(port),
+                PortCondition.of(port, stall), port.isStarted() ? trouble(port) : PortStory.reason(port),
                 stall, PortFigures.of(port), 1, "");
+    }
+
+    private static String trouble(PortView started) {
+        return started.failingCause().isEmpty() ? started.problem() : started.problem()
+                + (started.problem().isEmpty() ? "" : "; ") + FAILING_CAUSE + started.failingCause();
     }
 }

@@ -18,7 +18,7 @@ import javax.management.openmbean.TabularData;
 /** A port's attributes as JMX hands them over; a port of another release may lack some, and the rest is still shown. */
 final class PortAttributes {
 
-    static final String[] NAMES = {"Condition", "FailingCount", "FirstMove", "LongestDeliverySeconds",
+    static final String[] NAMES = {"Condition", "FailingCount", "FirstMove", "FailingCause", "LongestDeliverySeconds",
         "Name", "State", "StateSince", "StoppedBy", "Reason", "Advice", "Application",
         "Destination", "Delivered", "Committed", "RolledBack", "MaximumRetries", "MaximumSessions", "ActiveSessions",
         "LastFailedMessageId", "LastFailedDeliveryCount", "LastFailure", "LastFailureTime", "Engine",
@@ -48,7 +48,7 @@ final class PortAttributes {
                 new DeliveryFigures(counts("FailuresByCause"), counts("ProcessingTimes"), number("ProcessingMicros")),
                 WaitingCounts.of(counts("WaitingCauses")),
                 Condition.named(text("Condition")).orElseGet(this::conditionOfOtherRelease),
-                FailingMessages.of(number("FailingCount"), text("FirstMove")),
+                FailingMessages.of(number("FailingCount"), text("FirstMove")), text("FailingCause"),
                 Duration.ofSeconds(number("LongestDeliverySeconds")));
     }
 
@@ -66,10 +66,14 @@ final class PortAttributes {
     }
 
     WaitingList waitingList() {
-        return new WaitingList(WaitingCounts.of(counts("WaitingCauses")),
+        WaitingCounts byClass = WaitingCounts.of(counts("WaitingCauses"));
+        return new WaitingList(byClass,
                 values.get("WaitingMessages") instanceof CompositeData[] rows
                         ? Stream.of(rows).map(WaitingMessage::of).toList() : List.of(),
-                text("State").startsWith("STOP"), counts("WaitingMoves"));
+                text("State").startsWith("STOP"),
+                values.get("WaitingGroups") instanceof CompositeData[] groups
+                        ? Stream.of(groups).map(WaitingGroup::of).toList()
+                        : WaitingGroup.byClass(byClass, counts("WaitingMoves")));
     }
 
     private String text(String name) {

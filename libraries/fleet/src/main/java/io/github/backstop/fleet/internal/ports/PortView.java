@@ -40,6 +40,7 @@ public record PortView(
         WaitingCounts waiting,
         Condition condition,
         FailingMessages failing,
+        String failingCause,
         Duration longestDelivery) {
 
     /** @param stall why its messages do not flow, which the port itself cannot know; usually empty */

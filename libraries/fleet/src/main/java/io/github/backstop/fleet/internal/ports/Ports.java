@@ -4,6 +4,7 @@ package io.github.backstop.fleet.internal.ports;
 import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
 import io.github.backstop.fleet.internal.jmx.PortCall;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.port.internal.cause.Cause;
 import io.github.backstop.port.internal.check.ChannelLimits;
 import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.Finding;
@@ -192,7 +193,7 @@ public final class Ports {
     public WaitingList waiting(String portName, String cause, String text, boolean inCause) {
         WaitingList all = waiting(portName);
         return cause.isEmpty() && text.isEmpty() ? all : new WaitingList(all.counts(),
-                findWaiting(portName, cause, text, inCause), all.stopped(), all.moves());
+                findWaiting(portName, cause, text, inCause), all.stopped(), all.groups());
     }
 
     /**
@@ -206,8 +207,17 @@ public final class Ports {
                 .map(WaitingMessage::of).toList();
     }
 
+    /** Returns those that will be moved first. */
+    public List<WaitingMessage> listWaiting(String portName, int most) {
+        return Stream.of((CompositeData[]) invoke(portName, "listWaiting", new Object[] {most}, "int"))
+                .map(WaitingMessage::of).toList();
+    }
+
     /** Has the port retry or move all with this cause that had failed by then, and returns their number. */
     public int endWaiting(String portName, String cause, Instant asOf, boolean move, String operator) {
+        if (Cause.isId(cause)) {
+            attribute(portName, "WaitingGroups"); // an older adapter refuses this, but would take the id for a class
+        }
         Object[] arguments = {WaitingCounts.classOf(cause), asOf.toEpochMilli(), move, operator};
         return (Integer) invoke(portName, "endWaiting", arguments, TEXT, "long", "boolean", TEXT);
     }

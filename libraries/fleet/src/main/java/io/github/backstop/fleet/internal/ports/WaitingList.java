@@ -2,8 +2,6 @@
 package io.github.backstop.fleet.internal.ports;
 
 import io.github.backstop.fleet.internal.jmx.PortCall;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,22 +13,18 @@ import javax.management.MBeanServer;
  *
  * @param first   those that will be moved first; the port limits their number
  * @param stopped whether the port is stopped, so that nothing is retried or moved
- * @param moves   the earliest of each exception class, in milliseconds; an older adapter has none
+ * @param groups  the largest first
  */
-public record WaitingList(WaitingCounts counts, List<WaitingMessage> first, boolean stopped, Map<String, Long> moves) {
+public record WaitingList(WaitingCounts counts, List<WaitingMessage> first, boolean stopped,
+        List<WaitingGroup> groups) {
 
-    public static final WaitingList EMPTY = new WaitingList(new WaitingCounts(Map.of()), List.of(), false, Map.of());
+    public static final WaitingList EMPTY = new WaitingList(new WaitingCounts(Map.of()), List.of(), false, List.of());
 
-    private static final String[] ATTRIBUTES = {"State", "WaitingCauses", "WaitingMessages", "WaitingMoves"};
+    private static final String[] ATTRIBUTES =
+            {"State", "WaitingCauses", "WaitingMessages", "WaitingMoves", "WaitingGroups"};
 
-    /** The messages with one exception class. */
-    public record Group(String name, long count, Optional<Instant> firstMove) { }
-
-    /** Returns the groups in the order of their first moves. */
-    public List<Group> groups() {
-        return counts.mostFirst().stream().map(cause -> new Group(cause.getKey(), cause.getValue(),
-                Optional.ofNullable(moves.get(WaitingCounts.classOf(cause.getKey()))).map(Instant::ofEpochMilli)))
-                .sorted(Comparator.comparing(group -> group.firstMove().orElse(Instant.MAX))).toList();
+    public Optional<WaitingGroup> group(String id) {
+        return groups.stream().filter(group -> group.id().equals(id)).findFirst();
     }
 
     /** An older adapter leaves out the attributes that it lacks, which gives an empty list. */

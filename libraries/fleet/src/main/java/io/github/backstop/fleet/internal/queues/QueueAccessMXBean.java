@@ -29,6 +29,8 @@ public interface QueueAccessMXBean {
 
     List<ScannedMessage> scan(String session, String queue, ContentFilter filter);
 
+    List<ScannedMessage> scanIds(String session, String queue, List<String> ids, ContentFilter filter);
+
     List<String> names(String session, String queue, String messageId);
 
     MessageHeaders read(String session, String queue, String name, int bodyBytes);

@@ -25,6 +25,9 @@ public interface QueueSession extends AutoCloseable {
     /** Returns the next few messages; none at the end. */
     List<ScannedMessage> scan(String queue, ContentFilter filter);
 
+    /** Returns the messages with these ids on the input queue, unless they are being delivered. */
+    List<ScannedMessage> scanInput(String queue, List<String> ids, ContentFilter filter);
+
     /** Returns the names of the messages with this id. */
     List<String> names(String queue, String messageId);
 

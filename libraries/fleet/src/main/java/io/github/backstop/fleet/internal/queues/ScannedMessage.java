@@ -1,15 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.queues;
 
+import javax.management.ConstructorParameters;
+
 /**
  * What a scan reports of a message.
  *
  * @param messageId  under which it failed, which for a copy is not part of its name
  * @param deadLetter null without a dead-letter header
+ * @param expiresAt  in epoch milliseconds; 0 for never
  */
 public record ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
         int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
-        String frame, String detail, boolean matches) {
+        String frame, String detail, boolean matches, long expiresAt) {
+
+    /** An adapter up to 0.5.0 reports no expiry. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, 0);
+    }
 
     public record DeadLetterInfo(int reasonCode, String reason, String advice, String queue, String queueManager) {
     }

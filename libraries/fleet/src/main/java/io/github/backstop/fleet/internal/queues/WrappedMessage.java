@@ -4,6 +4,7 @@ package io.github.backstop.fleet.internal.queues;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -22,7 +23,15 @@ record WrappedMessage(ListenerPortMXBean.Content read) {
                 message.format(), message.origin(), deadLetter && reason.matches("\\d{1,9}")
                         ? new ScannedMessage.DeadLetterInfo(Integer.parseInt(reason), "Dead letter", "", "", "") : null,
                 header("backstop_exception"), header("backstop_at").split(" at ", 2)[0], header("backstop_message"),
-                matches(filter));
+                matches(filter), expiresAt());
+    }
+
+    private long expiresAt() {
+        try {
+            return Instant.parse(header("JMSExpiration")).toEpochMilli();
+        } catch (DateTimeParseException never) {
+            return 0;
+        }
     }
 
     MessageContent content(int bodyBytes) {

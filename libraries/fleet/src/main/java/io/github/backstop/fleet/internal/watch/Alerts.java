@@ -86,7 +86,7 @@ final class Alerts {
         Set<String> names = view.allPorts().stream().map(FleetPort::name).collect(Collectors.toSet());
         boolean knowsAll = view.problem().isEmpty() && fleet.known().areCurrent();
         Stream<Trouble> retired = recorded.keySet().stream().filter(key -> knowsAll
-                && key.kind() != Trouble.Kind.BACKED_OUT && !names.contains(key.subject())).map(Troubles::retired);
+                && !key.kind().isOfQueue() && !names.contains(key.subject())).map(Troubles::retired);
         Map<Trouble.Key, Trouble> troubles = new LinkedHashMap<>();
         Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), queuesOfMissing(view), retired)
                 .flatMap(some -> some).forEach(trouble -> troubles.putIfAbsent(trouble.key(), trouble));
@@ -107,7 +107,8 @@ final class Alerts {
             return before;
         }
         // In an outage that spares a few messages, each of them ends the pause for a moment.
-        boolean recurs = change == Change.BEGAN && trouble.condition().equals(Optional.of(Condition.PAUSED));
+        boolean recurs = change == Change.BEGAN && !trouble.key().kind().isOfQueue()
+                && trouble.condition().equals(Optional.of(Condition.PAUSED));
         return new Observation(change, change == before.change() ? before.since() : now,
                 recurs ? now.plus(settings.after()) : now);
     }

@@ -15,6 +15,8 @@ enum Change {
             return trouble.present() ? BEGAN : NONE;
         } else if (!trouble.present()) {
             return ENDED;
+        } else if (trouble.key().kind() == Trouble.Kind.FILLING) {
+            return NONE;
         }
         long now = trouble.messages();
         long before = reported.messages();

@@ -9,13 +9,19 @@ import java.util.Optional;
  *
  * @param text      a sentence without any exception's text
  * @param reason    may quote an exception
- * @param messages  on the queue for {@link Kind#BACKED_OUT}, or that keep failing for {@link Kind#FAILING}
- * @param condition of the port, if that is the subject and has not been retired
+ * @param messages  on the queue if that is the subject, or that keep failing for {@link Kind#FAILING}
+ * @param condition of the port, unless it has been retired or the subject is a queue of failed messages
  */
 record Trouble(Key key, boolean present, String port, String text, String reason, long messages,
         Optional<Condition> condition) {
     /** The webhook's field {@code event}, in lower case. */
-    enum Kind { STOPPED, PAUSED, STALLED, FAILING, MISSING, BACKED_OUT, TEST }
+    enum Kind {
+        STOPPED, PAUSED, STALLED, FAILING, MISSING, BACKED_OUT, FILLING, TEST;
+
+        boolean isOfQueue() {
+            return this == BACKED_OUT || this == FILLING;
+        }
+    }
 
     /** @param subject a port, or a queue with its queue manager */
     record Key(Kind kind, String subject) {

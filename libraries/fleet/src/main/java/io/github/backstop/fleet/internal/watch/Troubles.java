@@ -6,9 +6,13 @@ import io.github.backstop.fleet.internal.member.PortCondition;
 import io.github.backstop.fleet.internal.member.QueueReport;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.PortStory;
+import io.github.backstop.fleet.internal.ports.PortView;
+import io.github.backstop.fleet.internal.ports.QueueSignal;
 import io.github.backstop.fleet.internal.watch.Trouble.Kind;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
+import io.github.backstop.port.internal.status.QueueFill;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +46,8 @@ final class Troubles {
         if (port.figures().failing().count() > 0) {
             troubles.add(failing(port));
         } else if (paused.isEmpty() && port.started() > 0) {
-            troubles.add(absent(Kind.FAILING, port, "has no failing messages left on its queue"));
+            troubles.add(absent(Kind.FAILING, port,
+                    "has no failing messages left on its queue: they succeeded, were removed or have expired"));
         }
         return troubles.build();
     }
@@ -74,7 +79,7 @@ final class Troubles {
     private static Trouble failing(FleetPort port) {
         FailingMessages failing = port.figures().failing();
         return new Trouble(new Trouble.Key(Kind.FAILING, port.name()), true, port.name(),
-                "Port " + port.name() + ": " + failing.text() + ".", "", failing.count(),
+                "Port " + port.name() + ": " + failing.text() + ".", port.failingReason(), failing.count(),
                 Optional.of(port.worst().condition().kind()));
     }
 
@@ -96,20 +101,32 @@ final class Troubles {
 
     /** Ports that share a queue give the same key for it. */
     static Stream<Trouble> ofQueues(PortSignals port) {
-        return port.queues().stream().filter(queue -> !queue.place().equals("INPUT")).map(queue ->
-                backedOut(port.view().name(), queue.baseQueue(), queue.queueManager(), queue.depth(), queue.capped()));
+        return port.queues().stream().flatMap(queue -> queue.place().equals("INPUT") ? filling(port.view(), queue)
+                : Stream.of(backedOut(port.view().name(), queue.label(), queue.depth(), queue.capped(),
+                        queue.firstExpiry())));
     }
 
     static Stream<Trouble> ofQueues(String missingPort, QueueReport report) {
-        return report.queues().stream()
-                .map(queue -> backedOut(missingPort, queue.queue(), queue.queueManager(), queue.count(), false));
+        return report.queues().stream().map(queue -> backedOut(missingPort,
+                QueueSignal.label(queue.queue(), queue.queueManager()), queue.count(), false, Optional.empty()));
     }
 
-    private static Trouble backedOut(String port, String queue, String queueManager, long depth, boolean capped) {
-        String name = queue + (queueManager.isEmpty() ? "" : " on " + queueManager);
-        String text = depth == 0 ? "Queue " + name + " holds no failed messages any more."
-                : String.format(Locale.ENGLISH, "Queue %s holds %,d%s failed message%s.", name, depth,
-                        capped ? " or more" : "", depth == 1 ? "" : "s");
+    private static Stream<Trouble> filling(PortView port, QueueSignal queue) {
+        QueueFill fill = queue.fill();
+        if (!fill.isHigh() && !fill.isLow()) {
+            return Stream.empty();
+        }
+        String news = fill.isHigh() ? fill.text() + "; " + QueueFill.DANGER : "has room again: it " + fill.text();
+        return Stream.of(new Trouble(new Trouble.Key(Kind.FILLING, queue.label()), fill.isHigh(), port.name(),
+                "Input queue " + queue.label() + " " + news + ".", "", queue.depth(), Optional.of(port.condition())));
+    }
+
+    private static Trouble backedOut(String port, String name, long depth, boolean capped, Optional<Instant> expiry) {
+        String deadline = expiry.map(time -> " The earliest known expiry is at " + FailingMessages.MINUTE.format(time)
+                + ", when MQ discards that message.").orElse("");
+        String text = depth == 0 ? "Queue " + name + " is empty: its failed messages were taken off it or have expired."
+                : String.format(Locale.ENGLISH, "Queue %s holds %,d%s failed message%s.%s", name, depth,
+                        capped ? " or more" : "", depth == 1 ? "" : "s", deadline);
         return new Trouble(new Trouble.Key(Kind.BACKED_OUT, name), depth > 0, port, text, "", depth);
     }
 

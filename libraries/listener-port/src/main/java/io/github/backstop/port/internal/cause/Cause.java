@@ -62,6 +62,15 @@ public record Cause(String exceptionClass, String frame, int reasonCode, String 
         return isKnown() ? hash(String.join("\n", groupId(), variant.codes(), variant.pattern())) : groupId();
     }
 
+    public boolean hasId(String id) {
+        return variantId().equals(id) || groupId().equals(id);
+    }
+
+    /** Tells the id of a group or variant from the name of a class. */
+    public static boolean isId(String text) {
+        return text.matches("[0-9a-f]{16}|unknown");
+    }
+
     private static String hash(String key) {
         return HexFormat.of().toHexDigits(
                 UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits());

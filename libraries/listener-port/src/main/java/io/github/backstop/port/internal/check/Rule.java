@@ -39,6 +39,7 @@ public enum Rule {
     DATA_SOURCE_NOT_VERIFIED(Severity.NOTE),
     TIMEOUT_NOT_APPLIED(Severity.NOTE),
     PAUSED(Severity.NOTE),
+    QUEUE_FILLING(Severity.NOTE),
     ORDER_IMPLIED(Severity.NOTE),
     SEVERAL_READERS(Severity.NOTE),
     LOOPBACK_WITHOUT_TLS(Severity.NOTE);

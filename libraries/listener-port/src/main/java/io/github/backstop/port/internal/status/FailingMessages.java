@@ -21,7 +21,8 @@ public record FailingMessages(long count, Optional<Instant> firstMove) {
 
     /** With the default delays, a message is retried 63 s after its first failure, which outlasts a minute's fault. */
     private static final Duration PASSING = Duration.ofSeconds(70);
-    private static final DateTimeFormatter MINUTE =
+    /** How a notification writes a time. */
+    public static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** @param firstMove ISO-8601, or empty */
@@ -54,12 +55,25 @@ public record FailingMessages(long count, Optional<Instant> firstMove) {
 
     /** Says how many there are and when the first is moved; empty if there are none. */
     public String text() {
+        return text(MINUTE);
+    }
+
+    private String text(DateTimeFormatter format) {
         return count == 0 ? "" : String.format(Locale.ENGLISH, "%,d %s failing%s", count,
-                count == 1 ? "message keeps" : "messages keep", moveClause());
+                count == 1 ? "message keeps" : "messages keep", moveClause(format));
+    }
+
+    /** As {@link #text()}, with the time in ISO-8601. */
+    public String exactText() {
+        return text(DateTimeFormatter.ISO_INSTANT);
     }
 
     /** Returns the end of a sentence, or an empty string. */
     public String moveClause() {
-        return firstMove.map(time -> "; the earliest move is at " + MINUTE.format(time)).orElse("");
+        return moveClause(MINUTE);
+    }
+
+    private String moveClause(DateTimeFormatter format) {
+        return firstMove.map(time -> "; the earliest move is at " + format.format(time)).orElse("");
     }
 }
