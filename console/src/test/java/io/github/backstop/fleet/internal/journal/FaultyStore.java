@@ -17,6 +17,7 @@ final class FaultyStore implements Store {
     final AtomicBoolean down = new AtomicBoolean();
     final AtomicBoolean failAfterCommit = new AtomicBoolean();
     final AtomicInteger connections = new AtomicInteger();
+    volatile String refusal = "connection refused";
 
     private final Store real;
 
@@ -35,7 +36,7 @@ final class FaultyStore implements Store {
         hang.unlock();
         connections.incrementAndGet();
         if (down.get()) {
-            throw new SQLException("connection refused");
+            throw new SQLException(refusal);
         }
         return losingAnswers(real.connect());
     }

@@ -6,6 +6,8 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,7 @@ final class JournalWriter {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration SLOW = Duration.ofSeconds(10);
+    private static final int MOST_LOGGED_REASONS = 20;
 
     private final JournalDatabase database;
     private final Backlog backlog;
@@ -27,6 +30,8 @@ final class JournalWriter {
     private final Thread thread = DaemonThreads.inheriting("backstop-journal", this::run);
     private final Semaphore wakeUp = new Semaphore(0);
     private final AtomicReference<CountDownLatch> nextPass = new AtomicReference<>(new CountDownLatch(1));
+    /** Those of the present outage, without their numbers, which can be durations or connection ids. */
+    private final Set<String> loggedReasons = new HashSet<>();
 
     private volatile boolean stopping;
     private volatile String failure = "";
@@ -115,9 +120,10 @@ final class JournalWriter {
             }
             announced = true;
             failure = "";
+            loggedReasons.clear();
         } catch (SQLException | RuntimeException e) {
             String reason = new JournalUnavailableException(e).getMessage();
-            if (failure.isEmpty()) {
+            if (loggedReasons.size() < MOST_LOGGED_REASONS && loggedReasons.add(reason.replaceAll("\\d", ""))) {
                 JournalMessage.UNAVAILABLE.log(reason);
             }
             announced = false;
