@@ -57,11 +57,16 @@ final class KnownCauses {
      * stopped database manager and inaccessible table space. Timeouts in class 57 can be one message's fault.
      */
     private static final Pattern OUTAGE_STATE = Pattern.compile("08...|53...|57P0[1-3]|57011|57019|55032|55039");
-    /** Archiver stuck, full table space, listener refuses, read-only, connection closed, password expired. */
-    private static final Set<Integer> ORACLE_OUTAGES = Set.of(257, 1653, 1654, 12516, 12528, 16000, 17800, 28001);
-    /** Database unavailable or read-only, shutdown, log full. The driver gives them no state of their own. */
-    private static final Set<Integer> SQL_SERVER_OUTAGES = Set.of(983, 3906, 4060, 6005, 9002, 40613);
+    /** Archiver stuck, not open, full table space, listener refuses, read-only, connection closed, password expired. */
+    private static final Set<Integer> ORACLE_OUTAGES = Set.of(257, 1109, 1653, 1654, 1683, 1688, 1691, 1692, 12505,
+            12514, 12516, 12518, 12519, 12520, 12521, 12526, 12527, 12528, 16000, 17800, 28001);
+    /** Unavailable, busy or read-only, shutdown, log or filegroup full. The driver gives them no state of their own. */
+    private static final Set<Integer> SQL_SERVER_OUTAGES = Set.of(976, 978, 983, 1105, 3906, 4060, 6005, 9002, 40197,
+            40501, 40613);
     private static final String SQL_SERVER = "com.microsoft.sqlserver.jdbc.SQLServerException";
+    /** Db2's driver has lost its connection. Its other states for this code are in class 08. */
+    private static final int DB2_DISCONNECTED = -4499;
+    private static final String DB2_PROTOCOL_STATE = "58009";
     /** A data exception, or an integrity constraint violation. */
     private static final Pattern FAULT_STATE = Pattern.compile("2[23]...");
 
@@ -93,6 +98,7 @@ final class KnownCauses {
     static boolean isOutage(List<String> classes, String message, String sqlState, int vendorCode) {
         return classes.stream().anyMatch(OUTAGES::contains) || OUTAGE_STATE.matcher(sqlState).matches()
                 || (ORACLE_OUTAGES.contains(vendorCode) && message.contains("ORA-"))
+                || (vendorCode == DB2_DISCONNECTED && sqlState.equals(DB2_PROTOCOL_STATE))
                 || (SQL_SERVER_OUTAGES.contains(vendorCode) && classes.contains(SQL_SERVER))
                 || (classes.contains(SQLException.class.getName()) && message.startsWith(PAYARA_POOL))
                 || (classes.stream().anyMatch(REPORTS_BY_TEXT.asMatchPredicate())

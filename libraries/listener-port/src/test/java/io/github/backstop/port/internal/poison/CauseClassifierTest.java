@@ -39,6 +39,9 @@ class CauseClassifierTest {
                 arguments(new SQLException("closed", "08006"), Blame.ENVIRONMENT),
                 arguments(batch, Blame.ENVIRONMENT),
                 arguments(new SQLException("DB2 SQL Error", "57011", -904), Blame.ENVIRONMENT),
+                arguments(new SQLException("[jcc] disconnected", "58009", -4499), Blame.ENVIRONMENT),
+                arguments(new SQLException("a statement's protocol error", "58009", -30020), Blame.UNKNOWN),
+                arguments(new SQLException("MariaDB's unknown error", "HY000", 1105), Blame.UNKNOWN),
                 arguments(new SQLException("statement timeout", "57014"), Blame.UNKNOWN),
                 arguments(new SQLException("ORA-00257: Archiver error", "64000", 257), Blame.ENVIRONMENT),
                 arguments(new SQLException("ORA-12899: value too large", "72000", 12899), Blame.UNKNOWN),
@@ -58,8 +61,15 @@ class CauseClassifierTest {
                 arguments(new NullPointerException(), Blame.UNKNOWN));
     }
 
+    static Stream<Arguments> vendorsOutages() {
+        return Stream.concat(Stream.of(1109, 1683, 1688, 1691, 1692, 12505, 12514, 12518, 12519, 12520, 12521, 12526,
+                        12527).map(code -> new SQLException("ORA-" + code, "66000", code)),
+                Stream.of(976, 978, 1105, 40197, 40501).map(SQLServerException::new))
+                .map(cause -> arguments(cause, Blame.ENVIRONMENT));
+    }
+
     @ParameterizedTest
-    @MethodSource("causes")
+    @MethodSource({"causes", "vendorsOutages"})
     void aCauseCountsAnywhereInTheChain(Throwable cause, Blame blame) {
         assertThat(BUILT_IN.classify(wrapped(cause), FailureCause.NONE)).isEqualTo(blame);
     }
