@@ -74,7 +74,15 @@ public enum AdapterMessage {
             + "+pub on the topic; it is tried again every %s s (recoveryInterval)"),
     CLUSTER_NOT_UNDERSTOOD("BSTP0172W", "port %s: a publication on topic %s is not understood, and changes nothing: "
             + "%s; see who else publishes there"),
-    OUTBOUND_BROKEN("BSTP0130W", "connection factory: the connection to %s broke: %s; it is taken out of the pool");
+    OUTBOUND_BROKEN("BSTP0130W", "connection factory: the connection to %s broke: %s; it is taken out of the pool"),
+    DELIVERY_PARTLY_COMMITTED("BSTP5052E", "port %s: message %s has committed, but the server reports a failure of its "
+            + "transaction: %s; look for a missing row, and for a branch that stays prepared in the database"),
+    OUTCOME_UNKNOWN("BSTP5053E", "port %s: it is not known whether message %s has committed: %s; look for a pending "
+            + "branch, and compare the database with the queues"),
+    ABANDONED_BRANCH_UNDONE("BSTP5050W", "%s: the transaction has failed, but the server left its branch %s prepared; "
+            + "Backstop rolls it back; a database without XA may have committed all the same, so look for a row that "
+            + "the retry doubles, and use an XA data source"),
+    ABANDONED_BRANCH_PENDING("BSTP5051E", "%s: transaction branch %s stays prepared, and its messages locked: %s");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

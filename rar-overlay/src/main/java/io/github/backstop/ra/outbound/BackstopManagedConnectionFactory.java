@@ -220,7 +220,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     }
 
     /** The registry is fetched on first use: Payara looks it up in JNDI, which can fail while the server starts. */
-    ThreadTransaction transaction() {
+    TransactionSynchronizationRegistry registry() {
         if (registry == null && adapter instanceof TransactionRegistrySource source) {
             try {
                 source.transactionRegistry().ifPresent(found -> registry = found);
@@ -231,7 +231,11 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
                 }
             }
         }
-        return registry == null ? ThreadTransaction.UNKNOWN : ThreadTransaction.of(registry);
+        return registry;
+    }
+
+    ThreadTransaction transaction() {
+        return registry() == null ? ThreadTransaction.UNKNOWN : ThreadTransaction.of(registry);
     }
 
     @Override

@@ -17,6 +17,7 @@ import jakarta.jms.XASession;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.LocalTransactionException;
 import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -211,6 +212,11 @@ final class PhysicalConnection {
     /** Returns the thread's transaction, on a server that lets an adapter enlist a further resource. */
     Optional<Transaction> openTransaction() {
         return EnlistingTransaction.of(factory.transaction().key());
+    }
+
+    /** Null if the server offers none. */
+    TransactionSynchronizationRegistry registry() {
+        return factory.registry();
     }
 
     /** The connection counts as being in a transaction until the loan ends. */

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.internal.sending.Loan;
+import io.github.backstop.ra.internal.xa.UndecidedBranches;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import io.github.backstop.ra.xa.CompletingXaResource;
 import jakarta.transaction.Transaction;
@@ -32,6 +33,9 @@ final class SwitchingXaResource implements XAResource, Loan.Joiner {
         DeferredBranch branch = enlistedAs(xid).or(() -> defer(xid, flags)).orElse(null);
         if (branch == null) {
             resource.start(xid, flags);
+            if (flags == TMNOFLAGS) {
+                UndecidedBranches.SHARED.watch(physical.registry(), xid);
+            }
         }
         physical.enter(Mode.GLOBAL, branch);
     }
@@ -76,7 +80,11 @@ final class SwitchingXaResource implements XAResource, Loan.Joiner {
             return XA_RDONLY;
         }
         try {
-            return resource.prepare(xid);
+            int vote = resource.prepare(xid);
+            if (vote == XA_OK) {
+                UndecidedBranches.SHARED.prepared(xid, resource, () -> "connection factory");
+            }
+            return vote;
         } catch (XAException e) {
             if (e.errorCode == XAException.XA_RBROLLBACK) {
                 physical.noteQuiesce();

@@ -82,6 +82,7 @@ public final class EndpointBatch {
     /** The endpoint that {@link #next} returned last has had its message. */
     public void delivered() {
         ObservedEndpoint last = further.get(further.size() - 1);
+        first.branch().holds(last.messageId());
         if (last.branch().isVetoed()) {
             first.forbidCommit();
         }

@@ -77,7 +77,7 @@ final class ObservedEndpoint implements GatedEndpoint {
         diagnosis = null;
         move = null;
         if (resource != null) {
-            resource.reset();
+            resource.reset(port.identity().name());
         }
     }
 
@@ -108,6 +108,10 @@ final class ObservedEndpoint implements GatedEndpoint {
 
     ObservedXaResource branch() {
         return resource;
+    }
+
+    String messageId() {
+        return messageId;
     }
 
     /** The next {@link #beginOnce} asks the server for another. */
@@ -242,6 +246,7 @@ final class ObservedEndpoint implements GatedEndpoint {
             ((MessageListener) endpoint).onMessage(message);
             return;
         }
+        resource.watchForEnd(bean.registry());
         resource.watchForTimeout(delivery);
         try {
             ((MessageListener) endpoint).onMessage(message);
@@ -280,6 +285,9 @@ final class ObservedEndpoint implements GatedEndpoint {
             delivery.expiresAt(message.getJMSExpiration());
         } catch (JMSException | NumberFormatException e) {
             // what could be read counts
+        }
+        if (resource != null) {
+            resource.holds(messageId);
         }
         if (!identified) {
             delivery.identifiedBy(JmsTraits.ifNeeded(messageId, message));
@@ -343,40 +351,39 @@ final class ObservedEndpoint implements GatedEndpoint {
                 endpoint.afterDelivery();
             }
         } catch (ResourceException | RuntimeException | Error e) {
-            // a server may throw for a rollback that the adapter has asked for
-            if (reached && !(resource != null && resource.isVetoed() && resource.wasRolledBack())) {
-                AdapterMessage.DELIVERY_NOT_ENDED.log(port.identity().name(), messageId, e);
-            } else {
-                AdapterMessage.DELIVERY_NOT_ENDED.debug(port.identity().name(),
-                        reached ? messageId : "that was not there", e);
-            }
+            logFailedEnd(e);
             if (thrown == null) {
                 thrown = e;
             }
             complete(reached ? failed() : DeliveryOutcome.MESSAGE_GONE);
             throw e;
         }
+        if (reached && isInTransaction() && resource.isCommitUnconfirmed()) {
+            AdapterMessage.OUTCOME_UNKNOWN.log(port.identity().name(), messageId, "its commit was not confirmed");
+        }
         complete(reached ? outcome() : DeliveryOutcome.MESSAGE_GONE);
     }
 
+    private void logFailedEnd(Throwable e) {
+        String name = port.identity().name();
+        // a server may throw for a rollback that the adapter has asked for
+        if (!reached || (resource != null && resource.isVetoed() && resource.wasRolledBack())) {
+            AdapterMessage.DELIVERY_NOT_ENDED.debug(name, reached ? messageId : "that was not there", e);
+        } else if (failed() == DeliveryOutcome.COMMITTED) {
+            AdapterMessage.DELIVERY_PARTLY_COMMITTED.log(name, messageId, e);
+        } else if (resource != null && (resource.isUndecided() || resource.isCommitUnconfirmed())) {
+            AdapterMessage.OUTCOME_UNKNOWN.log(name, messageId, e);
+        } else {
+            AdapterMessage.DELIVERY_NOT_ENDED.log(name, messageId, e);
+        }
+    }
+
     private DeliveryOutcome outcome() {
-        if (resource == null || !resource.wasStarted()) {
-            return outcomeWithoutTransaction();
-        }
-        if (resource.wasRolledBack()) {
-            return DeliveryOutcome.ROLLED_BACK;
-        } else if (resource.wasCommitted()) {
-            return DeliveryOutcome.COMMITTED;
-        }
-        return resource.wasBroken() ? DeliveryOutcome.CONNECTION_BROKEN : outcomeWithoutTransaction();
+        return isInTransaction() ? resource.outcome() : outcomeWithoutTransaction();
     }
 
     private DeliveryOutcome failed() {
-        boolean broken = resource != null && resource.wasBroken() && !resource.wasRolledBack();
-        if (resource != null && resource.wasCommitted()) {
-            return DeliveryOutcome.COMMITTED;
-        }
-        return broken ? DeliveryOutcome.CONNECTION_BROKEN : DeliveryOutcome.ROLLED_BACK;
+        return resource == null ? DeliveryOutcome.ROLLED_BACK : resource.outcome();
     }
 
     private DeliveryOutcome outcomeWithoutTransaction() {
@@ -392,6 +399,9 @@ final class ObservedEndpoint implements GatedEndpoint {
         begun = false;
         if (ended == null) {
             return;
+        }
+        if (resource != null) {
+            resource.deliveryEnded();
         }
         boolean excused = seen == DeliveryOutcome.ROLLED_BACK && outage != null && ended.rejection().isEmpty()
                 && outage.test(thrown);

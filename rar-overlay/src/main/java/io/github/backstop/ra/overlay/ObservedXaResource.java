@@ -2,6 +2,11 @@
 package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.Delivery;
+import io.github.backstop.ra.internal.xa.UndecidedBranches;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.ArrayList;
+import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -18,6 +23,10 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     private final XAResource resource;
     private volatile boolean vetoed;
     private volatile Delivery running;
+    private volatile Xid branch; // null until one starts
+    // used by the delivery's thread
+    private String port = "";
+    private final List<String> messageIds = new ArrayList<>();
 
     private ObservedXaResource(XAResource resource) {
         this.resource = resource;
@@ -47,6 +56,36 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         running = delivery;
     }
 
+    /** Begins a delivery. */
+    void reset(String portName) {
+        reset();
+        port = portName;
+        messageIds.clear();
+    }
+
+    /** Notes a message that the branch has got. */
+    void holds(String messageId) {
+        messageIds.add(messageId);
+    }
+
+    private String owner() {
+        return "port " + port + (messageIds.isEmpty() ? "" : ", message " + String.join(", ", messageIds));
+    }
+
+    /** Asks for the transaction's final status, in case the server abandons the branch. The registry may be null. */
+    void watchForEnd(TransactionSynchronizationRegistry registry) {
+        if (branch != null && wasStarted()) {
+            UndecidedBranches.SHARED.watch(registry, branch);
+        }
+    }
+
+    /** The server has ended the delivery, perhaps without telling the transaction's final status. */
+    void deliveryEnded() {
+        if (branch != null && isUndecided()) {
+            UndecidedBranches.SHARED.ended(branch, Status.STATUS_UNKNOWN);
+        }
+    }
+
     private void announceRollback() {
         Delivery delivery = running;
         if (delivery != null && !delivery.isOnCurrentThread()) { // only the transaction manager's timer does that
@@ -65,6 +104,7 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     public void start(Xid xid, int flags) throws XAException {
         if (flags == TMNOFLAGS) {
             started();
+            branch = xid;
             vetoed = false; // adapters keep an endpoint, and its resource, for many deliveries
         }
         try {
@@ -94,6 +134,8 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
             prepared();
             if (vote == XA_RDONLY) {
                 committed(); // the manager will not come back
+            } else {
+                UndecidedBranches.SHARED.prepared(xid, this, this::owner);
             }
             return vote;
         } catch (XAException e) {
@@ -106,6 +148,8 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         if (onePhase) {
             rollBackIfVetoed(xid);
         }
+        committing();
+        UndecidedBranches.SHARED.decided(xid);
         try {
             resource.commit(xid, onePhase);
         } catch (XAException e) {
@@ -117,6 +161,8 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     @Override
     public void rollback(Xid xid) throws XAException {
         announceRollback();
+        rollingBack();
+        UndecidedBranches.SHARED.decided(xid);
         try {
             resource.rollback(xid);
         } catch (XAException e) {

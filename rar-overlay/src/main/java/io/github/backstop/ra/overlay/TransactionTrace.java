@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.port.policy.DeliveryOutcome;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 
@@ -13,6 +14,8 @@ abstract class TransactionTrace {
     private boolean broken;
     private boolean prepared;
     private boolean failed;
+    private boolean askedToCommit;
+    private boolean askedToRollBack;
     private long startedAt;
     private int timeoutSeconds; // 0 = the manager has not said
 
@@ -30,6 +33,8 @@ abstract class TransactionTrace {
         broken = false;
         prepared = false;
         failed = false;
+        askedToCommit = false;
+        askedToRollBack = false;
     }
 
     synchronized void timeout(int seconds) {
@@ -57,6 +62,14 @@ abstract class TransactionTrace {
         return failed;
     }
 
+    synchronized void committing() {
+        askedToCommit = true;
+    }
+
+    synchronized void rollingBack() {
+        askedToRollBack = true;
+    }
+
     synchronized void committed() {
         committed = true;
     }
@@ -71,11 +84,35 @@ abstract class TransactionTrace {
 
     synchronized void failed(XAException e) {
         failed = true;
-        if (e.errorCode >= XAException.XA_RBBASE && e.errorCode <= XAException.XA_RBEND) {
+        if ((e.errorCode >= XAException.XA_RBBASE && e.errorCode <= XAException.XA_RBEND)
+                || e.errorCode == XAException.XA_HEURRB) {
             rolledBack = true;
+        } else if (e.errorCode == XAException.XA_HEURCOM) {
+            committed = true;
         } else if (e.errorCode == XAException.XAER_RMFAIL) {
             broken = true;
         }
+    }
+
+    /** Whether the branch is prepared, and the manager has not come back to it. */
+    synchronized boolean isUndecided() {
+        return prepared && !committed && !askedToCommit && !askedToRollBack;
+    }
+
+    /** Whether a commit has failed that may have arrived, or that may be repeated. */
+    synchronized boolean isCommitUnconfirmed() {
+        return askedToCommit && !committed && !rolledBack && (prepared || broken);
+    }
+
+    /** Only a commit that was seen counts as one. An outcome that is not known does not count against the message. */
+    synchronized DeliveryOutcome outcome() {
+        if (rolledBack) {
+            return DeliveryOutcome.ROLLED_BACK;
+        } else if (committed) {
+            return DeliveryOutcome.COMMITTED;
+        }
+        return broken || isUndecided() || isCommitUnconfirmed() ? DeliveryOutcome.CONNECTION_BROKEN
+                : DeliveryOutcome.ROLLED_BACK;
     }
 
     synchronized boolean wasStarted() {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.ra.internal.xa.UndecidedBranches;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -72,6 +74,7 @@ final class CompleterStatus implements TransactionsMXBean {
 
     void completed(Decision decision) {
         completed.incrementAndGet();
+        UndecidedBranches.SHARED.decided(decision.branch());
         if (decision.prepared()) {
             XaMessage.COMPLETED.log(decision.owner(), decision.outcome(), decision.branch(), decision.address());
         } else { // not "rolled back": a one-phase commit may have lost only its reply
@@ -102,6 +105,9 @@ final class CompleterStatus implements TransactionsMXBean {
         }
         contents.unreadable().forEach((file, cause) -> pending.add(new PendingBranch(file.toString(), "UNKNOWN", "",
                 "", age(unreadableSince.getOrDefault(file, Instant.now())), cause)));
+        UndecidedBranches.SHARED.abandoned().forEach(branch -> pending.add(new PendingBranch(branch.xid(), "UNKNOWN",
+                "", branch.owner(), age(branch.since()), branch.explanation())));
+        pending.sort(Comparator.comparingLong(PendingBranch::ageSeconds).reversed());
         return pending;
     }
 

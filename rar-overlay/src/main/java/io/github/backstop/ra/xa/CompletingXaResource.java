@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.ra.internal.xa.UndecidedBranches;
 import io.github.backstop.ra.xa.Decision.Outcome;
 import java.util.Arrays;
 import java.util.List;
@@ -152,6 +153,7 @@ public final class CompletingXaResource implements XAResource {
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
+        UndecidedBranches.SHARED.decided(xid);
         if (others.complete(xid, Outcome.COMMIT)) {
             return;
         }
@@ -175,6 +177,7 @@ public final class CompletingXaResource implements XAResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
+        UndecidedBranches.SHARED.decided(xid);
         if (others.complete(xid, Outcome.ROLLBACK)) {
             return;
         }

@@ -3,6 +3,7 @@ package io.github.backstop.ra.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
@@ -17,6 +18,7 @@ import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.ApplicationException;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.jms.JMSException;
@@ -30,6 +32,8 @@ import java.util.List;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the port learns from the calls that a delegate makes on its endpoints. */
 class ObservedEndpointTest {
@@ -178,6 +182,50 @@ class ObservedEndpointTest {
         resource.failCommit(XAException.XA_RBROLLBACK);
         assertThatThrownBy(() -> deliver(FakeMessages.text("ID:1", 1))).isInstanceOf(ResourceException.class);
         assertThat(port.snapshot().rolledBack()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({XAException.XAER_RMERR + ", 0, 1", XAException.XAER_NOTA + ", 0, 1", XAException.XA_HEURRB + ", 0, 1",
+        XAException.XA_HEURCOM + ", 1, 0"})
+    void aFailedCommitThatTheServerHidesCountsByTheProvidersAnswer(int error, long committed, long rolledBack)
+            throws Exception {
+        resource.failCommit(error);
+        handler = (message, transaction) -> transaction.hideFailure();
+        deliver(FakeMessages.text("ID:1", 1));
+        assertThat(port.snapshot()).extracting(PortSnapshot::committed, PortSnapshot::rolledBack)
+                .containsExactly(committed, rolledBack);
+    }
+
+    @Test
+    void aMessageThatCommittedWithoutItsDatabaseIsNotLoggedAsRolledBack() {
+        FakeXaResource database = new FakeXaResource();
+        database.failCommit(XAException.XAER_RMERR);
+        handler = (message, transaction) -> transaction.enlist(database);
+        try (AdapterLog log = new AdapterLog()) {
+            assertThatThrownBy(() -> deliver(FakeMessages.text("ID:1", 1))).isInstanceOf(ResourceException.class);
+            assertThat(log.lines()).singleElement().asString().contains("BSTP5052E", "ID:1", "has committed")
+                    .doesNotContain("rolled back");
+        }
+        assertThat(port.snapshot().committed()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({XAException.XAER_RMFAIL + ", false", XAException.XAER_RMFAIL + ", true",
+        XAException.XA_RETRY + ", false", XAException.XA_HEURHAZ + ", true"})
+    void anUnconfirmedSecondPhaseIsLoggedAndCountsNeitherWay(int error, boolean hidden) {
+        resource.failCommit(error);
+        handler = (message, transaction) -> {
+            transaction.enlist(new FakeXaResource());
+            if (hidden) {
+                transaction.hideFailure();
+            }
+        };
+        try (AdapterLog log = new AdapterLog()) {
+            assertThat(catchThrowable(() -> deliver(FakeMessages.text("ID:1", 1))) == null).isEqualTo(hidden);
+            assertThat(log.lines()).singleElement().asString().contains("BSTP5053E", "ID:1", "is not known")
+                    .doesNotContain("rolled back");
+        }
+        assertThat(port.snapshot()).extracting(PortSnapshot::committed, PortSnapshot::rolledBack).containsOnly(0L);
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.management.JMX;
 import javax.management.MBeanServer;
 import javax.management.MalformedObjectNameException;
@@ -23,10 +24,14 @@ public final class PendingBranches {
 
     /** Returns those of the queue manager at this TCP port; other tests may have left theirs. */
     public static List<PendingBranch> at(int port) throws MalformedObjectNameException {
+        return matching(branch -> branch.queueManager().contains("(" + port + ")"));
+    }
+
+    public static List<PendingBranch> matching(Predicate<PendingBranch> test) throws MalformedObjectNameException {
         MBeanServer jmx = ManagementFactory.getPlatformMBeanServer();
         return jmx.queryNames(new ObjectName("io.github.backstop:type=Transactions,*"), null).stream()
                 .flatMap(name -> JMX.newMXBeanProxy(jmx, name, TransactionsMXBean.class).getPendingBranches().stream())
-                .filter(branch -> branch.queueManager().contains("(" + port + ")")).toList();
+                .filter(test).toList();
     }
 
     /** Deletes the decisions for a queue manager that has ended for good, which later tests would keep retrying. */

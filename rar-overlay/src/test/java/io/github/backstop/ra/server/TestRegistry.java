@@ -28,6 +28,7 @@ public enum TestRegistry implements TransactionSynchronizationRegistry {
     @Override
     public void registerInterposedSynchronization(Synchronization synchronization) {
         TestTransaction.current().orElseThrow().beforeCompletion(synchronization::beforeCompletion);
+        TestTransaction.current().orElseThrow().afterCompletion(synchronization::afterCompletion);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -23,6 +24,10 @@ public final class TestTransaction {
     private final List<Consumer<Boolean>> whenOver = new ArrayList<>();
     private final List<Branch> joined = new ArrayList<>();
     private final List<Runnable> beforeCompletion = new ArrayList<>();
+    private final List<IntConsumer> afterCompletion = new ArrayList<>();
+    private int finalStatus = Status.STATUS_UNKNOWN;
+    private boolean abandons;
+    private boolean hidesFailure;
     private TestTransaction suspended;
     private boolean timedOut;
     private boolean rollbackOnly;
@@ -46,6 +51,21 @@ public final class TestTransaction {
 
     public void beforeCompletion(Runnable action) {
         beforeCompletion.add(action);
+    }
+
+    void afterCompletion(IntConsumer action) {
+        afterCompletion.add(action);
+    }
+
+    /** Prepares the branches and leaves them, as Payara does when a resource without XA fails to commit. */
+    public void abandonWith(int status) {
+        abandons = true;
+        finalStatus = status;
+    }
+
+    /** Payara tells the adapter nothing of a commit that failed. */
+    public void hideFailure() {
+        hidesFailure = true;
     }
 
     public void enlist(XAResource resource) {
@@ -118,7 +138,12 @@ public final class TestTransaction {
             }
             end();
             settled = true;
+        } catch (XAException e) {
+            if (!hidesFailure) {
+                throw e;
+            }
         } finally {
+            afterCompletion.forEach(action -> action.accept(finalStatus));
             if (CURRENT.get() == this) {
                 CURRENT.set(suspended);
             }
@@ -140,6 +165,8 @@ public final class TestTransaction {
         afterEnd.run();
         if (rollbackOnly) {
             rollBack();
+        } else if (abandons) {
+            prepared();
         } else if (branches.size() == 1) {
             branches.get(0).resource().commit(branches.get(0).xid(), true);
         } else {

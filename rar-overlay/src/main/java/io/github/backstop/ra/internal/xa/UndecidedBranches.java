@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.xa;
+
+import io.github.backstop.ra.log.AdapterMessage;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+/**
+ * The prepared branches for which the server has called neither commit nor rollback. Payara leaves all branches so when
+ * a resource without XA fails to commit. See docs/design/transactions.md. Thread safe.
+ */
+public final class UndecidedBranches {
+
+    /** One for all resources, because recovery ends a branch through another than the one that prepared it. */
+    public static final UndecidedBranches SHARED = new UndecidedBranches();
+
+    private static final HexFormat HEX = HexFormat.of();
+
+    /** A branch whose transaction is over, and that only the server's recovery can end. */
+    public record Abandoned(String xid, String owner, Instant since, String explanation) { }
+
+    private record Prepared(String id, Xid xid, XAResource resource, Supplier<String> owner, long order) { }
+
+    private final Map<String, Prepared> prepared = new ConcurrentHashMap<>();
+    private final Map<String, Abandoned> abandoned = new ConcurrentHashMap<>();
+    private final AtomicLong order = new AtomicLong();
+
+    private UndecidedBranches() { }
+
+    /**
+     * Has {@link #ended} called when the thread's transaction ends. An interposed callback runs before Payara's pools
+     * take their connections back, so each branch's session is still free.
+     *
+     * @param registry null if the server offers none
+     */
+    public void watch(TransactionSynchronizationRegistry registry, Xid branch) {
+        try {
+            if (registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+                registry.registerInterposedSynchronization(new Synchronization() {
+                    @Override
+                    public void beforeCompletion() { }
+
+                    @Override
+                    public void afterCompletion(int status) {
+                        ended(branch, status);
+                    }
+                });
+            }
+        } catch (RuntimeException rollingBack) {
+            // The transaction has timed out meanwhile, and prepares nothing.
+        }
+    }
+
+    public void prepared(Xid xid, XAResource resource, Supplier<String> owner) {
+        String id = id(xid);
+        prepared.put(id, new Prepared(id, xid, resource, owner, order.incrementAndGet()));
+    }
+
+    /** Call it before each commit or rollback, so that a decision counts even if it fails or is only saved. */
+    public void decided(Xid xid) {
+        if (!prepared.isEmpty() || !abandoned.isEmpty()) {
+            String id = id(xid);
+            prepared.remove(id);
+            abandoned.remove(id);
+        }
+    }
+
+    /** Rolls back or reports each undecided branch of this branch's transaction, which has ended with that status. */
+    public void ended(Xid branch, int status) {
+        if (prepared.isEmpty()) {
+            return;
+        }
+        String transaction = transaction(branch);
+        // A delivery's own branch prepares first. It ends last, so that the redelivery finds nothing locked.
+        for (Prepared left : prepared.values().stream().filter(one -> one.id().startsWith(transaction))
+                .sorted(Comparator.comparingLong(Prepared::order).reversed()).toList()) {
+            if (prepared.remove(left.id()) == null) {
+                continue;
+            }
+            if (status == Status.STATUS_ROLLEDBACK) {
+                rollBack(left);
+            } else {
+                report(left, "the server has not said that it was rolled back");
+            }
+        }
+    }
+
+    private void rollBack(Prepared branch) {
+        AdapterMessage.ABANDONED_BRANCH_UNDONE.log(branch.owner().get(), branch.id());
+        try {
+            branch.resource().rollback(branch.xid());
+        } catch (XAException e) {
+            boolean undone = e.errorCode == XAException.XAER_NOTA || e.errorCode == XAException.XA_HEURRB
+                    || (e.errorCode >= XAException.XA_RBBASE && e.errorCode <= XAException.XA_RBEND);
+            if (!undone) {
+                report(branch, "the branch's rollback failed with XA error " + e.errorCode);
+            }
+        } catch (RuntimeException e) {
+            report(branch, "the branch's rollback failed with " + e.getClass().getName());
+        }
+    }
+
+    private void report(Prepared branch, String reason) {
+        String owner = branch.owner().get();
+        String explanation = "its transaction is over, but " + reason + "; restart the server, so that its recovery "
+                + "ends the branch, and compare the database with the queues";
+        abandoned.put(branch.id(), new Abandoned(branch.id(), owner, Instant.now(), explanation));
+        AdapterMessage.ABANDONED_BRANCH_PENDING.log(owner, branch.id(), explanation);
+    }
+
+    public List<Abandoned> abandoned() {
+        return List.copyOf(abandoned.values());
+    }
+
+    private static String transaction(Xid xid) {
+        return xid.getFormatId() + ":" + HEX.formatHex(xid.getGlobalTransactionId()) + ":";
+    }
+
+    private static String id(Xid xid) {
+        return transaction(xid) + HEX.formatHex(xid.getBranchQualifier());
+    }
+}
