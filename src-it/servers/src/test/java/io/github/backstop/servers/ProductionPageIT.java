@@ -63,7 +63,7 @@ class ProductionPageIT {
         useOwnBean(new Archive());
         try (ServerProcess server = shell("server-1", start).start()) {
             PayaraMicro.awaitStart(server);
-            assertThat(deliverAndPassTheCheck(httpPort)).contains("data source H2Pool\n  it is not XA");
+            assertThat(deliverAndPassTheCheck(httpPort)).doesNotContain("H2Pool", "__TimerPool");
             killDuringAPrepare(server);
         }
         try (ServerProcess server = shell("server-2", start).start()) {
@@ -112,7 +112,7 @@ class ProductionPageIT {
         try (ServerProcess server = wildFly.launch(home, "-Djboss.tx.node.id=first")) {
             wildFly.configure(site, site.directory().resolve("setup/production/postgresql.cli"));
             wildFly.configure(site, site.directory().resolve("setup/production/wildfly.cli"));
-            assertThat(deliverAndPassTheCheck(wildFly.httpPort())).contains("ExampleDS\n  it is not XA");
+            assertThat(deliverAndPassTheCheck(wildFly.httpPort())).doesNotContain("ExampleDS");
             assertThat(server.output()).doesNotContain("IJ020016");
             assertThat(database.query("select body from invoice")).containsExactly("hello");
         }

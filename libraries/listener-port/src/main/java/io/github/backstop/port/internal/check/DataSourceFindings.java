@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.check;
 
+import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
+import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
 import io.github.backstop.port.internal.platform.Product;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,41 +12,75 @@ import java.util.Optional;
 /** Judges whether a server's data sources commit a row together with its message. */
 final class DataSourceFindings {
 
-    private static final String DRIVER_CLASS = "org.postgresql.xa.PGXADataSource";
-    private static final String BACKSTOP_CLASS = "io.github.backstop.postgresql.BackstopXADataSource";
-
     private DataSourceFindings() { }
 
     static List<Finding> of(Product server, List<JdbcPool> pools) {
+        return of(server, pools,
+                ServerProperties.ofThisServer().all().getProperty("backstop.journal.dataSource", "").strip());
+    }
+
+    /** @param journal the JNDI name of the journal's data source, or an empty string */
+    static List<Finding> of(Product server, List<JdbcPool> pools, String journal) {
         List<Finding> found = new ArrayList<>();
-        pools.forEach(source -> dataSource(source).ifPresent(found::add));
+        for (JdbcPool pool : pools) {
+            String subject = "data source " + pool.name();
+            pool.mistakes().forEach(mistake ->
+                    found.add(Rule.DATA_SOURCE_SETTING.of(subject, mistake.text(), mistake.remedy())));
+            if (!servesOnly(pool, journal)) {
+                risk(server, pool, subject).ifPresent(found::add);
+            }
+        }
         found.add(Finding.unchecked("databases", "data sources that an application defines, the pools' connection "
-                + "validation, and each database's own settings",
-                "validate pooled connections; on PostgreSQL, set max_prepared_transactions above the pools' sizes"));
+                + "validation, the socket timeouts of drivers other than PostgreSQL's, and each database's own "
+                + "settings", "validate pooled connections, and give them a socket timeout; on PostgreSQL, set "
+                + "max_prepared_transactions above the pools' sizes"));
         return found;
     }
 
-    private static Optional<Finding> dataSource(JdbcPool source) {
-        String subject = "data source " + source.name();
-        if (source.className().equals(DRIVER_CLASS)) {
+    /** The journal needs no XA, so a pool that has it probably serves beans as well. */
+    private static boolean servesOnly(JdbcPool pool, String journal) {
+        return !journal.isEmpty() && pool.jndiNames().equals(List.of(journal)) && pool.enlistment() != Enlistment.XA;
+    }
+
+    private static Optional<Finding> risk(Product server, JdbcPool pool, String subject) {
+        String className = pool.className();
+        boolean postgresql = className.equals(JdbcPool.BACKSTOP_POSTGRESQL);
+        if (className.equals(JdbcPool.POSTGRESQL)) {
             return Optional.of(Rule.PLAIN_POSTGRESQL_XA.of(subject, "with PostgreSQL's own XA data source, a database "
-                    + "stop during a commit can lose a row whose message is consumed", "name " + BACKSTOP_CLASS
-                    + " instead, with socketTimeout=60, and put backstop-postgresql.jar beside the driver"));
-        }
-        boolean backstops = source.className().equals(BACKSTOP_CLASS);
-        if (backstops && !source.socketTimeout()) {
+                    + "stop during a commit can lose a row whose message is consumed", "name "
+                    + JdbcPool.BACKSTOP_POSTGRESQL + " instead, with socketTimeout=60, and put backstop-postgresql.jar "
+                    + "beside the driver"));
+        } else if (postgresql && !pool.socketTimeout()) {
             return Optional.of(Rule.NO_SOCKET_TIMEOUT.of(subject, "a silent network holds a delivery and its message "
                     + "for ever", "set the data source's socketTimeout=60"));
-        } else if (backstops && source.enlistment() == JdbcPool.Enlistment.XA) {
+        } else if (pool.enlistment() != Enlistment.XA) {
+            return Optional.of(note(pool, subject));
+        } else if (postgresql || className.equals(JdbcPool.WRAPPER)) {
             return Optional.empty();
+        } else if (server == Product.PAYARA) {
+            return Optional.of(needsWrapper(subject, "Payara does not repeat a commit that fails"));
         }
-        // Only a note, because no server tells which data sources a bean uses.
-        return Optional.of(Rule.DATA_SOURCE_NOT_VERIFIED.of(subject, switch (source.enlistment()) {
+        return Optional.of(className.equals(JdbcPool.MARIADB)
+                ? needsWrapper(subject, "its driver does not report a lost connection as XAER_RMFAIL")
+                : note(pool, subject));
+    }
+
+    private static Finding needsWrapper(String subject, String reason) {
+        return Rule.PLAIN_XA_DATA_SOURCE.of(subject, reason + ", so a database stop during a commit can lose a row "
+                + "whose message is consumed", "name " + JdbcPool.WRAPPER + " instead, with a uniqueName and the "
+                + "driver's class as xaDataSourceClass; see libraries/jdbc/README.md");
+    }
+
+    /** Only a note, because no server tells which data sources a bean uses. */
+    private static Finding note(JdbcPool pool, String subject) {
+        return Rule.DATA_SOURCE_NOT_VERIFIED.of(subject, switch (pool.enlistment()) {
             case NONE -> "it takes no part in transactions, so each retry of a message writes its rows again";
-            case LOCAL -> "it is not XA, so a crash during a commit can lose or double a row";
+            case LOCAL -> "it is not XA, so a crash, a database stop or a broken connection during a commit can leave "
+                    + "a row whose message is retried, and the retry writes it again";
             case XA_WITHOUT_RECOVERY -> "it has no-recovery=true, so a crash during a commit leaves rows locked";
-            case XA -> "Backstop does not know how its driver ends a commit that is interrupted";
+            case XA -> "the server finishes an interrupted commit only if the driver reports XAER_RMFAIL, which "
+                    + "Backstop cannot check";
             case UNKNOWN -> "it names no type, so it may not be XA";
-        }, "if a bean writes to it, it needs XA with recovery, connection validation and a socket timeout"));
+        }, "if a bean writes to it, it needs XA with recovery, connection validation and a socket timeout");
     }
 }

@@ -37,14 +37,21 @@ final class LibertySetup {
 
     private static JdbcPool dataSource(Map<String, String> source, List<Map<String, String>> all) {
         String type = source.getOrDefault("type", XA);
-        // Where no class is named, Liberty takes the driver's own.
-        boolean postgresql = source.getOrDefault(PROPERTIES + "config.referenceType", "").endsWith(".postgresql")
-                || source.getOrDefault(PROPERTIES + "url", "").startsWith("jdbc:postgresql:");
         String className = having(all, "service.pid", source.getOrDefault("jdbcDriverRef", ""))
                 .flatMap(driver -> Stream.ofNullable(driver.get(type))).findFirst()
-                .orElse(postgresql && type.equals(XA) ? "org.postgresql.xa.PGXADataSource" : "");
+                .orElse(type.equals(XA) ? driversClass(source) : "");
         return JdbcPool.of(source.getOrDefault("jndiName", source.getOrDefault("id", "")), className,
                 enlistment(source, className), name -> source.getOrDefault(PROPERTIES + name, ""));
+    }
+
+    /** Where no class is named, Liberty takes the driver's own. Empty for a driver that no rule names. */
+    private static String driversClass(Map<String, String> source) {
+        String url = source.getOrDefault(PROPERTIES + "url", "");
+        if (source.getOrDefault(PROPERTIES + "config.referenceType", "").endsWith(".postgresql")
+                || url.startsWith("jdbc:postgresql:")) {
+            return JdbcPool.POSTGRESQL;
+        }
+        return url.startsWith("jdbc:mariadb:") ? JdbcPool.MARIADB : "";
     }
 
     /** Without a type or an XA class, Liberty's choice depends on its features and the driver. */

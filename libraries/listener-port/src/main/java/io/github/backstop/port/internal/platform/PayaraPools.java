@@ -1,30 +1,58 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.platform;
 
+import static io.github.backstop.port.internal.platform.PayaraBeans.get;
 import static io.github.backstop.port.internal.platform.PayaraBeans.ofKind;
 import static io.github.backstop.port.internal.platform.PayaraBeans.property;
 import static io.github.backstop.port.internal.platform.PayaraBeans.text;
 
 import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Reads Payara's JDBC connection pools. */
+/** Reads the JDBC connection pools of Payara or GlassFish. */
 final class PayaraPools {
 
-    private static final String TIMER_POOL = "__TimerPool";
+    private static final Set<String> BUILT_IN_RESOURCES = Set.of("jdbc/__default", "jdbc/__TimerPool");
+    private static final Pattern BUILT_IN_DATABASE =
+            Pattern.compile(".*/lib/databases/(ejbtimer|embedded_default)(;.*)?|sun-appserv-samples");
 
     private PayaraPools() { }
 
+    /** @param resources all pools, and the resources that are in force on this instance */
     static List<JdbcPool> read(List<?> resources) {
-        return ofKind(resources, "JdbcConnectionPool").map(PayaraPools::dataSource)
-                // as installed, only the server's own timers use it
-                .filter(source -> !source.name().equals(TIMER_POOL) || !source.className().contains(".h2.")).toList();
+        Map<String, List<String>> jndiNames = ofKind(resources, "JdbcResource").collect(Collectors.groupingBy(
+                resource -> text(resource, "PoolName"),
+                Collectors.mapping(resource -> text(resource, "JndiName"), Collectors.toList())));
+        return ofKind(resources, "JdbcConnectionPool").filter(pool -> jndiNames.containsKey(text(pool, "Name")))
+                .filter(pool -> !isAsInstalled(pool, jndiNames.get(text(pool, "Name"))))
+                .map(pool -> pool(pool, jndiNames.get(text(pool, "Name")))).toList();
     }
 
-    private static JdbcPool dataSource(Object pool) {
-        Enlistment byType = text(pool, "ResType").equals("javax.sql.XADataSource") ? Enlistment.XA : Enlistment.LOCAL;
-        return JdbcPool.of(text(pool, "Name"), text(pool, "DatasourceClassname"),
+    private static boolean isAsInstalled(Object pool, List<String> jndiNames) {
+        return BUILT_IN_RESOURCES.containsAll(jndiNames)
+                && BUILT_IN_DATABASE.matcher(property(pool, "url") + property(pool, "databaseName")).matches();
+    }
+
+    private static JdbcPool pool(Object pool, List<String> jndiNames) {
+        String className = text(pool, "DatasourceClassname");
+        boolean xa = text(pool, "ResType").equals("javax.sql.XADataSource");
+        Enlistment byType = xa ? Enlistment.XA : Enlistment.LOCAL;
+        return new JdbcPool(text(pool, "Name"), jndiNames, className,
                 Boolean.parseBoolean(text(pool, "NonTransactionalConnections")) ? Enlistment.NONE : byType,
-                name -> property(pool, name));
+                JdbcPool.hasSocketTimeout(name -> property(pool, name)),
+                xa ? PayaraPoolMistakes.of(className, properties(pool)) : List.of());
+    }
+
+    /** The admin console saves a driver's unused properties with empty values. */
+    private static Map<String, String> properties(Object pool) {
+        Map<String, String> properties = new TreeMap<>();
+        ((List<?>) get(pool, "Property")).forEach(one -> properties.put(text(one, "Name"), text(one, "Value")));
+        properties.values().removeIf(String::isEmpty);
+        return properties;
     }
 }

@@ -61,7 +61,7 @@ record WildFlySetup(MBeanServer jmx) {
 
     private List<JdbcPool> dataSources() throws JMException {
         List<JdbcPool> sources = new ArrayList<>();
-        for (ObjectName source : find("datasources,xa-data-source=*")) {
+        for (ObjectName source : enabled("xa-data-source")) {
             Map<String, String> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
             for (ObjectName property : find("datasources,xa-data-source=" + source.getKeyProperty("xa-data-source")
                     + ",xa-datasource-properties=*")) {
@@ -74,9 +74,22 @@ record WildFlySetup(MBeanServer jmx) {
                     text(source, "noRecovery").equals("true") ? Enlistment.XA_WITHOUT_RECOVERY : Enlistment.XA,
                     name -> properties.getOrDefault(name, "")));
         }
-        for (ObjectName source : find("datasources,data-source=*")) {
-            sources.add(new JdbcPool(text(source, "jndiName"), "",
-                    text(source, "jta").equals("false") ? Enlistment.NONE : Enlistment.LOCAL, false));
+        for (ObjectName source : enabled("data-source")) {
+            if (!text(source, "jndiName").equals("java:jboss/datasources/ExampleDS")
+                    || !text(source, "connectionUrl").startsWith("jdbc:h2:mem:test;")) {
+                sources.add(JdbcPool.of(text(source, "jndiName"), "",
+                        text(source, "jta").equals("false") ? Enlistment.NONE : Enlistment.LOCAL, name -> ""));
+            }
+        }
+        return sources;
+    }
+
+    private List<ObjectName> enabled(String kind) throws JMException {
+        List<ObjectName> sources = new ArrayList<>();
+        for (ObjectName source : find("datasources," + kind + "=*")) {
+            if (!text(source, "enabled").equals("false")) {
+                sources.add(source);
+            }
         }
         return sources;
     }
