@@ -99,6 +99,8 @@
         </executions>
         <configuration>
           <workingDirectory>${project.build.directory}</workingDirectory>
+          <!-- Payara does not undeploy an adapter that has objects, so each test class gets a new server. -->
+          <reuseForks>false</reuseForks>
           <!-- What embedded Payara needs of the JDK -->
           <argLine>
             --add-opens=java.base/java.io=ALL-UNNAMED
