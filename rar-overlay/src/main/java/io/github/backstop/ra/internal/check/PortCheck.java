@@ -15,6 +15,7 @@ import io.github.backstop.port.internal.check.PortFindings;
 import io.github.backstop.port.internal.check.PortValues;
 import io.github.backstop.port.internal.check.Rule;
 import io.github.backstop.port.internal.check.ServerFindings;
+import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.platform.ServerSetup;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.config.ActivationConfig;
@@ -206,6 +207,9 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         List<Finding> found = new ArrayList<>(ServerFindings.of(read.get()));
         if (config.delegate().isEmpty()) {
             ServerFindings.recoveryPool(read.get(), config.connection().queueManager()).ifPresent(found::add);
+        }
+        if (read.get().server() == Product.PAYARA) {
+            found.addAll(DroppedProperties.onPayara(config.delegate().isPresent()));
         }
         config.nonAsfTimeout().flatMap(timeout -> ServerFindings.receiveTimeout(read.get(), subject(), timeout))
                 .ifPresent(found::add);

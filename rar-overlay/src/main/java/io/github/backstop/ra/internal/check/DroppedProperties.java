@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.check;
+
+import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.check.Rule;
+import io.github.backstop.port.internal.check.ServerFindings;
+import io.github.backstop.port.internal.platform.PayaraConnectors;
+import io.github.backstop.port.internal.platform.PayaraConnectors.Kind;
+import io.github.backstop.port.internal.platform.PayaraConnectors.Resource;
+import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.settings.Spelling;
+import java.beans.Introspector;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Payara saves a property of any name, and passes on only those for which it finds a setter, ignoring case. */
+final class DroppedProperties {
+    /** Classes are named as text, because their packages depend on this one. */
+    private static final String RA = "io.github.backstop.ra.";
+
+    private DroppedProperties() { }
+
+    /** @param wraps whether the archive may be another provider's, whose adapter and pools have other properties */
+    static List<Finding> onPayara(boolean wraps) {
+        try {
+            return in(PayaraConnectors.read(), wraps ? ""
+                    : String.valueOf(DroppedProperties.class.getResource("DroppedProperties.class")));
+        } catch (IllegalStateException unreadable) {
+            return List.of(Rule.NO_ANSWER.of(ServerFindings.SERVER, "the names of properties were not checked: "
+                    + unreadable.getMessage(), "look for RAR7097 in the log"));
+        }
+    }
+
+    /** @param location of the adapter's classes, which Payara unpacks into a directory with the adapter's name */
+    static List<Finding> in(List<Resource> resources, String location) {
+        return resources.stream().filter(resource -> resource.kind() == Kind.OBJECT
+                        ? resource.className().startsWith(RA)
+                        : location.contains("/applications/" + resource.adapter() + "/"))
+                .flatMap(DroppedProperties::of).toList();
+    }
+
+    private static Stream<Finding> of(Resource resource) {
+        return switch (resource.kind()) {
+            case ADAPTER -> of(resource, "resource adapter ", RA + "BackstopResourceAdapter");
+            case POOL -> of(resource, "connection pool ", RA + "outbound.BackstopManagedConnectionFactory");
+            case OBJECT -> of(resource, "administered object ", resource.className());
+        };
+    }
+
+    private static Stream<Finding> of(Resource resource, String kind, String className) {
+        String subject = kind + resource.name();
+        List<String> known;
+        try {
+            known = Arrays.stream(Class.forName(className, false, DroppedProperties.class.getClassLoader())
+                    .getMethods()).map(Method::getName).filter(name -> name.startsWith("set"))
+                    .map(name -> Introspector.decapitalize(name.substring("set".length()))).sorted().toList();
+        } catch (ClassNotFoundException | LinkageError ofAnotherArchive) {
+            return Stream.of(Finding.unchecked(subject, "the names of its properties", "look for RAR7097 in the log"));
+        }
+        return resource.properties().stream().filter(name -> known.stream().noneMatch(name::equalsIgnoreCase))
+                // a pool also has properties that Payara itself reads
+                .filter(name -> resource.kind() != Kind.POOL || Spelling.closest(name, known).isPresent())
+                .map(name -> Rule.PROPERTY_DROPPED.of(subject, "it has no property " + name
+                        + ", so Payara drops that value", remedy(name, known)));
+    }
+
+    private static String remedy(String name, List<String> known) {
+        Optional<String> other = Spelling.closest(name, PortProperties.TABLE.names())
+                .filter(meant -> known.contains("otherProperties") && !known.contains(meant));
+        return other.map(meant -> "remove it, and put " + meant + "=<value> into otherProperties")
+                .or(() -> Spelling.closest(name, known).map(meant -> "rename it to " + meant))
+                .orElse("remove it; docs/reference/properties.md says where each property is set");
+    }
+}

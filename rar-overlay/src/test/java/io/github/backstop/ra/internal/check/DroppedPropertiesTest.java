@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.internal.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.platform.PayaraConnectors.Kind;
+import io.github.backstop.port.internal.platform.PayaraConnectors.Resource;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DroppedPropertiesTest {
+
+    private static List<Finding> check(Kind kind, String adapter, String type, String property) {
+        return DroppedProperties.in(List.of(new Resource(kind, adapter, "name",
+                type == null ? "" : "io.github.backstop.ra." + type, List.of(property))),
+                "jar:file:/domain1/applications/backstop/adapter.jar!/A.class");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            OBJECT,  BackstopListenerPort, maxRetries,     rename it to maximumRetries
+            OBJECT,  BackstopListenerPort, retryFor,       put retryFor=<value> into otherProperties
+            OBJECT,  ListenerPortSettings, retryFr,        rename it to retryFor
+            OBJECT,  ListenerPortSettings, queueName,      remove it;
+            OBJECT,  BackstopQueue,        targetClint,    rename it to targetClient
+            ADAPTER, ,                     maximumRetries, remove it;
+            POOL,    ,                     sslCypherSuite, rename it to sslCipherSuite
+            """)
+    void namesAPropertyWithoutASetter(Kind kind, String type, String property, String remedy) {
+        assertThat(check(kind, "backstop", type, property)).singleElement().asString()
+                .contains("PROPERTY_DROPPED", "no property " + property, remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            OBJECT,  backstop, BackstopListenerPort, MAXIMUMRETRIES
+            OBJECT,  backstop, BackstopQueue,        Name
+            OBJECT,  artemis,  ,                     address
+            ADAPTER, artemis,  ,                     connectorClassName
+            ADAPTER, backstop, ,                     username
+            POOL,    backstop, ,                     PoolWaitQueue
+            """)
+    void acceptsOtherSpellingsAndWhatIsNotBackstops(Kind kind, String adapter, String type, String property) {
+        assertThat(check(kind, adapter, type, property)).isEmpty();
+    }
+}
