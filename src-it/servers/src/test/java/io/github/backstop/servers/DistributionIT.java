@@ -56,7 +56,8 @@ class DistributionIT {
             site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "asadmin-password");
             environment.put("ASADMIN", Site.server("payara").resolve("bin/asadmin").toString());
             shell("asadmin", "asadmin() { bash \"$ASADMIN\" --host 127.0.0.1 --port " + payara.adminPort()
-                    + " --passwordfile asadmin-password \"$@\"; }\n" + page("asadmin ")).run();
+                    + " --passwordfile asadmin-password \"$@\"; }\n"
+                    + page("asadmin ").replace("setup/install.asadmin", "setup/payara.asadmin")).run();
             stopAndRestartThePort(payara.httpPort());
             assertThat(server.output()).as("recovery is on").doesNotContain("BSTP0443W");
         }
