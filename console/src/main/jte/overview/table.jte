@@ -9,7 +9,7 @@
 @param Overview overview
 !{Visit visit = overview.visit();}
 !{boolean several = overview.servers().areSeveral();}
-!{List<PendingTransactions.Branch> branches = overview.transactions().branches();}
+!{List<PendingTransactions.Branch> branches = overview.transactions().all();}
 <div id="live" data-part="${visit.link().at("ports").href()}" data-title="${overview.title()}">
   <div class="heading">
     <h1>Listener ports</h1>
@@ -37,7 +37,7 @@
     @if(!branches.isEmpty())
       <details class="notice bad" data-key="transactions">
         <summary><b>${Format.count(branches.size(), "transaction")} in doubt.</b>
-          Backstop keeps retrying until the queue manager answers.</summary>
+          Backstop retries until the queue manager or database answers, unless an entry names a remedy.</summary>
         @for(PendingTransactions.Branch branch : branches)
           <p><bdi>${branch.description()}</bdi> <code>${branch.xid()}</code></p>
         @endfor

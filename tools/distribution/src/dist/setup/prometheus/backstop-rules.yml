@@ -187,6 +187,14 @@ groups:
           summary: "A transaction branch has been pending for more than 5 minutes"
           description: Its messages stay locked. /backstop/health names the branch; see docs/reference/transactions.md.
 
+      - alert: BackstopDatabaseTransactionInDoubt
+        expr: backstop_database_oldest_pending_branch_age_seconds > 300
+        labels:
+          severity: critical
+        annotations:
+          summary: "A database's transaction branch has been pending for more than 5 minutes"
+          description: Its rows stay locked. Keep the server's disk. /backstop/health names the branch and the cause.
+
       - alert: BackstopJournalLosingEntries
         expr: increase(backstop_journal_dropped_entries_total[15m]) > 0
         labels:

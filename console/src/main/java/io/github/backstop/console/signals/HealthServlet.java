@@ -109,7 +109,7 @@ public class HealthServlet extends HttpServlet {
 
     /** Always UP: replacing the server would not help, and could lose the decisions on its disk. */
     private void addTransactions(JsonArrayBuilder checks) {
-        List<PendingTransactions.Branch> pending = ports.transactions().branches();
+        List<PendingTransactions.Branch> pending = ports.transactions().all();
         if (!pending.isEmpty()) {
             JsonObjectBuilder data = Json.createObjectBuilder();
             pending.forEach(branch -> data.add(branch.xid(), branch.description()));

@@ -131,17 +131,26 @@ final class MetricsText {
     }
 
     private void transactions(PendingTransactions pending) {
-        metrics.gauge("backstop_xa_pending_branches", "", "Transaction branches whose outcome the queue manager has "
-                + "not confirmed.");
-        for (String outcome : List.of("commit", "rollback", "unknown")) {
-            metrics.sample(Map.of("outcome", outcome),
-                    pending.branches().stream().filter(branch -> branch.outcome().equalsIgnoreCase(outcome)).count());
-        }
-        metrics.gauge("backstop_xa_oldest_pending_branch_age_seconds", "seconds", "0 if no branch is pending.");
-        metrics.sample(Map.of(),
-                pending.branches().stream().mapToLong(PendingTransactions.Branch::ageSeconds).max().orElse(0));
+        branches("backstop_xa_pending_branches", "backstop_xa_oldest_pending_branch_age_seconds", "queue manager",
+                pending.branches());
         metrics.counter("backstop_xa_completed_branches", "Branches that were completed on a new connection.");
         metrics.sample(Map.of(), pending.completed());
+        branches("backstop_database_pending_branches", "backstop_database_oldest_pending_branch_age_seconds",
+                "database", pending.databases().branches());
+        metrics.counter("backstop_database_completed_branches", "Branches that were completed on a new connection.");
+        metrics.sample(Map.of(), pending.databases().completed());
+        metrics.gauge("backstop_database_watched_branches", "", "Decisions kept in case their branches appear late.");
+        metrics.sample(Map.of(), pending.databases().watched());
+    }
+
+    private void branches(String count, String age, String holder, List<PendingTransactions.Branch> branches) {
+        metrics.gauge(count, "", "Transaction branches whose outcome the " + holder + " has not confirmed.");
+        for (String outcome : List.of("commit", "rollback", "unknown")) {
+            metrics.sample(Map.of("outcome", outcome),
+                    branches.stream().filter(branch -> branch.outcome().equalsIgnoreCase(outcome)).count());
+        }
+        metrics.gauge(age, "seconds", "0 if no branch is pending.");
+        metrics.sample(Map.of(), branches.stream().mapToLong(PendingTransactions.Branch::ageSeconds).max().orElse(0));
     }
 
     private static Map<String, String> labels(PortSignals port, String... more) {

@@ -79,7 +79,8 @@ class AlertRulesTest {
         Stream.concat(CAUSES.stream().filter(cause -> !REQUESTED.contains(cause))
                 .map(cause -> "PortStopped\",stopped_by=\"" + cause.toLowerCase(Locale.ROOT)),
                 Stream.of("PortReconnecting", "PortPaused", "PortStalled", "BackoutQueueGrowing",
-                        "DeadLetterQueueGrowing", "TransactionInDoubt", "JournalLosingEntries", "JournalUnavailable",
+                        "DeadLetterQueueGrowing", "TransactionInDoubt", "DatabaseTransactionInDoubt",
+                        "JournalLosingEntries", "JournalUnavailable",
                         "PortMissing", "PortRefused", "MessagesNotFlowing", "MessagesFailing"))
                 .forEach(alert -> test.append("    - {labels: '{alertname=\"Backstop" + alert + "\"}', value: 1}\n"));
 
@@ -151,6 +152,7 @@ class AlertRulesTest {
         server.registerMBean(new PendingTransactionsTest.Transactions(
                 new PendingBranch("1", "COMMIT", "QM1", "", incident ? 400 : 1, "")),
                 new ObjectName("io.github.backstop:type=Transactions,id=a"));
+        new DatabaseBranches.Aged(incident ? 400 : 1).registerIn(server);
         try (Journal journal = Journal.inDirectory(Files.createTempDirectory(directory, "journal"), server)) {
             return Scrapes.of(new Ports(server), fleet(server, journal, incident),
                     incident ? new JournalStatus(true, false, "file", "disk full", 9, 4) : Scrapes.HEALTHY_JOURNAL);

@@ -45,6 +45,7 @@ class PendingTransactionsTest {
                     new PendingBranch("1:0a:01", "COMMIT", "queue manager QM1", "port orders", 90, "reason 2538")),
                     new ObjectName("io.github.backstop:type=Transactions,id=" + id));
         }
+        new DatabaseBranches.Aged(120).registerIn(server);
     }
 
     private String health(Http http) throws Exception {
@@ -61,8 +62,9 @@ class PendingTransactionsTest {
         viewer.header("Authorization",
                 "Basic " + Base64.getEncoder().encodeToString("viewer:right".getBytes(StandardCharsets.UTF_8)));
         assertThat(health(viewer)).contains("backstop-transactions",
-                "\"1:0a:01\":\"COMMIT pending for 90 s; port orders; queue manager QM1; reason 2538\"");
-        assertThat(health(Http.get("/health", null))).doesNotContain("1:0a:01", "orders");
+                "\"1:0a:01\":\"COMMIT pending for 90 s; port orders; queue manager QM1; reason 2538\"",
+                "\"1:0b:02\":\"COMMIT pending for 120 s; database shop; connection refused\"", "1:0c:02");
+        assertThat(health(Http.get("/health", null))).doesNotContain("1:0a:01", "orders", "shop");
     }
 
     @Test
@@ -71,6 +73,10 @@ class PendingTransactionsTest {
         new MetricsServlet(new Ports(server), () -> Scrapes.HEALTHY_JOURNAL).doGet(http.request(), http.response());
         assertThat(http.body.toString().lines()).contains("backstop_xa_pending_branches{outcome=\"commit\"} 1",
                 "backstop_xa_pending_branches{outcome=\"rollback\"} 0",
-                "backstop_xa_oldest_pending_branch_age_seconds{} 90", "backstop_xa_completed_branches_total{} 4");
+                "backstop_xa_oldest_pending_branch_age_seconds{} 90", "backstop_xa_completed_branches_total{} 4",
+                "backstop_database_pending_branches{outcome=\"commit\"} 1",
+                "backstop_database_pending_branches{outcome=\"rollback\"} 1",
+                "backstop_database_oldest_pending_branch_age_seconds{} 120",
+                "backstop_database_completed_branches_total{} 7", "backstop_database_watched_branches{} 3");
     }
 }

@@ -28,8 +28,8 @@ public record Overview(Visit visit, List<PortRow> rows, PortOrder order, Failure
         if (failures.total() > 0) {
             trouble.add(Format.number(failures.total()) + " failed");
         }
-        if (!transactions.branches().isEmpty()) {
-            trouble.add(transactions.branches().size() + " in doubt");
+        if (!transactions.all().isEmpty()) {
+            trouble.add(transactions.all().size() + " in doubt");
         }
         return trouble.toString();
     }

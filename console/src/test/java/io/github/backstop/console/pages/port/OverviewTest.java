@@ -72,8 +72,8 @@ class OverviewTest {
     void tellsOfDroppedEntriesAndTransactionsInDoubt() throws Exception {
         assertThat(html(row("a", "POISON", 1, 0), new JournalStatus(true, false, "h2", "disk full", 0, 1234),
                 List.of(new PendingTransactions.Branch("1:0a:01", "COMMIT", 90, "COMMIT pending for 90 s"))))
-                .contains("<title>1 stopped, 1 in doubt", "Journal entries dropped: 1,234", "disk full",
-                        "1 transaction in doubt", "1:0a:01", "COMMIT pending for 90 s");
+                .contains("<title>1 stopped, 2 in doubt", "Journal entries dropped: 1,234", "disk full",
+                        "2 transactions in doubt", "1:0a:01", "COMMIT pending for 90 s");
     }
 
     @Test
@@ -112,7 +112,8 @@ class OverviewTest {
                 new Visit(Link.to("./"), Http.VIEWER, new Requester("victor", false), ""), List.of(row),
                 new PortOrder("state", false),
                 new FailureOverview(Map.of(), List.of(), new Freshness(Optional.empty(), false, List.of())), journal,
-                new PendingTransactions(branches, 0), new Servers("one", List.of(), ""))));
+                new PendingTransactions(branches, 0, new PendingTransactions.Databases(branches, 0, 0)),
+                new Servers("one", List.of(), ""))));
         return http.body.toString();
     }
 }
