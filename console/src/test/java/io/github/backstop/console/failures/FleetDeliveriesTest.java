@@ -94,6 +94,39 @@ class FleetDeliveriesTest extends FleetIncident {
     }
 
     @Test
+    void aStopUnderTheNameOfAClassHoldsEachOfItsBeansUntilThatOneIsStarted() throws Exception {
+        String former = "shop/Reader";
+        activate(former, "ORDERS", spec -> spec.setListenerPort(null));
+        try (Fleet fleet = join()) {
+            fleet.known().refresh();
+            fleet.everywhere(PortCommand.STOP, List.of(former), "olga");
+        }
+        undeploy("ORDERS");
+        sender.put("ORDERS", Sender.text("order"));
+        sender.put("REFUNDS", Sender.text("refund"));
+
+        activate(former + "::Orders", "ORDERS", spec -> spec.setListenerPort(null));
+        await().until(() -> ports.view(former + "::Orders").reason().equals("olga stopped it on all servers"));
+        try (Fleet fleet = join()) {
+            fleet.known().refresh();
+            assertThat(fleet.view().missing()).isEmpty();
+            assertThat(processed).isEmpty();
+            fleet.everywhere(PortCommand.START, List.of(former + "::Orders"), "olga");
+            await().until(() -> processed.contains("order"));
+
+            undeploy("ORDERS");
+            activate(former + "::Refunds", "REFUNDS", spec -> spec.setListenerPort(null));
+            activate(former + "::Orders", "ORDERS", spec -> spec.setListenerPort(null));
+            sender.put("ORDERS", Sender.text("next order"));
+
+            await().untilAsserted(() -> assertThat(fleet.view().ports())
+                    .filteredOn(port -> port.stoppedEverywhere().isPresent())
+                    .singleElement().matches(port -> port.name().endsWith("::Refunds")));
+            await().untilAsserted(() -> assertThat(processed).containsExactly("order", "next order"));
+        }
+    }
+
+    @Test
     void withTheDatabaseDownAPortStartsDeliversAndStops() throws Exception {
         POSTGRES.stop();
         try (Fleet fleet = new Fleet(MBEANS, journal.database())) {

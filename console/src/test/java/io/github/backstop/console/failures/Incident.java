@@ -132,12 +132,16 @@ abstract class Incident {
     }
 
     void activate(String queue, Consumer<BackstopActivationSpec> settings) throws ResourceException {
+        activate(queue, queue, settings);
+    }
+
+    void activate(String name, String queue, Consumer<BackstopActivationSpec> settings) throws ResourceException {
         BackstopActivationSpec spec = new BackstopActivationSpec();
         spec.setResourceAdapter(adapter);
         spec.setQueueName(queue);
         spec.setListenerPort("LP." + queue);
         settings.accept(spec);
-        TestBean bean = TestBean.forgetful(queue, (message, transaction) -> {
+        TestBean bean = TestBean.forgetful(name, (message, transaction) -> {
             if (database != null) {
                 transaction.enlist(database);
             }
