@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
+import io.github.backstop.port.management.OpenWaitingGroup;
 import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -44,6 +45,8 @@ public final class FakePort {
                 .with("WaitingMessages", new PortMXBean.Waiting[] {of(PortMXBean.Waiting.class, Map.of("MessageId",
                         "ID:4711", "Cause", "shop.NoStock: sold out", "Failures", 3, "Since", "2026-01-02T03:04:02Z",
                         "FailedSeconds", 3L, "NextRetry", "2026-01-02T03:04:09Z", "MovesAt", "2026-01-02T03:19:02Z"))})
+                .with("WaitingGroups", List.of(new OpenWaitingGroup("5c1e0f6a9b2d3c47", 1, "2026-01-02T03:19:02Z",
+                        "shop.NoStock", "shop.Work.on(Work.java:11)", "", false, "shop.NoStock: sold out")))
                 .with("browseMessages", new PortMXBean.Message[] {message})
                 .with("readMessage", of(PortMXBean.Content.class, Map.of("Message", message, "Headers",
                         Map.of("Priority", "4"), "Body", "two of them", "Text", true, "Whole", true)));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
+import io.github.backstop.port.management.OpenWaitingGroup;
+import java.util.List;
 import java.util.Map;
 
 /** What the console uses of a listener port's MXBean. */
@@ -54,6 +56,8 @@ public interface PortMXBean {
     void tryNow(String operator);
 
     void dismissOutage(String operator);
+
+    List<OpenWaitingGroup> getWaitingGroups();
 
     Waiting[] getWaitingMessages();
 
