@@ -134,4 +134,18 @@ class FailingMessagesTest extends WatchedOrders {
 
         assertThat(chat.events()).containsExactly(FIRING, "stopped firing " + PORT);
     }
+
+    @Test
+    void aRestartInAnOutageDoesNotEndItsAlert() throws Exception {
+        deploy(FLOW, "bad", "bad", "bad", "bad", "bad", "bad");
+        passUntil(() -> !chat.events().isEmpty());
+
+        undeploy();
+        deploy(FLOW + " outagePause=60");
+        pass(120);
+        assertThat(chat.events()).containsExactly("paused firing " + PORT);
+
+        fixed = true;
+        passUntil(() -> chat.events().contains("paused resolved " + PORT));
+    }
 }

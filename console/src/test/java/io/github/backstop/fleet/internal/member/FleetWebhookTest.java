@@ -200,6 +200,16 @@ class FleetWebhookTest {
     }
 
     @Test
+    void shortPausesAMinuteApartAreReportedToo() {
+        for (int i = 0; i < 9; i++) {
+            onOne.with("Paused", i % 7 < 2).with("State", i % 7 < 2 ? "RECOVERING" : "STARTED");
+            look();
+        }
+
+        assertThat(chat.events()).containsExactly("paused firing orders");
+    }
+
+    @Test
     void aRestartThatEndsInTimeIsNotReported() {
         one.send("POST /ports/orders/stop-everywhere");
         look();

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 final class Alerts {
     /** After a restart or a takeover, a message waits for its delay and fails for a while before it counts again. */
     private static final Duration RECOUNT = Duration.ofMinutes(3);
+    /** For so many times afterSeconds, a further pause continues the last. That outlasts a delay and a report. */
+    private static final int PAUSE_MEMORY = 4;
 
     /** This server has seen the change since then, and ignores its absence until the second time. */
     private record Observation(Change change, Instant since, Instant heldUntil) {
@@ -106,11 +108,12 @@ final class Alerts {
         if (!trouble.present() && !isReported(trouble) && now.isBefore(before.heldUntil())) {
             return before;
         }
-        // In an outage that spares a few messages, each of them ends the pause for a moment.
+        // In an outage that spares a few messages, each of them ends the pause. Each new pause also begins the count
+        // of failing messages anew, so without this neither trouble might ever last long enough.
         boolean recurs = change == Change.BEGAN && !trouble.key().kind().isOfQueue()
                 && trouble.condition().equals(Optional.of(Condition.PAUSED));
         return new Observation(change, change == before.change() ? before.since() : now,
-                recurs ? now.plus(settings.after()) : now);
+                recurs ? now.plus(settings.after().multipliedBy(PAUSE_MEMORY)) : now);
     }
 
     private Change change(Trouble trouble) {

@@ -3,6 +3,7 @@ package io.github.backstop.fleet.internal.watch;
 
 import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.PortCondition;
+import io.github.backstop.fleet.internal.member.PortFigures;
 import io.github.backstop.fleet.internal.member.QueueReport;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.PortStory;
@@ -37,8 +38,13 @@ final class Troubles {
         Optional<FleetPort.Share> paused = share(port, condition -> condition.kind().awaitsAttempt());
         Stream.Builder<Trouble> troubles = Stream.<Trouble>builder()
                 .add(absent(Kind.MISSING, port, "is deployed again"))
-                .add(stopped.map(share -> stop(port, share)).orElse(absent(Kind.STOPPED, port, "is no longer stopped")))
-                .add(paused.map(share -> pause(port, share)).orElse(absent(Kind.PAUSED, port, "no longer waits")));
+                .add(stopped.map(share -> stop(port, share))
+                        .orElse(absent(Kind.STOPPED, port, "is no longer stopped")));
+        if (paused.isPresent()) {
+            troubles.add(pause(port, paused.get()));
+        } else if (!awaitsFirstCommit(port)) {
+            troubles.add(absent(Kind.PAUSED, port, "no longer waits"));
+        }
         // Messages that still wait behind a stop or a pause have not begun to flow, nor ceased to fail.
         if (paused.isEmpty() && stopped.filter(share -> !PortStory.isWanted(share.condition().stoppedBy())).isEmpty()) {
             troubles.add(port.isStuck() ? stall(port) : absent(Kind.STALLED, port, "no longer holds up messages"));
@@ -50,6 +56,12 @@ final class Troubles {
                     "has no failing messages left on its queue: they succeeded, were removed or have expired"));
         }
         return troubles.build();
+    }
+
+    /** A port that restarts in an outage is started until it has failed for long enough to pause again. */
+    private static boolean awaitsFirstCommit(FleetPort port) {
+        PortFigures figures = port.figures();
+        return port.started() > 0 && figures.committed() == 0 && figures.retrying() + figures.activeSessions() > 0;
     }
 
     private static Trouble stop(FleetPort port, FleetPort.Share share) {
