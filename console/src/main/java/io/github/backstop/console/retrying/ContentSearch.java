@@ -73,8 +73,9 @@ final class ContentSearch {
         }
         long missed = unread.size() + Math.max(0, port.figures().retrying() - MOST_PER_SERVER);
         if (missed > 0) {
-            gaps.add("For " + missed + " of " + port.name() + ", only the id and the exception were searched. "
-                    + "A message cannot be read during its delivery, on a topic, or beyond the search's limits.");
+            gaps.add("Only the id and the exception were searched for " + missed
+                    + (missed == 1 ? " message of " : " messages of ") + port.name()
+                    + ". A message cannot be read during its delivery, on a topic, or beyond the search's limits.");
         }
     }
 

@@ -157,6 +157,9 @@ class BrokenPortsIT {
         browser.visit(console + "port?name=LP.VOUCHERS");
         browser.awaitText("#retrying", "2 messages wait for a retry", "unknown currency XTS");
         browser.photographForms("port-waiting");
+        browser.click("[data-action=move-group]");
+        browser.awaitText("#confirm", "Move 2 messages?", "IllegalArgumentException");
+        browser.click("#confirm-no");
         Files.delete(directory.resolve("outage"));
 
         browser.click("[data-action=retry-waiting]");

@@ -27,8 +27,9 @@ record PortExplanation(ListenerPort port) {
     private String pause(PortOutages.Status pause) {
         boolean atMessage = Condition.valueOf(port.health().condition()) == Condition.RETRYING;
         return "The port has been " + (atMessage ? "waiting at a failed message" : "paused by an outage") + " since "
-                + pause.since() + ". Cause: " + pause.cause() + ". " + pause.nextAttempt()
-                        .map(at -> "The next attempt is at " + at + ".").orElse("An attempt is running.");
+                + pause.since() + ". " + pause.nextAttempt()
+                        .map(at -> "The next attempt is at " + at + ".").orElse("An attempt is running.")
+                + " Cause: " + pause.cause() + ".";
     }
 
     private List<String> waiting() {
