@@ -102,6 +102,9 @@ final class Opening {
         QueueHandle handle = new QueueHandle(made ? queue : found.opened(), queue, options, contextOptions, selector,
                 made ? route(queue) : found.route());
         handle.leadsTo(found.remote());
+        if (options.has(OpenOptions.CO_OP) && variants.contains(Variant.KEEP_COOPERATIVE_MARKS)) {
+            queue.keepMarksFor(handle.cursor());
+        }
         if (made) {
             user.made(queue);
             handle.ownsQueue(queue.lifetime() == Lifetime.TEMPORARY ? () -> catalog.remove(queue, true) : () -> { });
@@ -148,9 +151,7 @@ final class Opening {
                     "a selector, and the queue is opened neither for input nor for browsing");
         }
         try {
-            Selector selector = Selector.parse(text);
-            return variants.contains(Variant.DELIVERY_COUNT_FROM_ZERO)
-                    ? selector.withSynonym("JMSXDeliveryCount", Selector.BACKOUT_COUNT) : selector;
+            return SelectorVariants.apply(variants, Selector.parse(text));
         } catch (SelectorException e) {
             throw MqiException.because(ReasonCode.SELECTOR_SYNTAX_ERROR, e.getMessage());
         }

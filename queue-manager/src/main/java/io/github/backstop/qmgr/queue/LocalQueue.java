@@ -82,20 +82,20 @@ public final class LocalQueue extends QueueObject implements QueueView {
         }
     }
 
+    /** While this handle is open, the cooperative marks of those that close remain. */
+    public void keepMarksFor(Cursor cursor) {
+        synchronized (lock) {
+            reading.markKeepers.add(cursor);
+        }
+    }
+
     /** Forgets a handle: its lock and its marks end. */
     public void close(boolean input, boolean output, Cursor cursor) {
         List<Waiter> awakened = new ArrayList<>();
         synchronized (lock) {
             accesses.close(input, output);
             reading.unlock(cursor, awakened);
-            for (StoredMessage marked : List.copyOf(cursor.marked)) {
-                messages.clearOwnMark(marked, cursor);
-                if (marked.markedBy == cursor) {
-                    messages.clearSharedMark(marked);
-                    line.wakeBrowsers(awakened);
-                }
-            }
-            cursor.marked.clear();
+            reading.endMarks(cursor, awakened);
             if (input) {
                 trigger.reconsider(awakened);
             }

@@ -3,13 +3,18 @@ package io.github.backstop.qmgr.queue;
 
 import io.github.backstop.formats.ReasonCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** How messages of a queue are found, browsed, marked and taken. Used under the queue's lock, but for the timer. */
 final class Reading {
 
+    /** Open handles that keep the cooperative marks of closed ones alive. */
+    final Set<Cursor> markKeepers = new HashSet<>();
+    private final List<Cursor> closedMarkers = new ArrayList<>();
     private final Object lock;
     private final LocalQueue queue;
     private final QueueEnvironment environment;
@@ -158,9 +163,9 @@ final class Reading {
         }
         if (wanted.unmark()) {
             messages.clearOwnMark(message, cursor);
-            if (cursor.cooperating() && messages.clearSharedMark(message)) {
-                line.wakeBrowsers(awakened);
-            }
+        }
+        if (wanted.unmarkShared() && cursor.cooperating() && messages.clearSharedMark(message)) {
+            line.wakeBrowsers(awakened);
         }
     }
 
@@ -192,6 +197,19 @@ final class Reading {
             message = messages.next(search, message);
         }
         return null;
+    }
+
+    /** The handle has closed. */
+    void endMarks(Cursor cursor, List<Waiter> awakened) {
+        List.copyOf(cursor.marked).forEach(marked -> messages.clearOwnMark(marked, cursor));
+        markKeepers.remove(cursor);
+        closedMarkers.add(cursor);
+        closedMarkers.removeIf(closed -> closed.marked.isEmpty());
+        if (markKeepers.isEmpty() && !closedMarkers.isEmpty()) {
+            closedMarkers.forEach(closed -> List.copyOf(closed.marked).forEach(messages::clearSharedMark));
+            closedMarkers.clear();
+            line.wakeBrowsers(awakened);
+        }
     }
 
     void unlock(Cursor cursor, List<Waiter> awakened) {

@@ -14,7 +14,7 @@ import io.github.backstop.qmgr.call.GetOptions;
  * @param unmarkedOnly pass over messages marked for this handle
  * @param markShared   mark the browsed message for the co-operating set
  * @param markOwn      mark the browsed message for this handle
- * @param unmark       take both kinds of marks of this handle off the browsed message
+ * @param unmark       take this handle's own mark off the browsed message
  * @param hold         which messages stay on the queue, invisible, until the unit of work ends
  * @param logical      groups in their own order (MQGMO_LOGICAL_ORDER)
  * @param wholeGroups  a group that is not complete is passed over
@@ -24,11 +24,20 @@ import io.github.backstop.qmgr.call.GetOptions;
  * @param limit        longest data that fits
  * @param cut          a longer message is taken all the same (2079), else it stays (2080)
  * @param rendering    in what form, before its length is looked at
+ * @param unmarkShared take the mark of the co-operating set off the browsed message
  */
 public record Retrieval(Search search, From from, boolean browse, boolean lock, boolean unmarkedOnly,
         boolean markShared, boolean markOwn, boolean unmark, Hold hold,
         boolean logical, boolean wholeGroups, boolean wholeMessages, boolean complete, Reassembly reassembly,
-        int limit, boolean cut, Rendering rendering) {
+        int limit, boolean cut, Rendering rendering, boolean unmarkShared) {
+
+    /** Here {@code unmark} takes both kinds of marks off. */
+    public Retrieval(Search search, From from, boolean browse, boolean lock, boolean unmarkedOnly, boolean markShared,
+            boolean markOwn, boolean unmark, Hold hold, boolean logical, boolean wholeGroups, boolean wholeMessages,
+            boolean complete, Reassembly reassembly, int limit, boolean cut, Rendering rendering) {
+        this(search, from, browse, lock, unmarkedOnly, markShared, markOwn, unmark, hold, logical, wholeGroups,
+                wholeMessages, complete, reassembly, limit, cut, rendering, unmark);
+    }
 
     /** Where to start looking. */
     public enum From { FIRST, NEXT, CURSOR }
@@ -52,40 +61,41 @@ public record Retrieval(Search search, From from, boolean browse, boolean lock, 
                 first || next || under, options.has(GetOptions.LOCK),
                 options.has(GetOptions.UNMARKED_BROWSE_MSG), options.has(GetOptions.MARK_BROWSE_CO_OP),
                 options.has(GetOptions.MARK_BROWSE_HANDLE),
-                options.has(GetOptions.UNMARK_BROWSE_CO_OP) || options.has(GetOptions.UNMARK_BROWSE_HANDLE),
+                options.has(GetOptions.UNMARK_BROWSE_HANDLE),
                 hold, options.has(GetOptions.LOGICAL_ORDER), groups, groups || complete
                 || options.has(GetOptions.ALL_SEGMENTS_AVAILABLE), complete, Reassembly.ALL, limit,
-                options.has(GetOptions.ACCEPT_TRUNCATED), Rendering.AS_STORED);
+                options.has(GetOptions.ACCEPT_TRUNCATED), Rendering.AS_STORED,
+                options.has(GetOptions.UNMARK_BROWSE_CO_OP));
     }
 
     /** The same, going on behind the cursor. */
     public Retrieval next() {
         return new Retrieval(search, From.NEXT, browse, lock, unmarkedOnly, markShared, markOwn, unmark, hold,
-                logical, wholeGroups, wholeMessages, complete, reassembly, limit, cut, rendering);
+                logical, wholeGroups, wholeMessages, complete, reassembly, limit, cut, rendering, unmarkShared);
     }
 
     /** The same; a longer message stays. */
     public Retrieval uncut() {
         return new Retrieval(search, from, browse, lock, unmarkedOnly, markShared, markOwn, unmark, hold,
-                logical, wholeGroups, wholeMessages, complete, reassembly, limit, false, rendering);
+                logical, wholeGroups, wholeMessages, complete, reassembly, limit, false, rendering, unmarkShared);
     }
 
     /** The same, in this form. */
     public Retrieval rendered(Rendering form) {
         return new Retrieval(search, from, browse, lock, unmarkedOnly, markShared, markOwn, unmark, hold,
-                logical, wholeGroups, wholeMessages, complete, reassembly, limit, cut, form);
+                logical, wholeGroups, wholeMessages, complete, reassembly, limit, cut, form, unmarkShared);
     }
 
     /** The same; what has to be put together of segments is got only if it is one of these. */
     public Retrieval reassembling(Reassembly which) {
         return new Retrieval(search, from, browse, lock, unmarkedOnly, markShared, markOwn, unmark, hold,
-                logical, wholeGroups, wholeMessages, complete, which, limit, cut, rendering);
+                logical, wholeGroups, wholeMessages, complete, which, limit, cut, rendering, unmarkShared);
     }
 
     /** The same inside a group that is being read in logical order: the rest of it is waited for (rule B-29). */
     Retrieval withinGroup() {
         return new Retrieval(search, from, browse, lock, unmarkedOnly, markShared, markOwn, unmark, hold,
-                logical, false, wholeMessages, complete, reassembly, limit, cut, rendering);
+                logical, false, wholeMessages, complete, reassembly, limit, cut, rendering, unmarkShared);
     }
 
     /** Whether what another message of its group or logical message does decides on this one, too. */

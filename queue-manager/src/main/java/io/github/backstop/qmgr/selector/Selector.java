@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.selector;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -33,6 +35,17 @@ public final class Selector {
     /** Returns a selector that reads the property {@code meaning} wherever this one names {@code synonym}. */
     public Selector withSynonym(String synonym, String meaning) {
         return new Selector(text, message -> matches(name -> message.value(name.equals(synonym) ? meaning : name)));
+    }
+
+    /** Returns a selector for which every message has that value, which may be null, under that name. */
+    public Selector withValue(String identifier, Object value) {
+        return new Selector(text, message -> matches(name -> name.equals(identifier) ? value : message.value(name)));
+    }
+
+    /** Returns whether it has these words or symbols in a row, outside its strings. */
+    public boolean contains(String... words) {
+        return Collections.indexOfSubList(new Lexer(text).tokens().stream()
+                .map(token -> token.kind() == Token.Kind.STRING ? "" : token.text()).toList(), List.of(words)) >= 0;
     }
 
     public boolean matches(PropertySource message) {

@@ -7,10 +7,12 @@ import static io.github.backstop.qmgr.call.GetOptions.MARK_BROWSE_HANDLE;
 import static io.github.backstop.qmgr.call.GetOptions.SYNCPOINT;
 import static io.github.backstop.qmgr.call.GetOptions.UNMARKED_BROWSE_MSG;
 import static io.github.backstop.qmgr.call.GetOptions.UNMARK_BROWSE_CO_OP;
+import static io.github.backstop.qmgr.call.GetOptions.UNMARK_BROWSE_HANDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.formats.MessageDescriptor;
+import io.github.backstop.qmgr.Variant;
 import io.github.backstop.qmgr.call.GetResult;
 import java.time.Duration;
 import java.util.List;
@@ -111,6 +113,35 @@ class MarkTest {
         byte[] token = client.get(mine, BROWSE_CO_OP).token();
         other.getByToken(theirs, token, BROWSE_FIRST | UNMARK_BROWSE_CO_OP);
         assertThat(client.text(mine, BROWSE_CO_OP)).isEqualTo("a");
+    }
+
+    @Test
+    void takingOffTheMarkOfAHandleLeavesTheCooperativeOne() {
+        byte[] token = client.get(mine, BROWSE_CO_OP).token();
+        client.getByToken(mine, token, BROWSE_FIRST | UNMARK_BROWSE_HANDLE);
+        assertThat(other.text(theirs, BROWSE_CO_OP)).isEqualTo("b");
+    }
+
+    @Test
+    void takingOffTheCooperativeMarkLeavesThatOfTheHandle() {
+        byte[] token = client.get(mine, BROWSE_OWN).token();
+        client.getByToken(mine, token, BROWSE_FIRST | UNMARK_BROWSE_CO_OP);
+        assertThat(client.text(mine, BROWSE_OWN)).isEqualTo("b");
+    }
+
+    @Test
+    void withTheVariantAMarkLastsUntilTheLastCooperatingHandleCloses() {
+        client.connection.close(mine, 0);
+        other.connection.close(theirs, 0);
+        fixture.queueManager.enable(Variant.KEEP_COOPERATIVE_MARKS);
+        int first = client.open("Q1", CO_OP);
+        int second = other.open("Q1", CO_OP);
+        client.text(first, BROWSE_CO_OP);
+
+        client.connection.close(first, 0);
+        assertThat(other.text(second, BROWSE_CO_OP)).isEqualTo("b");
+        other.connection.close(second, 0);
+        assertThat(client.text(client.open("Q1", CO_OP), BROWSE_CO_OP)).isEqualTo("a");
     }
 
     @Test
