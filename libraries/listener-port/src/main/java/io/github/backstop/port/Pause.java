@@ -3,9 +3,11 @@ package io.github.backstop.port;
 
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.Suspect;
+import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.policy.FailedDelivery;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** From the failure that closed a port's consumer until the port resumes or stops. Guarded by the port's lock. */
@@ -15,9 +17,10 @@ final class Pause {
 
     final Instant since;
     final FailedDelivery first;
-    final Suspect suspect;
     /** The messages that have failed in it, or just before it. */
     final Map<MessageKey, Suspect> failed = new LinkedHashMap<>();
+    /** The message that began it, or at which an ordered port now waits. */
+    Suspect suspect;
     FailedDelivery last;
     String problem = ""; // why the last attempt could not connect
     int attempt; // 0 while the outage is only suspected
@@ -31,6 +34,15 @@ final class Pause {
         this.suspect = suspect;
         this.slowestMillis = slowestMillis;
         last = first;
+    }
+
+    /** Names the message that the trials have met at the head of the queue, unless one has met the present suspect. */
+    void followHead(List<Trial> trials) {
+        List<Suspect> heads = trials.stream().filter(trial -> trial.result() == Trial.Result.STILL_FAILING)
+                .map(Trial::suspect).toList();
+        if (!heads.isEmpty() && heads.stream().noneMatch(head -> head.message().equals(suspect.message()))) {
+            suspect = heads.get(0);
+        }
     }
 
     void add(Suspect message) {

@@ -327,13 +327,25 @@ public final class PortOutages {
         Optional<Trial> decisive = current.trials.stream().min(Comparator.comparing(Trial::result));
         switch (decisive.map(Trial::result).orElse(Trial.Result.STILL_FAILING)) { // none if all beans are suspended
             case POISON, ALONE -> blame(decisive.orElseThrow());
-            case STILL_FAILING -> awaitAttempt("");
+            case STILL_FAILING -> stillFailing(current);
             case RECOVERED -> resume();
             case NO_EVIDENCE -> {
                 recent.clear();
                 resume();
             }
         }
+    }
+
+    private void stillFailing(Activation attempt) {
+        MessageKey before = pause.suspect.message();
+        if (strategy.waitsAtMessage()) {
+            pause.followHead(attempt.trials);
+        }
+        if (!consumer.choosesMessages() && guarded.settings().maximumSessions() == 1
+                && !before.equals(pause.suspect.message())) {
+            record.states().missed(before.id()); // such a port cannot browse for it
+        }
+        awaitAttempt("");
     }
 
     private void blame(Trial trial) {
@@ -379,6 +391,9 @@ public final class PortOutages {
 
     private void giveUpIfStuck() {
         Activation current = consumer.current();
+        if (current.trials.stream().anyMatch(Trial::pollProgress)) {
+            pause.progressMillis = guarded.millis();
+        }
         OptionalLong began = guarded.deliveries.running().filter(delivery -> delivery.activation == current)
                 .mapToLong(delivery -> delivery.startedAtMillis).max();
         boolean idle = began.isEmpty() && !consumer.choosesMessages();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
-import io.github.backstop.port.requeue.Step;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,7 +16,7 @@ public final class OrderedTrial extends Trial {
 
     /** Keeps a selector well below the length that a queue manager accepts. */
     private static final int MAX_NAMED = 70;
-    /** Until the wait between two trials has reached retryFor. */
+    /** The wait between two tries of a later message doubles so many times, from an eighth of retryFor. */
     private static final int DOUBLINGS = 3;
 
     public OrderedTrial(Plan plan, FailureRecord record, Supplier<Object> entered) {
@@ -38,7 +37,7 @@ public final class OrderedTrial extends Trial {
     @Override
     List<Choice> others(String id, int below) {
         Choice next = behindOverdue();
-        // A message that still has time must not be passed because it has failed as often as one that has none.
+        // That choice may exclude by count alone, and so skip a message that is not overdue. Ask for those by id.
         Stream<Choice> hidden = record.states().waiting().stream().filter(retry -> !isOverdue(retry)
                         && count(retry) > 0 && !next.matches(retry.message().id(), count(retry)))
                 .sorted(Comparator.comparing(Retry::since)).limit(PoisonPolicy.SEVERAL)
@@ -64,8 +63,9 @@ public final class OrderedTrial extends Trial {
     }
 
     /**
-     * A trial that meets the end of an outage breaks the order, so trials become rarer. One is still made when the
-     * message's own time is up, and then goes straight on to the next. So each poison message costs one retryFor.
+     * A later message overtakes the first if the outage ends between their deliveries, so it is tried less and less
+     * often. It is always tried when its own retryFor ends, and if it fails, the next message is tried at once. A run
+     * of poison therefore takes one retryFor for each message.
      */
     @Override
     void otherStays(Suspect other) {

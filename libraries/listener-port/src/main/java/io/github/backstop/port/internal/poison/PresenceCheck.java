@@ -43,7 +43,19 @@ public final class PresenceCheck {
 
     /** @param held whether the consumer will look for a message with that id anyway, after its delay */
     public <E extends Exception> void runIfDue(Predicate<String> held, Search<E> search) throws E {
-        if (hasClocks && millis.getAsLong() - lastMillis >= INTERVAL_MILLIS) {
+        if (millis.getAsLong() - lastMillis >= INTERVAL_MILLIS) {
+            run(held, search);
+        }
+    }
+
+    /** Returns whether {@link #run} would look for a message, if none is held. */
+    public boolean hasWork() {
+        return hasClocks && !record.states().unseen(queue, id -> false, 1).isEmpty();
+    }
+
+    /** As {@link #runIfDue}, but at once. A paused port does this after each failed attempt. */
+    public <E extends Exception> void run(Predicate<String> held, Search<E> search) throws E {
+        if (hasClocks) {
             for (String id : record.states().unseen(queue, held, MAX_LOOKS)) {
                 if (!search.finds(id)) {
                     record.states().notFound(queue, id);

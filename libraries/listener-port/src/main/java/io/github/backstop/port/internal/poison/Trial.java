@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * One attempt of a paused port to find out whether the outage is over, with a few deliveries one after the other. If
- * the first message fails, others are tried. If one of them succeeds and a limit is at stake, the first is tried again:
- * it either succeeds too, or it is poison. Thread safe.
+ * the first message fails, others are tried. If one of them succeeds, most kinds of trial try the first again: it
+ * either succeeds too, or it is poison. The moves that an operator has ordered come before all that. Thread safe.
  */
 public abstract sealed class Trial permits CountingTrial, SamplingTrial, OrderedTrial, PassiveTrial {
 
@@ -19,22 +20,22 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
 
     enum Step { FIRST, OTHER, FIRST_AGAIN, DONE }
 
-    /** In the order in which the results of several consumers count. */
+    /** If a port has several consumers, the result that comes first here decides. */
     public enum Result {
         /** Others succeed and the suspect does not. */
         POISON,
-        /** A message has been processed, and nothing speaks against the suspect. */
+        /** A message has been processed, and the suspect has not been shown to be poison. */
         RECOVERED,
         STILL_FAILING,
         /** Nothing but the suspect has failed, and this queue has no other message. */
         ALONE,
-        /** Nothing speaks for an outage: the queue is empty, or its first message leaves by a rule of its own. */
+        /** There is no sign of an outage: the queue is empty, or its first message is moved for its own fault. */
         NO_EVIDENCE
     }
 
     /**
      * @param attempt 0 for the check of a suspected outage, then counted from 1
-     * @param suspect the message whose failure began the pause
+     * @param suspect the message whose failure began the pause, or at which an ordered port now waits
      * @param failed  how many different messages have failed in this pause
      */
     public record Plan(int attempt, Suspect suspect, int failed, PoisonPolicy policy) { }
@@ -43,6 +44,7 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
     final FailureRecord record;
     private final Supplier<Object> entered;
     // guarded by this, under which the subclasses' methods are called
+    private final Set<String> askedToMove = new HashSet<>();
     Step step;
     Suspect suspect;
     int failedOthers;
@@ -52,6 +54,10 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
     private int steps;
     private int ahead;
     private Object delivery;
+    private List<Choice> asked = List.of();
+    private String moving; // the id that the current step gets only to move it, or null
+    private int hurried; // messages, at the previous step
+    private boolean hasMoved;
 
     /** @param entered gives the delivery that the calling thread is in */
     Trial(Plan plan, FailureRecord record, Supplier<Object> entered) {
@@ -69,7 +75,7 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
      * @param name tells the browser's queue from the port's others
      */
     public <E extends Exception> Optional<List<Choice>> next(String name, Sample.Browser<E> browser) throws E {
-        if (needsSample()) { // outside the lock, for which the port would wait
+        if (needsSample()) { // browses outside the lock, so that the port never waits for the network
             sampled(name, Sample.read(browser, record.places.getOrDefault(name, Sample.Place.START), sampleLength()));
         }
         return choices();
@@ -87,21 +93,51 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
     }
 
     private synchronized Optional<List<Choice>> choices() {
+        List<String> urgent = record.states().hurried();
+        int left = urgent.isEmpty() ? 0 : urgent.size() - 1 + record.states().withId(urgent.get(0)).size();
+        if (left < hurried) { // a step that has carried out an operator's order does not count towards the limit
+            steps = 0;
+            hasMoved = true;
+        }
+        hurried = left;
         if (++steps > MAX_STEPS) {
             step = Step.DONE;
         }
-        // IBM's client would move a message at the threshold. While put-backs are refused, few should get there.
+        // An ordered port meets the messages to move at the head of its queue.
+        moving = keepsOrder() || step == Step.DONE ? null
+                : urgent.stream().filter(this::awaitsMove).findFirst().orElse(null);
+        if (moving != null) {
+            askedToMove.add(moving);
+        }
+        asked = moving == null ? choicesOfStep(urgent) : List.of(Choice.withId(moving, 0));
+        return Optional.of(asked).filter(choices -> !choices.isEmpty());
+    }
+
+    private boolean awaitsMove(String id) {
+        return !askedToMove.contains(id) && record.states().withId(id).stream()
+                .anyMatch(message -> record.pendingMove(message.text(), Integer.MAX_VALUE).isPresent());
+    }
+
+    /** Returns whether an operator's order has been carried out since the last call, so the attempt is not stuck. */
+    public synchronized boolean pollProgress() {
+        boolean progress = hasMoved;
+        hasMoved = false;
+        return progress;
+    }
+
+    private List<Choice> choicesOfStep(List<String> urgent) {
+        // IBM's client would move a message at the threshold. While put-backs are refused, keep messages below it.
         int limit = plan.policy().rule().threshold();
         int safe = limit > 0 && !record.putBacks().problem().isEmpty() ? Math.max(1, limit - 1) : limit;
         String id = suspect.message().id();
-        return Optional.ofNullable(switch (step) {
-            case DONE -> null;
+        return switch (step) {
+            case DONE -> List.of();
             case FIRST -> keepsOrder() ? List.of(Choice.first(limit))
-                    : Stream.of(Choice.withId(record.states().hurried().stream().findFirst().orElse(id), safe),
+                    : Stream.of(Choice.withId(urgent.stream().findFirst().orElse(id), safe),
                             Choice.first(safe), Choice.first(limit)).distinct().toList();
             case FIRST_AGAIN -> List.of(Choice.withId(id, limit));
             case OTHER -> others(id, safe);
-        });
+        };
     }
 
     /** Returns how many ids are read to choose the other messages from; 0 if they are taken in their order. */
@@ -114,12 +150,12 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
     /** Returns whether another message is tried now that the first has failed. */
     abstract boolean passesFirst();
 
-    /** Returns what it shows that the queue has no other message. */
+    /** Returns the result of a trial that finds no other message on the queue. */
     Result withoutOther() {
         return Result.STILL_FAILING;
     }
 
-    /** The port's selector may exclude the chosen message, and its id may be the suspect's too. */
+    /** Returns several choices, because the sampled message may not match the port's selector, or may have gone. */
     List<Choice> others(String id, int below) {
         int turn = failedOthers == 0 ? 0 : plan.attempt() * (MAX_FAILED_OTHERS - 1) + failedOthers;
         Optional<String> chosen = sample.take(record.states()::hasId, turn);
@@ -167,7 +203,9 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
     /** The delivery failed, and the message stays. */
     public synchronized void failed(Suspect failed) {
         if (step == Step.OTHER && failed.message().equals(suspect.message())) {
-            noMessage(); // the consumer could not get past it
+            // An identical message is as good as none. But if the choices excluded it, the selector has not worked.
+            end(asked.stream().anyMatch(choice -> choice.matches(failed.message().id(), failed.providerCount() - 1))
+                    ? withoutOther() : Result.STILL_FAILING);
         } else if (step == Step.OTHER) {
             otherStays(failed);
         } else if (step == Step.FIRST) {
@@ -203,9 +241,18 @@ public abstract sealed class Trial permits CountingTrial, SamplingTrial, Ordered
         }
     }
 
+    /** Returns whether {@link #noMessage} would blame the suspect. A selector's answer is not enough for that. */
+    public synchronized boolean blamesWithoutMessage() {
+        return step == Step.OTHER && withoutOther() != Result.STILL_FAILING;
+    }
+
     /** The queue has no message for the current step. */
     public synchronized void noMessage() {
-        end(step == Step.OTHER ? withoutOther() : Result.NO_EVIDENCE);
+        if (moving != null) {
+            record.states().missed(moving);
+        } else {
+            end(step == Step.OTHER ? withoutOther() : Result.NO_EVIDENCE);
+        }
     }
 
     /** Its consumer has closed, or its time is up. A trial that is over keeps its result. */

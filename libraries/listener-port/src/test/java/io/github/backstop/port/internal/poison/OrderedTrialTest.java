@@ -44,6 +44,20 @@ class OrderedTrialTest {
         assertThat(trial.others("m0", 0)).hasSize(3).startsWith(Choice.withId("often", 7));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, ALONE", "5, ALONE", "6, STILL_FAILING"})
+    void anIdenticalMessageIsNoOtherButTheExcludedSuspectProvesNothing(int delivery, Trial.Result result) {
+        overdue(1);
+        assertThat(trial.blamesWithoutMessage()).isFalse();
+        trial.failed(suspect("m0", Blame.UNKNOWN));
+        trial.next("queue", (after, most) -> List.of());
+        assertThat(trial.blamesWithoutMessage()).isTrue();
+
+        trial.failed(fail(record, "m0", delivery, 0).last());
+
+        assertThat(trial.result()).isEqualTo(result);
+    }
+
     @Test
     void theWaitForTheNextTrialDoublesUpToRetryFor() {
         overdue(1);

@@ -124,10 +124,10 @@ class TrialTest {
     }
 
     @Test
-    void aConsumerThatCannotGetPastTheSuspectHasItAlone() {
+    void aSelectorThatReturnsTheExcludedSuspectProvesNothing() {
         Trial trial = trial(0, false, counting(0, -1));
         trial.failed(first);
-        assertThat(trial.result()).isEqualTo(Trial.Result.ALONE);
+        assertThat(trial.result()).isEqualTo(Trial.Result.STILL_FAILING);
     }
 
     @Test
