@@ -21,6 +21,7 @@ import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.JmsLookup;
 import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.QueueAccess;
+import io.github.backstop.ra.inbound.SelectorCheck;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.MoveOutcome;
@@ -50,9 +51,11 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
     private static final Duration IDLE_AFTER = Duration.ofSeconds(5);
     /** After which another server may have backed a message out. */
     private static final Duration CAUGHT_UP_FOR = Duration.ofMillis(250);
-    /** Up to this backout count a session keeps a consumer for each, because one for an id costs four round trips. */
+    /** Up to this backout count a session keeps a consumer for each, because one for an id costs nine round trips. */
     private static final int HIGHEST_KEPT_COUNT = 5;
     private static final int MOST_MISSED = 1000;
+    /** After so many private marks in a row, the next message probably needs one too, as after a start or a pause. */
+    private static final int PRIVATE_RUN = 8;
 
     /**
      * How a session gets a marked message. For a new message each way follows a miss of the one before. Its id alone
@@ -69,6 +72,10 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
     private DescriptorBrowser browser;
     private SelectingBrowser selecting; // null without a selector
     private long lastFound;
+    private int privateMarks; // in a row
+    private boolean lastWasPassed;
+    private MessageReference markedPrivately; // by the browse that found it, or null
+    private MessageReference firstWithItsId; // as the current look has found, or null
     /** The loop's backouts when the first unmarked message was a new one, or -1. */
     private long caughtUpAt = -1;
     /** Several, or two such messages would keep taking each other's place. */
@@ -103,6 +110,12 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
 
     private void look() throws JMSException, MQException {
         loop.awaitSession();
+        Fetch sweep = selecting == null ? null : selecting.dueSweep();
+        if (sweep != null) {
+            loop.dispatch(loop.takeSession(), sweep);
+            return;
+        }
+        firstWithItsId = null;
         Next<MessageReference> next = choose();
         if (next instanceof Nothing<MessageReference> nothing) {
             if (!nothing.pause().isZero()) {
@@ -159,15 +172,21 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
 
     @Override
     public void markPrivately(MessageReference message) throws MQException {
-        if (selecting == null) {
+        lastWasPassed = true;
+        if (selecting == null && !message.equals(markedPrivately)) {
             browser.find(message, CMQC.MQGMO_MARK_BROWSE_HANDLE);
         }
     }
 
     @Override
     public MessageReference findAgain(MessageReference message) throws MQException {
-        MessageReference found = browser.find(message,
-                selecting == null ? CMQC.MQGMO_UNMARK_BROWSE_HANDLE : CMQC.MQGMO_NONE);
+        int unmark = selecting == null ? CMQC.MQGMO_UNMARK_BROWSE_HANDLE : CMQC.MQGMO_NONE;
+        markedPrivately = null;
+        // Asking by id also shows whether a get by id would take this message, which saves a second browse.
+        firstWithItsId = chooser.holdsId(message.messageId()) || message.backoutCount() == 0 ? null
+                : browser.search(message.messageId(), unmark, any -> true);
+        MessageReference found = firstWithItsId != null && firstWithItsId.token().equals(message.token())
+                ? firstWithItsId : browser.find(message, unmark);
         if (found != null) {
             lastFound = loop.time().nanos();
             caughtUpAt = -1;
@@ -177,7 +196,7 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
 
     @Override
     public MessageReference find(String id) throws MQException {
-        return browser.search(id, CMQC.MQGMO_NONE, any -> true);
+        return browser.firstWithId(id);
     }
 
     @Override
@@ -240,14 +259,18 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
     private Fetch fetch(Picked<MessageReference> picked) throws JMSException, MQException {
         MessageReference message = picked.message();
         Get way = way(message, picked.justMarked());
-        List<MessageReference> ahead = way == Get.BY_ID && hasDelay() ? SharedMessageIds.ahead(browser, message)
-                : List.of();
+        List<MessageReference> ahead = way == Get.BY_ID && hasDelay() && !message.equals(firstWithItsId)
+                ? SharedMessageIds.ahead(browser, message) : List.of();
+        String condition = condition(message, !ahead.isEmpty());
+        boolean faulty = way == Get.BY_ID && condition != null
+                && SelectorCheck.of(loop).findsFault(message.messageId(), message.backoutCount() > 0);
         for (MessageReference other : ahead) {
-            if (wouldBeGotInstead(other, message) && chooser.waitsBehind(picked, other)) {
+            if (wouldBeGotInstead(other, message, faulty) && chooser.waitsBehind(picked, other)) {
                 return null;
             }
         }
-        MarkedMessage marked = new MarkedMessage(picked, condition(message, !ahead.isEmpty()), way);
+        MarkedMessage marked = new MarkedMessage(picked, faulty ? leastCondition(message) : condition, way,
+                !ahead.isEmpty());
         chooser.begun(picked);
         return marked;
     }
@@ -256,8 +279,9 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
         return loop.delaysMessages();
     }
 
-    private boolean wouldBeGotInstead(MessageReference other, MessageReference message) throws JMSException {
-        return other.backoutCount() > 0 && other.backoutCount() == message.backoutCount()
+    private boolean wouldBeGotInstead(MessageReference other, MessageReference message, boolean atAnyCount)
+            throws JMSException {
+        return other.backoutCount() > 0 && (atAnyCount || other.backoutCount() == message.backoutCount())
                 && (selecting == null || selecting.selectsFirst(other));
     }
 
@@ -270,6 +294,16 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
         if (selecting != null) {
             return selecting.mark(wait);
         }
+        privateMarks = lastWasPassed ? privateMarks + 1 : 0;
+        lastWasPassed = false;
+        markedPrivately = privateMarks < PRIVATE_RUN ? null : browser.first(Arrivals.NOT_YET_SEEN, Duration.ZERO);
+        if (markedPrivately != null && markedPrivately.backoutCount() > 0) {
+            return markedPrivately;
+        } else if (markedPrivately != null) { // a new message needs the mark that other servers see
+            browser.find(markedPrivately, CMQC.MQGMO_UNMARK_BROWSE_HANDLE);
+            markedPrivately = null;
+        }
+        privateMarks = privateMarks < PRIVATE_RUN ? privateMarks : 0; // the run has ended
         // A long wait may outlast a restart of the port, so it must not mark.
         if (idle && (browser.first(CMQC.MQGMO_UNMARKED_BROWSE_MSG, wait) == null || !loop.isAdmitting())) {
             return null;
@@ -287,14 +321,23 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
         return shared ? SharedMessageIds.withCount(message, selector) : selector;
     }
 
+    /** Where selectors are faulty, a get names only the id, provided that this gives one of the port's messages. */
+    private String leastCondition(MessageReference message) throws JMSException, MQException {
+        MessageReference first = selecting == null ? null : browser.firstWithId(message.messageId());
+        return first != null && selecting.selectsFirst(first) ? null : loop.source().selector();
+    }
+
     private final class MarkedMessage implements Fetch {
 
         private final Picked<MessageReference> picked;
         private final MessageReference message;
         private final String condition;
+        private final boolean behindAnother;
         private Get way;
+        private boolean queueInUse;
 
-        MarkedMessage(Picked<MessageReference> picked, String condition, Get way) {
+        MarkedMessage(Picked<MessageReference> picked, String condition, Get way, boolean behindAnother) {
+            this.behindAnother = behindAnother;
             this.picked = picked;
             message = picked.message();
             this.way = way;
@@ -320,8 +363,10 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
                 };
                 return received;
             } finally {
-                chooser.asked(picked, way != Get.BY_ID
-                        && (received == null || !message.isSameMessage(loop.requeue().reference(received))));
+                if (!queueInUse) { // otherwise the message is still marked, and the chooser offers it again later
+                    chooser.asked(picked, received == null ? way != Get.BY_ID : (way != Get.BY_ID || behindAnother)
+                            && !message.isSameMessage(loop.requeue().reference(received)));
+                }
             }
         }
 
@@ -341,7 +386,8 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
                 return received;
             } catch (JMSException e) {
                 if (access.exclusive() && MqFailure.of(e).isQueueInUse()) {
-                    return null; // another server is at its get, and the message is found again
+                    queueInUse = true; // another server is at its get
+                    return null;
                 }
                 throw e;
             }

@@ -6,8 +6,10 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
+import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.JmsLookup;
 import io.github.backstop.ra.inbound.MigrationMode;
+import io.github.backstop.ra.inbound.SelectorCheck;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
@@ -17,8 +19,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Enumeration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -32,28 +36,37 @@ import java.util.function.Supplier;
  * threshold is therefore offered to a session too, whose get reports that. Browsing it without the selector would move
  * another consumer's message.
  *
- * <p>If failed messages wait, the JMS browser shows only new ones, or it would read all that wait in each pass. A base
- * handle shows each backed-out message once, and the get that follows its delay applies the selector.
+ * <p>If failed messages wait, the JMS browser shows only new ones, or it would read all that wait in each pass.
+ * {@link Arrivals} then shows each backed-out message once, and the get that follows its delay applies the selector.
+ * Where sessions can receive directly, its sweep replaces the examination of each leftover.
  */
 final class SelectingBrowser {
 
     /** Between two passes, so that a queue full of other consumers' messages does not hold up this port's. */
     private static final int MOST_EXAMINED = 50;
-    private static final int NOT_YET_EXAMINED = CMQC.MQGMO_UNMARKED_BROWSE_MSG | CMQC.MQGMO_MARK_BROWSE_HANDLE;
+    /** After a pass that an arrival has caused in vain, so that a stream of others' messages shares its passes. */
+    private static final Duration AFTER_EMPTY_PASS = Duration.ofMillis(25);
+    private static final int MOST_FOREIGN = 10_000;
 
     private final DeliveryLoop loop;
     private final DescriptorBrowser marks;
     private final DescriptorBrowser leftovers;
-    private final DescriptorBrowser backedOut; // null unless failed messages wait
+    private final Arrivals arrivals; // null unless failed messages wait
     private final JmsLookup lookup;
+    private final SelectorCheck check;
+    /** The tokens of backed-out messages that the selector does not match. */
+    private final Set<String> foreign = new HashSet<>();
     private final UnwantedMessages unwanted; // null if what is not selected stays
     private final Consumer<MessageReference> passedOver;
     private final Deque<MessageReference> suspects = new ArrayDeque<>();
+    private String passSelector;
     private QueueBrowser browser; // null = the next pass begins at the first message
     private Enumeration<?> shown;
     private long backouts; // of the loop, when the pass began
     private boolean queueEmpty;
     private boolean atEnd;
+    private boolean wokenInVain;
+    private Fetch sweep; // null unless one is due
     private MessageReference offered;
 
     SelectingBrowser(DeliveryLoop loop, DescriptorBrowser marks, Supplier<Optional<List<String>>> selectors,
@@ -65,12 +78,23 @@ final class SelectingBrowser {
         this.loop = loop;
         this.marks = marks;
         leftovers = marks.another(0);
-        backedOut = loop.delaysMessages() ? marks.another(0) : null;
+        arrivals = loop.delaysMessages() ? new Arrivals(loop, marks.another(0)) : null;
+        check = SelectorCheck.of(loop);
         // Not transacted, so that the client commits the moves that it makes while browsing.
         lookup = new JmsLookup(loop.connection().createSession(false, Session.AUTO_ACKNOWLEDGE),
                 loop.source().queue().queue());
         unwanted = loop.settings().messageRetention() ? null : new UnwantedMessages(loop, marks, lookup, selectors);
-        beginPass(); // refuses an invalid selector
+        passSelector = arrivals == null ? loop.source().selector() : JmsLookup.below(1, loop.source().selector());
+        try {
+            beginPass();
+        } catch (JMSException e) {
+            if (arrivals == null || !JmsLookup.isRefusal(e)) {
+                throw e;
+            }
+            passSelector = loop.source().selector();
+            beginPass(); // throws again if it is the user's selector that is invalid
+            check.refused(JmsLookup.below(1, null));
+        }
     }
 
     /** Returns the next selected message, marked, or null after at most about that long. */
@@ -80,10 +104,10 @@ final class SelectingBrowser {
             atEnd = queueEmpty;
             return null;
         }
-        MessageReference failed = backedOut == null ? null : nextBackedOut();
+        MessageReference failed = arrivals == null ? null : nextBackedOut();
         if (failed != null) {
             return failed;
-        } else if (backedOut == null && backouts != loop.backouts()) {
+        } else if (arrivals == null && backouts != loop.backouts()) {
             endPass(); // a message went back to the queue, perhaps in front of the last one shown
         }
         if (browser == null) {
@@ -93,12 +117,16 @@ final class SelectingBrowser {
         atEnd = message == null;
         if (atEnd) {
             endPass();
-            return examineLeftovers(wait);
+            return sweeps() ? awaitArrival(wait) : examineLeftovers(wait);
         }
         MessageReference selected = loop.requeue().reference(message);
-        MessageReference marked = markSelected(selected);
+        wokenInVain = false;
+        // With faulty selectors, the pass also shows the messages that wait.
+        MessageReference marked = arrivals != null && selected.backoutCount() > 0 ? null : markSelected(selected);
         if (marked == null) {
             passedOver.accept(selected);
+        } else if (arrivals != null) {
+            arrivals.shown(marked);
         }
         return marked;
     }
@@ -109,23 +137,81 @@ final class SelectingBrowser {
     }
 
     /** Looks at one message for each that the port delivers, and at more if it has nothing to deliver. */
-    private MessageReference nextBackedOut() throws MQException {
+    private MessageReference nextBackedOut() throws JMSException, MQException {
         for (int looks = browser == null ? MOST_EXAMINED : 1; looks > 0; looks--) {
-            MessageReference next = backedOut.first(NOT_YET_EXAMINED, Duration.ZERO);
-            if (next == null || next.backoutCount() > 0) {
+            MessageReference next = arrivals.next(Duration.ZERO);
+            if (next == null || isOwnRetry(next)) {
                 return next;
             }
         }
         return null;
     }
 
+    /** A port with retryFor lists what it is shown, so it is not shown another consumer's failures. */
+    private boolean isOwnRetry(MessageReference message) throws JMSException, MQException {
+        if (message.backoutCount() == 0 || foreign.contains(message.token())) {
+            return false;
+        }
+        String id = message.messageId();
+        String selector = loop.source().selector();
+        if (!loop.failures().policy().isTimed() || loop.failures().states().hasId(id)
+                || loop.source().queue().origin().isKnownAsPoison(message.backoutCount())) {
+            return true; // its get applies the selector
+        } else if (check.findsFault(id, true)) {
+            return selectsFirst(message) || isUnreadable(message);
+        } else if (!check.matchesIds() || !lookup.showsNone(id, selector) || isUnreadable(message)) {
+            return true;
+        }
+        if (foreign.size() >= MOST_FOREIGN) {
+            foreign.clear();
+        }
+        if (message.equals(marks.find(message, CMQC.MQGMO_NONE))) { // or a delivery has hidden it from the selector
+            foreign.add(message.token());
+        }
+        return false;
+    }
+
+    private boolean sweeps() {
+        return arrivals != null && unwanted == null && loop.direct().isEnabled();
+    }
+
+    /** Returns a receive that a session is to make for the sake of unreadable messages, or null. */
+    Fetch dueSweep() {
+        Fetch due = sweep;
+        sweep = null;
+        return due;
+    }
+
+    /** A pass follows even without an arrival, because marks expire. */
+    private MessageReference awaitArrival(Duration wait) throws JMSException, MQException {
+        if (!wokenInVain && leftovers.first(CMQC.MQGMO_NONE, Duration.ZERO) == null) {
+            queueEmpty = true;
+            arrivals.forgetUnshown();
+            return null;
+        }
+        sweep = arrivals.dueSweep();
+        if (sweep != null || !arrivals.isCaughtUp() || wait.isZero()) {
+            return null;
+        } else if (wokenInVain) {
+            loop.pause(wait.compareTo(AFTER_EMPTY_PASS) < 0 ? wait : AFTER_EMPTY_PASS);
+        }
+        MessageReference next = arrivals.next(wait);
+        wokenInVain = next != null && next.backoutCount() == 0;
+        return next != null && isOwnRetry(next) ? next : null;
+    }
+
     /** Returns whether {@link #mark} returned the message without knowing that it is selected. */
     boolean suspects(MessageReference message) {
-        return message.equals(offered) || (backedOut != null && message.backoutCount() > 0);
+        return message.equals(offered) || (arrivals != null && message.backoutCount() > 0);
     }
 
     /** Returns whether the message is the first with its id and count that the port's selector matches. */
     boolean selectsFirst(MessageReference message) throws JMSException {
+        if (check.findsFault(message.messageId(), message.backoutCount() > 0)) {
+            MessageReference first = lookup.search(loop.source().selector(), other ->
+                    other.messageId().equals(message.messageId()) && other.backoutCount() == message.backoutCount());
+            return first != null && message.isSameMessage(first);
+        }
         try (QueueBrowser sameId = lookup.session().createBrowser(lookup.queue(), JmsLookup.selector(
                 message.messageId(), SharedMessageIds.withCount(message, loop.source().selector())))) {
             Message first = JmsLookup.next(sameId.getEnumeration());
@@ -135,13 +221,13 @@ final class SelectingBrowser {
 
     private MessageReference examineLeftovers(Duration wait) throws JMSException, MQException {
         if (suspects.isEmpty()) {
-            suspects.addAll(leftovers.list(null, NOT_YET_EXAMINED, MOST_EXAMINED));
+            suspects.addAll(leftovers.list(null, Arrivals.NOT_YET_SEEN, MOST_EXAMINED));
         }
-        boolean arrivals = !suspects.isEmpty(); // perhaps after the pass
+        boolean arrived = !suspects.isEmpty(); // perhaps after the pass
         boolean postponed = false;
         while (!suspects.isEmpty()) {
             MessageReference suspect = suspects.remove();
-            if (backedOut != null && suspect.backoutCount() > 0) {
+            if (arrivals != null && suspect.backoutCount() > 0) {
                 continue;
             } else if (loop.requeue().holdsBack(suspect)) {
                 offered = suspect;
@@ -162,7 +248,7 @@ final class SelectingBrowser {
         }
         if (postponed) {
             loop.pause(wait);
-        } else if (!arrivals) {
+        } else if (!arrived) {
             queueEmpty = leftovers.first(CMQC.MQGMO_NONE, Duration.ZERO) == null;
             if (!queueEmpty) { // a pass follows even without an arrival: marks expire, and other ports stop
                 leftovers.first(CMQC.MQGMO_UNMARKED_BROWSE_MSG, wait);
@@ -192,8 +278,7 @@ final class SelectingBrowser {
 
     private void beginPass() throws JMSException {
         backouts = loop.backouts();
-        browser = lookup.session().createBrowser(lookup.queue(), backedOut == null ? loop.source().selector()
-                : JmsLookup.below(1, loop.source().selector()));
+        browser = lookup.session().createBrowser(lookup.queue(), passSelector);
         shown = browser.getEnumeration();
     }
 

@@ -7,6 +7,7 @@ import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
 import io.github.backstop.ra.inbound.JmsLookup;
+import io.github.backstop.ra.inbound.SelectorCheck;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
@@ -31,6 +32,8 @@ record UnwantedMessages(DeliveryLoop loop, DescriptorBrowser marks, JmsLookup lo
 
     /** At a time. */
     private static final int MOST = 1000;
+    /** With a condition beside the id, the queue manager compares the id as it does beside a consumer's selector. */
+    private static final String ANY_MESSAGE = "JMSPriority IS NULL OR JMSPriority IS NOT NULL";
 
     void takeAway() throws MQException, JMSException {
         Set<String> candidates = new LinkedHashSet<>();
@@ -73,6 +76,10 @@ record UnwantedMessages(DeliveryLoop loop, DescriptorBrowser marks, JmsLookup lo
                 return false;
             }
         }
-        return lookup.shows(messages.size(), id, null) && marks.withId(id).equals(messages);
+        if (!lookup.shows(messages.size(), id, ANY_MESSAGE)) {
+            SelectorCheck.of(loop).findsFault(id, false); // warns if the selectors are the reason
+            return false;
+        }
+        return marks.withId(id).equals(messages);
     }
 }

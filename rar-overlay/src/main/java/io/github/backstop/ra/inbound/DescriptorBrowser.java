@@ -11,6 +11,7 @@ import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.mq.SideConnections;
 import io.github.backstop.ra.requeue.Requeue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,6 +63,20 @@ public final class DescriptorBrowser implements AutoCloseable {
         }
     }
 
+    /** Runs a short call with a browser on a shared connection. The call must not close the browser. */
+    static <T> T borrow(String port, MqConnections connections, PortQueue queue,
+                        SideConnections.Call<DescriptorBrowser, T, MQException> call) throws MQException {
+        return queue.origin().side(connections).call(manager -> {
+            DescriptorBrowser browser = new DescriptorBrowser(port, new SearchedQueue(queue, Requeue.NONE, null),
+                    manager, 0);
+            try {
+                return call.on(browser);
+            } finally {
+                browser.queue.close();
+            }
+        });
+    }
+
     /** Opens a second handle, which ends with this one's connection. */
     public DescriptorBrowser another(int options) throws MQException {
         return new DescriptorBrowser(port, searched, connection, options);
@@ -93,6 +108,11 @@ public final class DescriptorBrowser implements AutoCloseable {
             message = browse(options(CMQC.MQGMO_BROWSE_NEXT | options), messageId);
         }
         return message;
+    }
+
+    /** Returns the message that a get by that id would take, or null. */
+    public MessageReference firstWithId(String messageId) throws MQException {
+        return search(messageId, CMQC.MQGMO_NONE, any -> true);
     }
 
     /** Returns the first messages with the id (null for any), in the order of the queue. */

@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.internal.poison.Choice;
+import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.requeue.Requeue;
+import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import java.util.Enumeration;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Asks a JMS browser about the messages that have one MsgId. */
@@ -94,6 +100,26 @@ public record JmsLookup(Session session, Queue queue) {
             }
             return message != null;
         }
+    }
+
+    /** Returns the first message that matches the selector and passes the test, or null. Reads all before it. */
+    public MessageReference search(String selector, Predicate<MessageReference> test) throws JMSException {
+        try (QueueBrowser browser = session.createBrowser(queue, selector)) {
+            Enumeration<?> messages = browser.getEnumeration();
+            for (Message message = next(messages); message != null; message = next(messages)) {
+                MessageReference shown = Requeue.NONE.reference(message);
+                if (test.test(shown)) {
+                    return shown;
+                }
+            }
+            return null;
+        }
+    }
+
+    /** Returns whether the client or the queue manager has refused a selector. */
+    public static boolean isRefusal(JMSException failure) {
+        return failure instanceof InvalidSelectorException
+                || MqFailure.of(failure).reason() == CMQC.MQRC_SELECTOR_SYNTAX_ERROR;
     }
 
     /** Returns null at the end, and at a message that the client cannot read. */

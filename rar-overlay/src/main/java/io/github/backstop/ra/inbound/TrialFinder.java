@@ -2,8 +2,6 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import com.ibm.mq.constants.CMQC;
-import io.github.backstop.port.internal.poison.Choice;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.ra.loader.ContextLoader;
 import jakarta.jms.JMSException;
@@ -19,11 +17,15 @@ final class TrialFinder implements Finder {
     private final DeliveryLoop loop;
     private final Trial trial;
     private final SearchedQueue queue;
+    private final TrialQueue messages;
+    private volatile boolean missed;
 
     TrialFinder(DeliveryLoop loop, Trial trial) {
         this.loop = loop;
         this.trial = trial;
         queue = loop.searched();
+        messages = new TrialQueue(SelectorCheck.of(loop), queue.selector(), loop.access().byId(), loop.activation,
+                trial);
     }
 
     /** If the bean is suspended or its member is lost, the port must not wait for the rest of the trial. */
@@ -35,39 +37,35 @@ final class TrialFinder implements Finder {
     /** The session is free again only when the delivery before has been judged and its message put back. */
     private void step() throws JMSException, MQException {
         PooledSession session = loop.takeSession();
-        Optional<List<Choice>> choices = Optional.empty();
+        Fetch fetch = null;
         try {
-            choices = trial.next(queue.queue().origin().queueManagerId() + "/" + queue.queue().name(), this::ids);
+            fetch = nextFetch();
         } finally {
-            if (choices.isEmpty()) {
+            if (fetch == null) {
                 loop.giveBack(session);
             }
         }
-        if (choices.isEmpty()) {
-            loop.activation.trialEnded();
+        if (fetch == null) {
             loop.pause(Duration.ofDays(1)); // until the port closes this consumer
         } else {
-            List<String> selectors = selectors(choices.get());
-            loop.dispatch(session, (own, bean) -> fetch(own, bean, selectors));
+            loop.dispatch(session, fetch);
         }
     }
 
-    private List<String> ids(Optional<String> after, int most) throws MQException {
-        if (!loop.access().byId()) {
-            return List.of();
+    /** Returns null when the trial is over. If a browsed message has gone before its get, the step is repeated. */
+    private Fetch nextFetch() throws JMSException, MQException {
+        Optional<String> browsed = missed ? messages.afterMiss() : Optional.empty();
+        missed = false;
+        if (browsed.isPresent()) {
+            return (session, bean) -> fetch(session, bean, List.of(browsed.get()));
+        } else if (!messages.nextStep()) {
+            return null;
         }
-        try (DescriptorBrowser browser = DescriptorBrowser.open(loop.source(), queue, CMQC.MQOO_BROWSE)) {
-            return browser.idsAfter(after, most);
-        }
+        List<String> selectors = messages.selectors();
+        return (session, bean) -> missed = !fetch(session, bean, selectors);
     }
 
-    /** An element is null if it selects any message. */
-    private List<String> selectors(List<Choice> choices) {
-        return choices.stream().map(choice -> JmsLookup.selector(choice, queue.selector(), loop.access().byId()))
-                .toList();
-    }
-
-    private void fetch(PooledSession session, Fetch.Bean bean, List<String> selectors) throws JMSException {
+    private boolean fetch(PooledSession session, Fetch.Bean bean, List<String> selectors) throws JMSException {
         trial.deliverOnThisThread();
         for (String selector : selectors) {
             Message message = ContextLoader.callAsAdapter(() -> {
@@ -80,9 +78,9 @@ final class TrialFinder implements Finder {
             });
             if (message != null) {
                 bean.deliver(message);
-                return;
+                return true;
             }
         }
-        trial.noMessage();
+        return false;
     }
 }

@@ -13,6 +13,7 @@ import io.github.backstop.requeue.Origin;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The queue that a port gets from, whatever the port calls it and as whomever it connects: what the queue manager has
@@ -25,6 +26,8 @@ public final class SourceQueue {
     private final String port;
     private final String queueManager;
     private final String queue;
+    /** By QMID. It outlasts a start, because each attempt of a pause is one. */
+    private final Map<String, SelectorSupport> selectors = new ConcurrentHashMap<>();
 
     // blank = not known
     private volatile String identifier = "";
@@ -117,6 +120,14 @@ public final class SourceQueue {
     /** The port's consumer has found that other handles may get from the queue beside it. */
     public void foundShared() {
         shared = true;
+    }
+
+    public SelectorSupport selectors() {
+        return selectors.getOrDefault(consumedAt, SelectorSupport.UNTRIED);
+    }
+
+    public void foundSelectors(SelectorSupport support) {
+        selectors.put(consumedAt, support);
     }
 
     /** False also while it is not known. */

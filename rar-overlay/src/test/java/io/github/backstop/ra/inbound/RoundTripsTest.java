@@ -134,7 +134,8 @@ class RoundTripsTest {
             spec.setRedeliveryDelay("3600000");
         });
         send("bad", 100);
-        await().until(() -> count(call -> call.verb() == Verb.MQGET
+        await().until(() -> count(call -> call.verb() == Verb.MQGET && !call.failed()
+                && call.descriptor().backoutCount() > 0
                 && (call.options() & GetOptions.MARK_BROWSE_HANDLE) != 0) == 100);
 
         deliver(port, 50);

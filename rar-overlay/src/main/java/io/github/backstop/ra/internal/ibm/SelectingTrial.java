@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.ibm;
 
-import com.ibm.mq.MQException;
-import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.PortWork;
-import io.github.backstop.port.internal.poison.Choice;
 import io.github.backstop.port.internal.poison.Trial;
-import io.github.backstop.ra.inbound.DescriptorBrowser;
 import io.github.backstop.ra.inbound.JmsLookup;
+import io.github.backstop.ra.inbound.SelectorCheck;
+import io.github.backstop.ra.inbound.TrialQueue;
 import io.github.backstop.ra.internal.threads.OwnThreads;
-import io.github.backstop.ra.loader.ContextLoader;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +18,8 @@ import java.util.function.Function;
 /**
  * Carries out the steps of a {@link Trial} through IBM's adapter, which cannot be asked for one message. So the port
  * finds the message itself, and activates the adapter with a selector for its id and its present backout count. After
- * a rollback the adapter no longer sees that message, and so can neither deliver it again nor move it.
+ * a rollback the adapter no longer sees that message, and so can neither deliver it again nor move it. Where selectors
+ * are faulty, the adapter gets the id alone, and the endpoint refuses a second delivery.
  */
 final class SelectingTrial implements AutoCloseable {
     /** Longer than the default MARKINT, for which another consumer's mark can hide the message. */
@@ -52,13 +49,11 @@ final class SelectingTrial implements AutoCloseable {
 
     private void run() {
         try (SelectedMessages messages = new SelectedMessages(own)) {
-            String queue = own.queueManagerId() + "/" + own.queueName();
-            Optional<List<Choice>> choices = trial.next(queue, this::ids);
-            while (choices.isPresent() && !closed.isDone()) {
-                step(messages, choices.get());
-                choices = trial.next(queue, this::ids);
+            TrialQueue queue = new TrialQueue(new SelectorCheck(own.port, own.connections, own.queue), own.selector,
+                    true, activation, trial);
+            while (!closed.isDone() && queue.nextStep()) {
+                step(messages, queue);
             }
-            activation.trialEnded();
         } catch (Exception | LinkageError e) {
             activation.connectionLost(e instanceof ExecutionException ? e.getCause() : e);
         } finally {
@@ -66,28 +61,19 @@ final class SelectingTrial implements AutoCloseable {
         }
     }
 
-    private List<String> ids(Optional<String> after, int most) throws MQException {
-        try {
-            return ContextLoader.callAsAdapter(() ->
-                    DescriptorBrowser.idsAfter(own.port, own.connections, own.queue, after, most));
-        } catch (MQException e) {
-            if (e.getReason() != CMQC.MQRC_MSG_ID_ERROR) {
-                throw e;
-            }
-            return List.of(); // a z/OS shared queue without an index
-        }
-    }
-
-    private void step(SelectedMessages messages, List<Choice> choices) throws Exception {
-        for (Choice choice : choices) {
-            Optional<SelectedMessages.Found> found = messages.first(JmsLookup.selector(choice, own.selector, true));
+    private void step(SelectedMessages messages, TrialQueue queue) throws Exception {
+        for (String selector : queue.selectors()) {
+            Optional<SelectedMessages.Found> found = messages.first(selector);
             if (found.isPresent()) {
                 deliver(JmsLookup.selector(found.get().id(),
                         JmsLookup.below(found.get().backoutCount() + 1, own.selector)));
                 return;
             }
         }
-        trial.noMessage();
+        Optional<String> browsed = queue.afterMiss();
+        if (browsed.isPresent()) {
+            deliver(browsed.get());
+        }
     }
 
     /** If another server takes the message first, the trial repeats the step. */
