@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -202,8 +203,9 @@ class ScratchProbesTest {
 
             assertThat(run.out().lines().filter(line -> line.contains("(probe " + probe + ")"))).as(run.toString())
                     .singleElement().asString().contains(symptom);
-            assertThat(run.out().lines().filter(line -> line.startsWith("FAIL"))).singleElement().asString()
-                    .containsAnyOf(": set ", ": define ", "no setting avoids");
+            assertThat(run.out().lines().filter(line -> line.startsWith("FAIL")))
+                    .hasSize(probe.endsWith("-selector") ? 2 : 1) // retryFor needs them too
+                    .allSatisfy(line -> assertThat(line).containsAnyOf(": set ", ": define ", "no setting avoids"));
             assertThat(run.exitCode()).isEqualTo(probe.matches("new-messages|batch|local-transaction") ? 0 : 1);
         }
     }
@@ -224,6 +226,19 @@ class ScratchProbesTest {
             relay.hideCutsUntil(noticed);
 
             assertThat(doctor(relay, "--probe=cut-after-end").out()).contains("rolls back with its connection");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "SELECTOR_.*")
+    void retryForFailsWithTheSelectorsThatItNeeds(Variant variant) {
+        try (EmbeddedQueueManager other = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).variant(variant).start()) {
+            CommandRun run = CommandRun.on(other, "doctor --scratch IN,BOQ --probe count-selector,id-selector");
+
+            assertThat(run.out()).contains("FAIL    Retries for a time");
+            assertThat(run.out().lines().filter(line -> line.contains("redeliveryDelay=0")))
+                    .allMatch(line -> line.contains("retryFor=0"));
+            assertThat(run.exitCode()).isOne();
         }
     }
 

@@ -89,6 +89,12 @@ enum Probe {
         return feature;
     }
 
+    /** Returns whether the feature can pass only if this probe does. */
+    boolean isNeededBy(ProbedFeature other) {
+        return other == feature
+                || (other == ProbedFeature.RETRY_FOR && (this == COUNT_SELECTOR || this == ID_SELECTOR));
+    }
+
     /** Returns whether it runs only when asked for, because others notice it or an operator must act. */
     boolean isOptional() {
         return this == DEAD_LETTER || this == FAILOVER;

@@ -8,7 +8,7 @@ enum ProbedFeature {
     BACKSTOP_CONSUMER("Ports with Backstop's consumer", "set engine=IBM"),
     NON_ASF_CONSUMER("Ports with the non-ASF consumer", "set nonASFTimeout=0"),
     DIRECT_RECEIVE("Direct receive", "set directReceive=false, and use nonASFTimeout on ports that need throughput"),
-    REDELIVERY_DELAY("Redelivery delays", "set redeliveryDelay=0"),
+    REDELIVERY_DELAY("Redelivery delays", "set redeliveryDelay=0 and retryFor=0"),
     MOVES("Moves by the port and by operators", "set engine=IBM, and move messages with IBM's tools"),
     PUT_BACK("Skip, resend and outage detection", "set outageDetection=false, and do not skip or resend"),
     TWO_PHASE_COMMIT("Two-phase commit and recovery", "set the bean's transaction attribute to NOT_SUPPORTED, and make "

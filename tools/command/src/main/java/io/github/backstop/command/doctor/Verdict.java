@@ -18,7 +18,7 @@ record Verdict(ProbedFeature feature, Result result) {
     }
 
     private static Verdict of(ProbedFeature feature, Map<Probe, Finding> findings) {
-        List<Probe> probes = Arrays.stream(Probe.values()).filter(probe -> probe.feature() == feature).toList();
+        List<Probe> probes = Arrays.stream(Probe.values()).filter(probe -> probe.isNeededBy(feature)).toList();
         if (probes.stream().filter(findings::containsKey)
                 .anyMatch(probe -> findings.get(probe).status() != Finding.Status.OK)) {
             return new Verdict(feature, Result.FAIL);
