@@ -29,6 +29,8 @@
     <bench.parts>beans,workloads,sessions,latency,idle</bench.parts>
     <!-- Options of the application server's JVM, such as a profiler's agent. -->
     <bench.server.jvm>-XX:+UseG1GC</bench.server.jvm>
+    <!-- for the part "earlier": the RAR of an earlier release -->
+    <bench.earlier/>
     <bench.results>${project.build.directory}/results</bench.results>
   </properties>
 
@@ -216,6 +218,7 @@
                   <workingDirectory>${project.build.directory}</workingDirectory>
                   <arguments>
                     <argument>-Dbench.archives=${project.build.directory}/archives</argument>
+                    <argument>-Dbench.earlier=${bench.earlier}</argument>
                     <argument>-Dbench.parts=${bench.parts}</argument>
                     <argument>-Dbench.server.jvm=${bench.server.jvm}</argument>
                     <argument>-cp</argument>

@@ -17,11 +17,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Messages that come at random times, of which some always fail. Every receiver gets the same sequence. */
-record Arrivals(int perSecond, long workMillis, double failingShare, long failureMillis) {
+/**
+ * Messages that come at random times, of which some always fail. Every receiver gets the same sequence.
+ *
+ * @param failOnceShare of messages whose first delivery fails, after the usual work
+ * @param badBatch      how many messages that always fail are committed together, ahead of the others
+ */
+record Arrivals(int perSecond, long workMillis, double failingShare, long failureMillis, double failOnceShare,
+        int badBatch) {
+
+    Arrivals(int perSecond, long workMillis, double failingShare, long failureMillis) {
+        this(perSecond, workMillis, failingShare, failureMillis, 0, 0);
+    }
 
     /**
-     * @param waitMillis     within which 95 % of the healthy messages reached the bean, or were still waiting
+     * @param waitMillis     within which the given share of healthy messages reached the bean, or were still waiting
      * @param retriedSeconds the longest time from a moved message's first delivery to its last
      * @param deliveries     the mean for a moved message
      */
@@ -30,7 +40,7 @@ record Arrivals(int perSecond, long workMillis, double failingShare, long failur
 
     private record Sent(int number, long dueMicros, boolean fails) { }
 
-    Result run(Testbed bed, Receiver receiver, int seconds) throws Exception {
+    Result run(Testbed bed, Receiver receiver, int seconds, int percent) throws Exception {
         bed.sender(receiver).start(); // ActiveMQ's browser needs it
         try (Session session = bed.sender(receiver).createSession(true, Session.SESSION_TRANSACTED)) {
             List<Sent> sent = send(session, receiver.queue(), seconds);
@@ -47,7 +57,8 @@ record Arrivals(int perSecond, long workMillis, double failingShare, long failur
             long[] waits = healthy.stream().mapToLong(one -> (starts.containsKey(one.number())
                     ? starts.get(one.number()).getMin() : end) - one.dueMicros()).sorted().toArray();
             return new Result(healthy.size(), healthy.stream().map(Sent::number).filter(starts::containsKey).count(),
-                    waits[(int) (0.95 * waits.length)] / 1e3, sent.size() - healthy.size(), moved.size(),
+                    waits[Math.min(waits.length - 1, percent * waits.length / 100)] / 1e3,
+                    sent.size() - healthy.size(), moved.size(),
                     moved.stream().map(starts::get).mapToLong(one -> one.getMax() - one.getMin()).max().orElse(0) / 1e6,
                     moved.stream().mapToLong(number -> starts.get(number).getCount()).average().orElse(0));
         }
@@ -57,22 +68,34 @@ record Arrivals(int perSecond, long workMillis, double failingShare, long failur
         MessageProducer producer = session.createProducer(session.createQueue(queue));
         Random random = new Random(1);
         List<Sent> sent = new ArrayList<>();
+        for (int number = 0; number < badBatch; number++) {
+            producer.send(message(session, queue, number, true));
+            sent.add(new Sent(number, 0, true));
+        }
+        session.commit();
         long due = Meter.micros();
-        for (int number = 0; number < seconds * perSecond; number++) {
+        for (int number = badBatch; number < badBatch + seconds * perSecond; number++) {
             due += Math.round(-1e6 * Math.log(1 - random.nextDouble()) / perSecond);
-            boolean fails = random.nextDouble() < failingShare;
-            Message message = session.createMessage();
-            message.setStringProperty("action", MeteredBean.Action.WORK.name());
-            message.setStringProperty("queue", queue);
-            message.setIntProperty("number", number);
-            message.setBooleanProperty("fails", fails);
-            message.setLongProperty("millis", fails ? failureMillis : workMillis);
+            double draw = random.nextDouble();
+            boolean fails = draw < failingShare;
+            Message message = message(session, queue, number, fails);
+            message.setBooleanProperty("failsOnce", draw >= 1 - failOnceShare);
             LatencyProxy.sleepUntil(System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(due - Meter.micros()));
             producer.send(message);
             session.commit();
             sent.add(new Sent(number, due, fails));
         }
         return sent;
+    }
+
+    private Message message(Session session, String queue, int number, boolean fails) throws JMSException {
+        Message message = session.createMessage();
+        message.setStringProperty("action", MeteredBean.Action.WORK.name());
+        message.setStringProperty("queue", queue);
+        message.setIntProperty("number", number);
+        message.setBooleanProperty("fails", fails);
+        message.setLongProperty("millis", fails ? failureMillis : workMillis);
+        return message;
     }
 
     private static List<Integer> moved(Session session, Receiver receiver) throws JMSException {

@@ -15,13 +15,16 @@ public final class BeanThroughput implements Benchmark {
     @Override
     public Section run(Setting setting) throws IOException {
         List<String> parts = List.of(System.getProperty("bench.parts", PARTS).split(","));
-        List<Experiment> experiments = parts.stream().filter(part -> !part.equals("idle"))
+        List<Experiment> experiments = parts.stream().filter(part -> !part.equals("idle") && !part.equals("earlier"))
                 .map(BeanThroughput::experiment).toList();
         Section section = new Section("0. Messages through a bean").say("Payara Micro, container-managed XA, "
                 + "persistent messages of 1 KB, brokers in memory behind a proxy that adds latency. No A/A control.");
         try {
             if (!experiments.isEmpty()) {
                 runOnOneServer(experiments, setting, section);
+            }
+            if (parts.contains("earlier")) {
+                EarlierRelease.run(setting, section);
             }
             if (parts.contains("idle")) {
                 IdlePorts.run(setting, section);
@@ -39,10 +42,11 @@ public final class BeanThroughput implements Benchmark {
             case "production" -> new ManySessions();
             case "workloads" -> new Workloads();
             case "retries" -> new Retries();
-            case "flow" -> new HealthyWait();
+            case "flow" -> HealthyWait.evenFailures();
+            case "flow-mixed" -> HealthyWait.unevenFailures();
             case "latency" -> new PutLatency();
             default -> throw new IllegalArgumentException("bench.parts has '" + part + "'; choose from " + PARTS
-                    + ", or retries, flow or production alone");
+                    + ", or retries, flow, flow-mixed, earlier or production alone");
         };
     }
 

@@ -50,13 +50,18 @@ final class Testbed implements AutoCloseable {
 
     /** The console brings the failure journal. */
     Testbed(Path logs, List<Receiver> receivers, boolean console) throws Exception {
+        this(logs, receivers, console, PayaraMicro.ARCHIVES.resolve("backstop.rar"));
+    }
+
+    /** @param adapter a file named backstop.rar */
+    Testbed(Path logs, List<Receiver> receivers, boolean console, Path adapter) throws Exception {
         this.receivers = receivers;
         queueManager.mqsc("DEFINE QLOCAL(BACKOUT) MAXDEPTH(999999999)\nDEFINE QLOCAL(REPLIES) MAXDEPTH(999999999)");
         receivers.forEach(receiver -> queueManager.mqsc("DEFINE QLOCAL(" + receiver.queue()
                 + ") MAXDEPTH(999999999) BOTHRESH(" + (receiver.retries() ? 0 : 3) + ") BOQNAME(BACKOUT)"));
         Path directory = Files.createTempDirectory(Files.createDirectories(logs), "payara");
         BeanArchive.write(directory.resolve("beans.war"), receivers);
-        String commands = BACKSTOP.formatted(mqProxy.port(), PayaraMicro.ARCHIVES.resolve("backstop.rar"));
+        String commands = BACKSTOP.formatted(mqProxy.port(), adapter);
         if (receivers.stream().anyMatch(receiver -> receiver.kind() == Receiver.Kind.ACTIVEMQ)) {
             commands += ACTIVEMQ.formatted(activeMqProxy.port(), PayaraMicro.ARCHIVES.resolve("activemq.rar"));
         }

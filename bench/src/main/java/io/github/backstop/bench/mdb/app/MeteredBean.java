@@ -76,7 +76,8 @@ public class MeteredBean implements MessageListener {
     private void work(Message message) throws JMSException, InterruptedException {
         DeliveryLog.add(message.getStringProperty("queue"), message.getIntProperty("number"));
         Thread.sleep(message.getLongProperty("millis"));
-        if (message.getBooleanProperty("fails")) {
+        if (message.getBooleanProperty("fails")
+                || (message.getBooleanProperty("failsOnce") && !message.getJMSRedelivered())) {
             container.setRollbackOnly();
         }
     }
