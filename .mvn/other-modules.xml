@@ -16,6 +16,7 @@
   <modules>
     <module>../libraries/bom</module>
     <module>../src-it/javax-client</module>
+    <module>../libraries/jdbc</module>
     <module>../libraries/postgresql</module>
     <module>../spring/spring-boot-starter</module>
     <module>../tools/migration</module>

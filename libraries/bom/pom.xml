@@ -58,6 +58,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.backstop</groupId>
+        <artifactId>backstop-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.backstop</groupId>
         <artifactId>backstop-postgresql</artifactId>
         <version>${project.version}</version>
       </dependency>

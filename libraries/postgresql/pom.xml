@@ -17,10 +17,17 @@
 
   <dependencies>
     <dependency>
-      <!-- for Payara's private names, which the adapter checks; the few classes are copied into the jar -->
+      <!-- copied into the jar, so that it works alone -->
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-jdbc</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <!-- for "mvn test", where backstop-jdbc is not yet the jar that contains it -->
+    <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-listener-port</artifactId>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
@@ -67,7 +74,7 @@
               <minimizeJar>true</minimizeJar>
               <filters>
                 <filter>
-                  <artifact>io.github.backstop:backstop-*-*</artifact>
+                  <artifact>io.github.backstop:backstop-jdbc</artifact>
                   <excludes>
                     <!-- pom.properties stays, because the SBOM finds shaded parts by it -->
                     <exclude>META-INF/MANIFEST.MF</exclude>
@@ -77,14 +84,10 @@
                 </filter>
               </filters>
               <relocations>
-                <!-- The jar lies in a class loader above the adapter's, where it must hide none of its classes. -->
+                <!-- backstop-jdbc.jar, of any version, may lie beside it. This also renames the logger. -->
                 <relocation>
-                  <pattern>io.github.backstop.port</pattern>
-                  <shadedPattern>io.github.backstop.postgresql.internal.port</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>io.github.backstop.formats</pattern>
-                  <shadedPattern>io.github.backstop.postgresql.internal.formats</shadedPattern>
+                  <pattern>io.github.backstop.jdbc</pattern>
+                  <shadedPattern>io.github.backstop.postgresql</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

@@ -74,6 +74,12 @@
     </dependency>
     <dependency>
       <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-jdbc</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
       <artifactId>backstop-postgresql</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

@@ -47,6 +47,14 @@
       <outputDirectory>deploy</outputDirectory>
     </file>
     <file>
+      <source>${project.basedir}/../../libraries/jdbc/target/backstop-jdbc.jar</source>
+      <outputDirectory>deploy</outputDirectory>
+    </file>
+    <file>
+      <source>${project.basedir}/../../libraries/jdbc/target/backstop-jdbc.jar</source>
+      <outputDirectory>deploy/javax</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/../../libraries/postgresql/target/backstop-postgresql.jar</source>
       <outputDirectory>deploy</outputDirectory>
     </file>
@@ -81,6 +89,7 @@
         <include>console/README.md</include>
         <include>console/src/test/resources/io/github/backstop/console/released/README.md</include>
         <include>libraries/dead-letter-handler/README.md</include>
+        <include>libraries/jdbc/README.md</include>
         <include>libraries/postgresql/README.md</include>
         <include>libraries/reports/src/test/java/io/github/backstop/reports/client/Client.java</include>
         <include>queue-manager/src/test/java/io/github/backstop/examples/*</include>

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.postgresql;
 
-import java.nio.file.Path;
+import io.github.backstop.jdbc.internal.BranchCompleter;
+import io.github.backstop.jdbc.internal.CrashRecoveryGate;
+import io.github.backstop.jdbc.internal.DecisionFiles;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Hashtable;
@@ -41,24 +43,22 @@ public class BackstopXADataSource extends PGXADataSource implements ObjectFactor
      * @throws IllegalArgumentException if the path is neither empty nor absolute
      */
     public void setStateDirectory(String directory) {
-        String path = directory == null ? "" : directory.strip();
-        if (!path.isEmpty() && !Path.of(path).isAbsolute()) {
-            throw new IllegalArgumentException(STATE_DIRECTORY + " must be an absolute path, but is " + path);
-        }
-        stateDirectory = path;
+        stateDirectory = DecisionFiles.checked(directory);
     }
 
     @Override
     public XAConnection getXAConnection(String user, String password) throws SQLException {
-        Login login = new Login(getUrl(), user, password, DecisionFiles.of(stateDirectory, System.getProperties()));
+        PostgresLogin login = new PostgresLogin(getUrl(), user, password,
+                DecisionFiles.of(stateDirectory, "postgresql", System.getProperties()));
+        BranchCompleter.resume(login);
         CrashRecoveryGate gate = CrashRecoveryGate.forCaller(System.getProperties());
         return gate.repeat(login, () -> connect(login, gate));
     }
 
-    private XAConnection connect(Login login, CrashRecoveryGate gate) throws SQLException {
+    private XAConnection connect(PostgresLogin login, CrashRecoveryGate gate) throws SQLException {
         Connection physical = getConnection(login.user(), login.password());
         try {
-            return new CompletingConnection(physical.unwrap(BaseConnection.class), login, gate);
+            return new PostgresConnection(physical.unwrap(BaseConnection.class), login, gate);
         } catch (SQLException | RuntimeException e) {
             physical.close();
             throw e;

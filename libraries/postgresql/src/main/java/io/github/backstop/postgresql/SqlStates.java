@@ -10,7 +10,6 @@ final class SqlStates {
     private static final String UNDEFINED_OBJECT = "42704";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
     private static final String CONNECTION_EXCEPTION = "08";
-    private static final String INSUFFICIENT_RESOURCES = "53";
     private static final String SESSION_ENDED = "57P";
 
     private SqlStates() { }
@@ -27,15 +26,7 @@ final class SqlStates {
     }
 
     static boolean isConnectionLost(XAException failure) {
-        return isConnectionLost(of(failure.getCause()));
-    }
-
-    /** Whether the database is down, starting or full. A wrong password is not worth repeating. */
-    static boolean isUnavailable(SQLException failure) {
-        return isConnectionLost(of(failure)) || of(failure).startsWith(INSUFFICIENT_RESOURCES);
-    }
-
-    private static boolean isConnectionLost(String state) {
+        String state = of(failure.getCause());
         return state.startsWith(CONNECTION_EXCEPTION) || state.startsWith(SESSION_ENDED);
     }
 

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.enterprise.transaction.spi.RecoveryResourceHandler;
-import io.github.backstop.postgresql.Network.Mode;
+import io.github.backstop.jdbc.internal.BranchId;
+import io.github.backstop.testing.database.Network.Mode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -75,12 +76,19 @@ class CrashRecoveryGateTest extends DatabaseFixture {
     }
 
     @Test
+    void recoveryWaitsWhileItsLoginIsRefused() throws Exception {
+        network.set(Mode.OPEN);
+        source.setUser("auditor");
+        Future<XAConnection> connection = untilItWaits(new Recovery());
+
+        database.sql("create user auditor");
+
+        assertThat(connection.get().getConnection().getMetaData().getUserName()).isEqualTo("auditor");
+    }
+
+    @Test
     void nobodyElseWaits() throws Exception {
         assertThatThrownBy(source::getXAConnection).as("an application").isInstanceOf(SQLException.class);
-        network.set(Mode.OPEN);
-        source.setUser("nobody");
-        assertThatThrownBy(new Recovery()::call).as("a refused login").hasMessageContaining("nobody");
-        network.set(Mode.REFUSING);
         Files.delete(marker);
         assertThatThrownBy(new Recovery()::call).as("after an orderly stop").isInstanceOf(SQLException.class);
 

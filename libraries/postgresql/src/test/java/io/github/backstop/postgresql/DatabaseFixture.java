@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.postgresql;
 
-import java.nio.file.Path;
+import io.github.backstop.testing.database.DatabaseProduct;
+import io.github.backstop.testing.database.DatabaseServer;
+import io.github.backstop.testing.database.LoggedLines;
+import io.github.backstop.testing.database.Network;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A database for each test class. Each test gets a data source that reaches it through a network of its own. */
 abstract class DatabaseFixture {
-    static Database database;
+    static DatabaseServer database;
 
     @RegisterExtension
     final LoggedLines log = new LoggedLines();
@@ -19,13 +21,15 @@ abstract class DatabaseFixture {
     Network network;
 
     @BeforeAll
-    static void createDatabase(@TempDir Path home) throws Exception {
-        database = new Database(home);
+    static void createDatabase() throws Exception {
+        database = DatabaseProduct.POSTGRESQL.create();
+        database.sql("create user shop; create table booking (id text primary key deferrable initially deferred);"
+                + "grant all on booking to shop");
     }
 
     @AfterAll
     static void stopDatabase() throws Exception {
-        database.stop("immediate");
+        database.close();
     }
 
     @BeforeEach

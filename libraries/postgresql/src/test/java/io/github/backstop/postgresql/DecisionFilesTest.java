@@ -3,6 +3,12 @@ package io.github.backstop.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.jdbc.internal.Account;
+import io.github.backstop.jdbc.internal.BranchId;
+import io.github.backstop.jdbc.internal.Decision;
+import io.github.backstop.jdbc.internal.DecisionFiles;
+import io.github.backstop.jdbc.internal.Outcome;
+import io.github.backstop.testing.database.LoggedLines;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +33,7 @@ class DecisionFilesTest {
             user=müller
             """;
     private static final Decision DECISION = new Decision(new BranchId(4871251, "/+8=", "AQ=="), Outcome.COMMIT,
-            "jdbc:postgresql://db.example:5432/shop", "müller");
+            new Account("jdbc:postgresql://db.example:5432/shop", "", "müller"));
 
     @RegisterExtension
     final LoggedLines log = new LoggedLines();
@@ -46,7 +52,7 @@ class DecisionFilesTest {
     void readsTheCommitAndTheRollbackThatAReleaseWrote() {
         assertThat(new DecisionFiles(Path.of("src/test/resources/released/c18caf97")).load())
                 .containsExactlyInAnyOrder(DECISION, new Decision(new BranchId(4871251, "/+8=", "Ag=="),
-                        Outcome.ROLLBACK, DECISION.database(), DECISION.user()));
+                        Outcome.ROLLBACK, DECISION.account()));
     }
 
     @Test
@@ -131,6 +137,7 @@ class DecisionFilesTest {
         system.setProperty("user.home", "/home/shop");
         system.setProperty(property, value);
 
-        assertThat(DecisionFiles.of(given, system).directory()).isEqualTo(expected.resolve("postgresql"));
+        assertThat(DecisionFiles.of(given, "postgresql", system).directory())
+                .isEqualTo(expected.resolve("postgresql"));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.postgresql;
 
+import static io.github.backstop.testing.database.Branch.codeOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static javax.transaction.xa.XAException.XAER_NOTA;
 import static javax.transaction.xa.XAException.XAER_PROTO;
@@ -10,21 +11,22 @@ import static javax.transaction.xa.XAResource.XA_OK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.postgresql.Network.Hold;
-import io.github.backstop.postgresql.Network.Mode;
+import io.github.backstop.jdbc.internal.Account;
+import io.github.backstop.jdbc.internal.BranchId;
+import io.github.backstop.jdbc.internal.Decision;
+import io.github.backstop.jdbc.internal.DecisionFiles;
+import io.github.backstop.jdbc.internal.Outcome;
+import io.github.backstop.testing.database.Branch;
+import io.github.backstop.testing.database.Network.Interrupted;
+import io.github.backstop.testing.database.Network.Mode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,32 +42,6 @@ class InterruptedTransactionTest extends DatabaseFixture {
     @TempDir
     Path state;
 
-    private interface Call {
-        void run() throws XAException;
-    }
-
-    /** A branch that has inserted a row of its name. */
-    private record Branch(BranchId id, XAResource resource) {
-        void prepare() throws XAException {
-            resource.prepare(id);
-        }
-
-        Branch prepared() throws XAException {
-            prepare();
-            return this;
-        }
-
-        void commit() throws XAException {
-            resource.commit(id, false);
-        }
-
-        void rollback() throws XAException {
-            resource.rollback(id);
-        }
-    }
-
-    private record Interrupted(String statement, Hold hold, Future<Integer> code) { }
-
     @BeforeEach
     void startEmpty() throws Exception {
         database.sql("delete from booking");
@@ -80,11 +56,11 @@ class InterruptedTransactionTest extends DatabaseFixture {
         List<Interrupted> calls = new ArrayList<>();
         for (boolean acted : List.of(false, true)) {
             Branch preparing = insert("prepare " + acted);
-            calls.add(interrupt("PREPARE TRANSACTION '" + preparing.id(), acted, preparing::prepare));
+            calls.add(network.interrupt("PREPARE TRANSACTION '" + preparing.id(), acted, preparing::prepare));
             Branch committing = insert("commit " + acted).prepared();
-            calls.add(interrupt("COMMIT PREPARED '" + committing.id(), acted, committing::commit));
+            calls.add(network.interrupt("COMMIT PREPARED '" + committing.id(), acted, committing::commit));
             Branch rollingBack = insert("rollback " + acted).prepared();
-            calls.add(interrupt("ROLLBACK PREPARED '" + rollingBack.id(), acted, rollingBack::rollback));
+            calls.add(network.interrupt("ROLLBACK PREPARED '" + rollingBack.id(), acted, rollingBack::rollback));
         }
 
         if (fault.equals("cut")) {
@@ -103,14 +79,14 @@ class InterruptedTransactionTest extends DatabaseFixture {
         database.start();
         network.set(Mode.OPEN);
         awaitCompleter();
-        assertThat(database.rows()).containsExactlyInAnyOrder("commit false", "commit true", "commit after the fault");
+        assertThat(rows()).containsExactlyInAnyOrder("commit false", "commit true", "commit after the fault");
         assertThat(database.prepared()).containsExactly(undecided.id().toString());
         assertThat(state.resolve("postgresql")).isEmptyDirectory();
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP2810W")).hasSize(7);
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP2811I")).hasSize(7);
         assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2812W")).noneMatch(line -> line.contains("\n"));
         recovery().commit(undecided.id(), false);
-        assertThat(database.rows()).contains("undecided");
+        assertThat(rows()).contains("undecided");
     }
 
     @Test
@@ -121,14 +97,14 @@ class InterruptedTransactionTest extends DatabaseFixture {
         // the wait for the new connection is short, so an overloaded machine needs the server's retry
         await().atMost(Duration.ofMinutes(2)).until(() -> codeOf(branch::commit) == XA_OK);
 
-        assertThat(database.rows()).containsExactly("order");
+        assertThat(rows()).containsExactly("order");
         assertThat(recovery().recover(XAResource.TMSTARTRSCAN)).doesNotContain(branch.id());
     }
 
     @Test
     void aPrepareThatArrivesAfterItsRollbackPreparesNothing() throws Exception {
         Branch branch = insert("order");
-        Interrupted prepare = interrupt("PREPARE TRANSACTION", false, branch::prepare);
+        Interrupted prepare = network.interrupt("PREPARE TRANSACTION", false, branch::prepare);
 
         prepare.hold().cut();
         assertThat(prepare.code().get()).isEqualTo(XAER_RMFAIL);
@@ -142,13 +118,13 @@ class InterruptedTransactionTest extends DatabaseFixture {
     @Test
     void aSessionThatOutlivesItsConnectionDoesNotBlockTheRedeliveredMessage() throws Exception {
         Branch branch = insert("order");
-        Interrupted rollback = interrupt("ROLLBACK", false, branch::rollback);
+        Interrupted rollback = network.interrupt("ROLLBACK", false, branch::rollback);
 
         rollback.hold().cut();
 
         assertThat(rollback.code().get()).isIn(XA_OK, XAER_RMFAIL);
         insert("order").prepared().commit();
-        assertThat(database.rows()).containsExactly("order");
+        assertThat(rows()).containsExactly("order");
         awaitCompleter();
     }
 
@@ -160,7 +136,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
         Branch third = insert("forgotten").prepared();
         network.set(Mode.REFUSING);
         for (Branch branch : List.of(first, second, third)) {
-            assertThat(cutBefore("COMMIT PREPARED", branch::commit)).isEqualTo(XAER_RMFAIL);
+            assertThat(network.cutBefore("COMMIT PREPARED", branch::commit)).isEqualTo(XAER_RMFAIL);
         }
 
         recovery.commit(first.id(), false);
@@ -168,7 +144,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
         network.set(Mode.OPEN);
         awaitCompleter();
 
-        assertThat(database.rows()).containsExactlyInAnyOrder("by recovery", "by Backstop", "forgotten");
+        assertThat(rows()).containsExactlyInAnyOrder("by recovery", "by Backstop", "forgotten");
         assertThat(recovery.recover(XAResource.TMSTARTRSCAN)).contains(second.id(), third.id())
                 .doesNotContain(first.id());
         recovery.commit(second.id(), false);
@@ -180,7 +156,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
     void aBranchWhosePrepareFailedCannotBeCommitted() throws Exception {
         XAResource recovery = recovery();
         Branch branch = insert("order");
-        Interrupted prepare = interrupt("PREPARE TRANSACTION", true, branch::prepare);
+        Interrupted prepare = network.interrupt("PREPARE TRANSACTION", true, branch::prepare);
         network.set(Mode.REFUSING);
         prepare.hold().cut();
 
@@ -190,7 +166,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
         network.set(Mode.OPEN);
         awaitCompleter();
         assertThat(database.prepared()).isEmpty();
-        assertThat(database.rows()).isEmpty();
+        assertThat(rows()).isEmpty();
     }
 
     @Test
@@ -198,15 +174,17 @@ class InterruptedTransactionTest extends DatabaseFixture {
         Branch saved = insert("saved").prepared();
         Path restarted = state.resolve("restarted");
         DecisionFiles files = new DecisionFiles(restarted.resolve("postgresql"));
-        Decision foreign = new Decision(newId(), Outcome.COMMIT, "jdbc:postgresql://127.0.0.1/other", "shop");
+        Decision foreign = new Decision(newId(), Outcome.COMMIT,
+                new Account("jdbc:postgresql://127.0.0.1/other", "", "shop"));
         files.save(foreign);
-        files.save(new Decision(saved.id(), Outcome.COMMIT, source.getUrl().split("\\?")[0], "shop"));
+        files.save(new Decision(BranchId.of(saved.id()), Outcome.COMMIT,
+                new Account(source.getUrl().split("\\?", 2)[0], "", "shop")));
 
         source.setStateDirectory(restarted.toString());
         source.getXAConnection().close();
         awaitCompleter();
 
-        assertThat(database.rows()).containsExactly("saved");
+        assertThat(rows()).containsExactly("saved");
         assertThat(files.load()).containsExactly(foreign);
     }
 
@@ -214,14 +192,15 @@ class InterruptedTransactionTest extends DatabaseFixture {
     void aSavedCommitOverrulesRecoveryEvenIfItsFileIsDamaged() throws Exception {
         Branch branch = insert("order").prepared();
         Path directory = state.resolve("postgresql");
-        new DecisionFiles(directory).save(new Decision(branch.id(), Outcome.COMMIT, "", ""));
+        new DecisionFiles(directory)
+                .save(new Decision(BranchId.of(branch.id()), Outcome.COMMIT, new Account("", "", "")));
         Files.writeString(directory.toFile().listFiles()[0].toPath(), "");
         XAResource recovery = recovery();
 
         assertThat(codeOf(() -> recovery.rollback(branch.id()))).isIn(XA_OK, XAER_RMFAIL);
         awaitCompleter();
 
-        assertThat(database.rows()).containsExactly("order");
+        assertThat(rows()).containsExactly("order");
         assertThat(directory).isEmptyDirectory();
         assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2815I"));
     }
@@ -249,12 +228,12 @@ class InterruptedTransactionTest extends DatabaseFixture {
         Branch branch = insert("order").prepared();
         network.set(Mode.SILENT);
 
-        assertThat(cutBefore("COMMIT PREPARED", branch::commit)).isEqualTo(XAER_RMFAIL);
+        assertThat(network.cutBefore("COMMIT PREPARED", branch::commit)).isEqualTo(XAER_RMFAIL);
         network.set(Mode.OPEN);
         network.cutAll();
         awaitCompleter();
 
-        assertThat(database.rows()).containsExactly("order");
+        assertThat(rows()).containsExactly("order");
         assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2813E"));
     }
 
@@ -262,13 +241,14 @@ class InterruptedTransactionTest extends DatabaseFixture {
     @ValueSource(booleans = {false, true})
     void anInterruptedOnePhaseCommitIsNotReportedAsRolledBack(boolean acted) throws Exception {
         Branch branch = insert("order");
-        Interrupted commit = interrupt("COMMIT", acted, () -> branch.resource().commit(branch.id(), true));
+        Interrupted commit = network.interrupt("COMMIT", acted, () -> branch.resource().commit(branch.id(), true));
 
         network.cutAll();
 
         assertThat(commit.code().get()).isEqualTo(XAER_RMFAIL);
         assertThat(codeOf(branch::rollback)).isEqualTo(XAER_RMFAIL);
-        assertThat(database.rows()).hasSize(acted ? 1 : 0);
+        awaitCompleter();
+        assertThat(rows()).hasSize(acted ? 1 : 0);
         assertThat(database.prepared()).isEmpty();
     }
 
@@ -286,7 +266,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
         duplicate.rollback();
         assertThat(codeOf(() -> single.resource().commit(newId(), false))).isEqualTo(XAER_NOTA);
         assertThat(codeOf(() -> single.resource().rollback(newId()))).isEqualTo(XAER_NOTA);
-        assertThat(database.rows()).containsExactlyInAnyOrder("order", "one phase");
+        assertThat(rows()).containsExactlyInAnyOrder("order", "one phase");
         assertThat(state).isEmptyDirectory();
         assertThat(log.lines()).singleElement().asString().startsWith("BSTP2818W").contains("booking_pkey")
                 .doesNotContain("(order)");
@@ -295,7 +275,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
     @Test
     void aDatabaseAsInstalledSaysWhyItPreparesNothing() throws Exception {
         database.stop("fast");
-        database.start(0);
+        database.start("--max_prepared_transactions=0");
         try {
             assertThat(codeOf(insert("order")::prepare)).isNotEqualTo(XA_OK);
 
@@ -327,18 +307,11 @@ class InterruptedTransactionTest extends DatabaseFixture {
             database.sql("grant select on pg_stat_activity to public");
         }
 
-        assertThat(database.rows()).containsExactly("order");
+        assertThat(rows()).containsExactly("order");
     }
 
     private Branch insert(String row) throws SQLException, XAException {
-        XAConnection connection = source.getXAConnection();
-        Branch branch = new Branch(newId(), connection.getXAResource());
-        try (Connection handle = connection.getConnection(); Statement statement = handle.createStatement()) {
-            branch.resource().start(branch.id(), XAResource.TMNOFLAGS);
-            statement.execute("insert into booking values ('" + row + "')");
-            branch.resource().end(branch.id(), XAResource.TMSUCCESS);
-        }
-        return branch;
+        return Branch.insert(source.getXAConnection(), newId(), row);
     }
 
     private static BranchId newId() {
@@ -350,28 +323,8 @@ class InterruptedTransactionTest extends DatabaseFixture {
         return source.getXAConnection().getXAResource();
     }
 
-    /** Returns once the call waits for its reply. */
-    private Interrupted interrupt(String statement, boolean acted, Call call) throws Exception {
-        Hold hold = network.hold(statement, acted);
-        FutureTask<Integer> code = new FutureTask<>(() -> codeOf(call));
-        new Thread(code).start();
-        hold.await();
-        return new Interrupted(statement + (acted ? ", reply" : ", request"), hold, code);
-    }
-
-    private int cutBefore(String statement, Call call) throws Exception {
-        Interrupted interrupted = interrupt(statement, false, call);
-        interrupted.hold().cut();
-        return interrupted.code().get();
-    }
-
-    private static int codeOf(Call call) {
-        try {
-            call.run();
-            return XA_OK;
-        } catch (XAException e) {
-            return e.errorCode;
-        }
+    private static List<String> rows() throws SQLException {
+        return database.sql("select id from booking");
     }
 
     /** Its thread ends with the last decision. */

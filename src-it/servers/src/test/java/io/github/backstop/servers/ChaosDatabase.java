@@ -1,106 +1,91 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static io.github.backstop.testing.database.DatabaseServer.jarOf;
 
+import io.github.backstop.jdbc.CompletingXADataSource;
 import io.github.backstop.postgresql.BackstopXADataSource;
-import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.database.DatabaseProduct;
+import io.github.backstop.testing.database.DatabaseServer;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
-import org.postgresql.Driver;
+import java.util.Map;
 
-/** A PostgreSQL instance of the test's own, on the loopback address. */
+/** A database of the test's own, with the table that the booking beans write. */
 final class ChaosDatabase implements AutoCloseable {
-    private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
-    /** PostgreSQL refuses to run as root. */
-    private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
-
-    private final Path programs = programs();
-    private final Path directory = Files.createTempDirectory("backstop-postgres");
-    private final int port = FreePorts.one();
-    private ServerProcess process;
+    private final DatabaseServer server;
     private Connection connection;
 
     ChaosDatabase() throws IOException, SQLException {
-        if (ROOT) {
-            Files.setOwner(directory,
-                    directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
-        }
-        command("initdb", "--username=ledger", "--auth=trust", "--no-sync", "--locale=C").run();
+        this(DatabaseProduct.POSTGRESQL);
+    }
+
+    ChaosDatabase(DatabaseProduct product) throws IOException, SQLException {
+        server = product.create();
         start();
+        execute("create table booking " + switch (product) {
+            case POSTGRESQL -> "(label text, id bigserial)";
+            case MARIADB -> "(label varchar(200), id serial)";
+            case DERBY -> "(label varchar(200), id bigint generated always as identity)";
+        });
         // not unique: a second booking must show, not fail
-        execute("create table booking (input text, id bigserial); create index on booking (input)");
+        execute("create index by_label on booking (label)");
     }
 
-    /** Puts the driver and Backstop's data source where the set-up files expect them. */
-    static void copyLibraries(Site site) throws IOException, URISyntaxException {
-        copyDriver(site.directory());
-        Files.copy(jarOf(BackstopXADataSource.class), site.directory().resolve("backstop-postgresql.jar"));
+    static void copyLibraries(Site site) throws IOException {
+        copyLibraries(site, DatabaseProduct.POSTGRESQL);
     }
 
-    static void copyDriver(Path directory) throws IOException, URISyntaxException {
-        Files.copy(jarOf(Driver.class), directory.resolve("postgresql.jar"));
+    /** Puts the driver and Backstop's data source where the set-up files expect them, and returns their names. */
+    static List<String> copyLibraries(Site site, DatabaseProduct product) throws IOException {
+        String wrapper = CompletingXADataSource.class.getName();
+        Map<String, String> jars = switch (product) {
+            case POSTGRESQL -> Map.of("postgresql.jar", product.xaClass,
+                    "backstop-postgresql.jar", BackstopXADataSource.class.getName());
+            case MARIADB -> Map.of("mariadb.jar", product.xaClass, "backstop-jdbc.jar", wrapper);
+            case DERBY -> Map.of("derbytools.jar", product.xaClass, "backstop-jdbc.jar", wrapper,
+                    "derbyclient.jar", "org.apache.derby.client.ClientAutoloadedDriver",
+                    "derbyshared.jar", "org.apache.derby.shared.api.DerbyModuleAPI");
+        };
+        for (Map.Entry<String, String> jar : jars.entrySet()) {
+            Files.copy(jarOf(jar.getValue()), site.directory().resolve(jar.getKey()));
+        }
+        return jars.keySet().stream().sorted().toList();
     }
 
-    private static Path jarOf(Class<?> type) throws URISyntaxException {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    static void copyDriver(Path directory) throws IOException {
+        Files.copy(jarOf(DatabaseProduct.POSTGRESQL.xaClass), directory.resolve("postgresql.jar"));
     }
 
     void start() throws SQLException {
-        process = command("postgres", "-h", "127.0.0.1", "-p", port, "-k", "", "-F",
-                "--max_prepared_transactions=200").start().awaitOutput("ready to accept connections");
+        server.start();
         connection = connect();
+        if (server.product() == DatabaseProduct.DERBY) {
+            // Its readers would wait for each branch. Once inDoubt() is empty, all that they see is committed.
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
+        }
     }
 
     Connection connect() throws SQLException {
-        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=ledger");
+        return server.connect();
     }
 
-    /** @param mode "fast" ends the sessions, as a service manager's stop does; "immediate" is like a crash */
+    /** See {@link DatabaseServer#stop}. */
     void stop(String mode) throws SQLException {
-        try (ServerProcess ending = process) {
-            process = null;
-            command("pg_ctl", "stop", "--mode=" + mode).run();
-            await().until(ending::hasEnded);
-        } finally {
-            connection.close();
-        }
-    }
-
-    private static Path programs() throws IOException {
-        String given = System.getProperty("chaos.postgres");
-        if (given != null) {
-            return Path.of(given);
-        }
-        assertThat(DEBIAN).as("install the package postgresql, or set -Dchaos.postgres to its bin directory").exists();
-        try (Stream<Path> versions = Files.list(DEBIAN)) {
-            return versions.map(version -> version.resolve("bin")).filter(bin -> Files.exists(bin.resolve("initdb")))
-                    .max(Comparator.naturalOrder()).orElseThrow(() -> new IOException("no initdb below " + DEBIAN));
-        }
-    }
-
-    private Command command(String program, Object... arguments) {
-        List<Object> words = new ArrayList<>(ROOT ? List.of("runuser", "-u", "postgres", "--") : List.of());
-        words.addAll(List.of(programs.resolve(program), "-D", directory.resolve("data")));
-        words.addAll(List.of(arguments));
-        return new Command(directory, program, words.toArray());
+        connection.close();
+        server.stop(mode);
     }
 
     int port() {
-        return port;
+        return server.port();
     }
 
     void execute(String sql) throws SQLException {
@@ -111,15 +96,15 @@ final class ChaosDatabase implements AutoCloseable {
 
     /** In the order in which they were written. */
     List<String> rows() throws SQLException {
-        return query("select input from booking order by id");
+        return query("select label from booking order by id");
     }
 
     boolean hasRow(String input) throws SQLException {
-        return !query("select input from booking where input = ?", input).isEmpty();
+        return !query("select label from booking where label = ?", input).isEmpty();
     }
 
     List<String> inDoubt() throws SQLException {
-        return query("select gid from pg_prepared_xacts");
+        return server.prepared();
     }
 
     List<String> query(String sql, String... parameters) throws SQLException {
@@ -137,13 +122,8 @@ final class ChaosDatabase implements AutoCloseable {
 
     @Override
     public void close() throws IOException, SQLException {
-        if (process != null) {
-            stop("fast");
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try (server) {
+            connection.close();
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import io.github.backstop.testing.database.DatabaseProduct;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,16 +20,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ChaosDatabaseNetwork implements AutoCloseable {
     private record Point(String statement, boolean reply) { }
 
-    private static final List<Point> POINTS = List.of(new Point("PREPARE TRANSACTION", false),
-            new Point("PREPARE TRANSACTION", true), new Point("COMMIT PREPARED", false),
-            new Point("COMMIT PREPARED", true));
-
+    private final List<Point> points;
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Point> wanted = new ConcurrentLinkedQueue<>();
     private final AtomicInteger missing = new AtomicInteger();
 
-    ChaosDatabaseNetwork(int databasePort) throws IOException {
+    ChaosDatabaseNetwork(DatabaseProduct product, int databasePort) throws IOException {
+        points = List.of(new Point(product.prepare, false), new Point(product.prepare, true),
+                new Point(product.commit, false), new Point(product.commit, true));
         threads.execute(() -> {
             try {
                 while (true) {
@@ -47,8 +47,8 @@ final class ChaosDatabaseNetwork implements AutoCloseable {
 
     /** Keeps one transaction on either side of its prepare and of its commit, until the database ends the session. */
     void holdCommits() {
-        missing.set(POINTS.size());
-        wanted.addAll(POINTS);
+        missing.set(points.size());
+        wanted.addAll(points);
     }
 
     boolean isHolding() {

@@ -74,6 +74,23 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         return plan;
     }
 
+    /** Each way in which the database stops, alone and with a kill of the server. */
+    static List<ChaosFault> ofDatabase() {
+        return Stream.of(Kind.values()).map(kind -> new ChaosFault(kind, Step.COMMIT, false))
+                .filter(ChaosFault::stopsDatabase).toList();
+    }
+
+    /**
+     * Ends the plan with the database's faults. Derby needs a restart last: it keeps a branch that a killed server had
+     * ended and not yet prepared.
+     */
+    static List<ChaosFault> endingAtDatabase(List<ChaosFault> plan) {
+        List<ChaosFault> changed = new ArrayList<>(plan);
+        ofDatabase().forEach(changed::remove);
+        changed.addAll(ofDatabase());
+        return changed;
+    }
+
     /** Just these faults, in this order. Each is a kind, at commit or at the step after a colon. */
     static List<ChaosFault> named(String faults) {
         return Stream.of(faults.split(",")).map(fault -> fault.split(":")).map(fault -> new ChaosFault(

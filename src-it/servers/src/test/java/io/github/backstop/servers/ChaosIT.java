@@ -4,6 +4,7 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.database.DatabaseProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,15 +48,22 @@ class ChaosIT {
     @Timeout(value = 40, unit = TimeUnit.MINUTES) // for the long form; each step has a limit of its own
     void eachInputIsBookedAndAnsweredOnceOrMovedOnce(String name, int faults, ChaosPorts ports) throws Exception {
         String named = System.getProperty("chaos.faults");
-        List<ChaosFault> plan = named == null ? ChaosFault.plan(ports, faults, SEED) : ChaosFault.named(named);
-        run(name, name, ports, plan, SEED);
+        List<ChaosFault> plan = named == null ? ChaosFault.endingAtDatabase(ChaosFault.plan(ports, faults, SEED))
+                : ChaosFault.named(named);
+        String database = System.getProperty("chaos.database", "derby").toUpperCase(Locale.ROOT);
+        run(name, name, ChaosPool.of(DatabaseProduct.valueOf(database)), ports, plan, SEED);
     }
 
     static void run(String name, String directory, ChaosPorts ports, List<ChaosFault> plan, long seed,
             String... options) throws Exception {
+        run(name, directory, ChaosPool.of(DatabaseProduct.POSTGRESQL), ports, plan, seed, options);
+    }
+
+    static void run(String name, String directory, ChaosPool pool, ChaosPorts ports, List<ChaosFault> plan, long seed,
+            String... options) throws Exception {
         int port = FreePorts.one();
-        try (ChaosNetwork network = new ChaosNetwork(port); ChaosDatabase database = new ChaosDatabase();
-                ChaosDatabaseNetwork databaseNetwork = new ChaosDatabaseNetwork(database.port());
+        try (ChaosNetwork network = new ChaosNetwork(port); ChaosDatabase database = new ChaosDatabase(pool.product());
+                ChaosDatabaseNetwork databaseNetwork = new ChaosDatabaseNetwork(pool.product(), database.port());
                 RatingService service = new RatingService()) {
             Site site = site(directory, network.port());
             System.out.println("chaos on " + name + ", seed " + seed + ", logs in " + site.directory() + ": " + plan
@@ -63,7 +71,7 @@ class ChaosIT {
             try (ChaosQueueManager queueManager = new ChaosQueueManager(site, port, "QM1", options);
                     ChaosServer server = server(name, site)) {
                 queueManager.start();
-                server.start(ports, databaseNetwork.port());
+                server.start(ports, pool, databaseNetwork.port());
                 ChaosLedger ledger = new ChaosLedger(ports.inputs(), queueManager, database, seed);
                 String totals = new ChaosRun(server, network, queueManager, database, databaseNetwork, service, ledger)
                         .survive(plan, new Random(seed));

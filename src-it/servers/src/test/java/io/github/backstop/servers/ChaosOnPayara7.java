@@ -16,6 +16,7 @@ import java.nio.file.Path;
 final class ChaosOnPayara7 extends ChaosServer {
     private int httpPort;
     private Path commands;
+    private String libraries;
 
     ChaosOnPayara7(Site site) {
         super(site);
@@ -23,6 +24,7 @@ final class ChaosOnPayara7 extends ChaosServer {
 
     @Override
     void install(ChaosSetup setup) {
+        libraries = String.join(File.pathSeparator, setup.libraries());
         commands = setup.payara("deploy asadmin.war\n");
         String servlet = "io/github/backstop/servers/probe/AsadminServlet.class";
         try {
@@ -39,8 +41,7 @@ final class ChaosOnPayara7 extends ChaosServer {
     @Override
     void restart() {
         httpPort = FreePorts.one();
-        process = PayaraMicro.launch(Payara7.java(), Payara7.jar(), site, commands, httpPort, "--addlibs",
-                "postgresql.jar" + File.pathSeparator + "backstop-postgresql.jar");
+        process = PayaraMicro.launch(Payara7.java(), Payara7.jar(), site, commands, httpPort, "--addlibs", libraries);
         PayaraMicro.awaitStart(process);
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Checks that the port ORDERED books its inputs in the order of their numbers. A queue manager hides the messages of a
@@ -31,9 +32,11 @@ final class ChaosOrder {
 
     /** Returns the totals. */
     String check() throws SQLException {
-        List<Booked> rows = database.query("select id || '-' || input from booking where input like 'ORDERED-%' "
-                + "order by id").stream().map(row -> row.split("-", -1))
-                .map(parts -> new Booked(Long.parseLong(parts[0]), Integer.parseInt(parts[2]))).toList();
+        String ordered = " from booking where label like 'ORDERED-%' order by id";
+        List<String> ids = database.query("select id" + ordered);
+        List<String> inputs = database.query("select label" + ordered);
+        List<Booked> rows = IntStream.range(0, ids.size()).mapToObj(i ->
+                new Booked(Long.parseLong(ids.get(i)), Integer.parseInt(inputs.get(i).split("-", -1)[1]))).toList();
         assertThat(rows).isNotEmpty();
         Map<Long, Integer> overtaken = new HashMap<>();
         for (Booked late : rows) {

@@ -48,9 +48,8 @@ abstract class ChaosServer implements AutoCloseable {
         return true;
     }
 
-    void start(ChaosPorts deployed, int databasePort) throws Exception {
+    void start(ChaosPorts deployed, ChaosPool pool, int databasePort) throws Exception {
         ports = deployed;
-        ChaosDatabase.copyLibraries(site);
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(site.directory().resolve("chaos.jar")))) {
             for (Class<?> bean : Stream.concat(ports.beans().stream(),
                     Stream.of(Booking.class, HaltingBean.class, LingeringBean.class)).toList()) {
@@ -63,7 +62,7 @@ abstract class ChaosServer implements AutoCloseable {
             }
         }
         site.edition().adapt(site.directory().resolve("chaos.jar"));
-        ChaosSetup setup = new ChaosSetup(site);
+        ChaosSetup setup = new ChaosSetup(site, pool, ChaosDatabase.copyLibraries(site, pool.product()));
         setup.writeVariables(databasePort);
         install(setup);
     }
@@ -133,8 +132,8 @@ abstract class ChaosServer implements AutoCloseable {
             process = payara.launch(site);
             payara.configure(site, setup.payara("""
                     set configs.config.server-config.jms-service.type=DISABLED
-                    add-library postgresql.jar backstop-postgresql.jar
-                    """));
+                    add-library %s
+                    """.formatted(String.join(" ", setup.libraries()))));
         }
 
         @Override

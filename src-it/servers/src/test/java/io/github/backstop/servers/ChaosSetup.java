@@ -3,16 +3,18 @@ package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.database.DatabaseServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The distribution's production set-up, with the booking beans and their shorter times in place of the sample and the
  * console. TLS is off, because the proxy must read the XA calls.
  */
-record ChaosSetup(Site site) {
+record ChaosSetup(Site site, ChaosPool pool, List<String> libraries) {
     private static final Path SHIPPED = Path.of("../../tools/distribution/src/dist/setup/production");
     private static final Path OWN = Path.of("src/test/resources/chaos");
 
@@ -27,25 +29,27 @@ record ChaosSetup(Site site) {
                 MQ_PASSWORD=ledger
                 DB_HOST=127.0.0.1
                 DB_PORT=%d
-                DB_NAME=postgres
-                DB_USER=ledger
-                DB_PASSWORD=ledger
-                """.formatted(site.directory(), site.mqPort(), databasePort), "server.env");
+                DB_NAME=%s
+                DB_USER=%s
+                DB_PASSWORD=%s
+                """.formatted(site.directory(), site.mqPort(), databasePort, pool.product().databaseName,
+                        DatabaseServer.USER, DatabaseServer.PASSWORD), "server.env");
     }
 
     /** @param first commands that this kind of Payara needs before the others */
     Path payara(String first) {
         String shipped = change(read(SHIPPED, "payara.asadmin"), ":ssl\\w+=\\S+?}", "",
                 "profile=production", "$0:applicationName=chaos", "(?m)^deploy .*(console.war|sample.jar)\n", "");
-        return write(first + read(SHIPPED, "postgresql.asadmin") + shipped + read(OWN, "payara.asadmin"),
-                "chaos.asadmin");
+        String database = pool.recommended() ? database("asadmin")
+                : change(database("asadmin"), "(?<=--datasourceclassname )\\S+", pool.product().xaClass);
+        return write(first + database + shipped + read(OWN, "payara.asadmin"), "chaos.asadmin");
     }
 
     Path wildFly() {
         String shipped = change(read(SHIPPED, "wildfly.cli"), "(?m)^./config-properties=ssl.*\n", "",
                 "(?m)^deploy .*\\.ear\n", "", "deploy/sample.jar", "chaos.jar",
                 "(?m)^cd /\n", read(OWN, "wildfly.cli") + "$0");
-        return write(read(SHIPPED, "postgresql.cli") + shipped, "chaos.cli");
+        return write(database("cli") + shipped, "chaos.cli");
     }
 
     void liberty() {
@@ -53,8 +57,14 @@ record ChaosSetup(Site site) {
                 "profile=\"production\"", "$0 applicationName=\"chaos\"", "<application .*", "",
                 "httpPort=\"9080\"", "httpPort=\"-1\"", "(?s)<basicRegistry>.*</basicRegistry>", "",
                 "<feature>appSecurity.*", ""), Liberty.SERVER + "server.xml");
-        write(read(SHIPPED, "postgresql.xml"), Liberty.SERVER + "configDropins/defaults/postgresql.xml");
+        write(database("xml"), Liberty.SERVER + "configDropins/defaults/database.xml");
         write(read(OWN, "liberty.xml"), Liberty.SERVER + "configDropins/overrides/chaos.xml");
+    }
+
+    /** The distribution has a file only where the server needs one of Backstop's data sources. */
+    private String database(String extension) {
+        String file = pool.product() + "." + extension;
+        return read(Files.exists(OWN.resolve(file)) ? OWN : SHIPPED, file);
     }
 
     private Path write(String text, String destination) {

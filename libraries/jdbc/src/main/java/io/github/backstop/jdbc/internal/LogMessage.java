@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.jdbc.internal;
+
+import io.github.backstop.port.text.SafeText;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+
+/** What the data source logs. The ids are stable. */
+enum LogMessage {
+    INTERRUPTED("BSTP2810W", "%s: %s of transaction branch %s was not confirmed: %s; Backstop carries out its %s on a "
+            + "new connection"),
+    COMPLETED("BSTP2811I", "%s: %s of transaction branch %s is complete%s"),
+    PENDING("BSTP2812W", "%s: %d transaction branches are unfinished, such as %s: %s; their rows stay locked until "
+            + "the database accepts the outcome"),
+    NOT_SAVED("BSTP2813E", "%s: the decision to %s transaction branch %s could not be saved in %s: %s; set "
+            + "stateDirectory of the data source, and do not restart the server until BSTP2811I reports the branch"),
+    BAD_FILE("BSTP2814E", "cannot read or delete the transaction decision %s: %s; if the database lists its "
+            + "branch, finish that as the file's extension says; then delete the file"),
+    COMMIT_STANDS("BSTP2815I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "
+            + "decided to commit; the commit stands"),
+    RECOVERY_WAITS("BSTP2816W", "%s: recovery after a crash is waiting for the database: %s; to go on without it, "
+            + "delete %s, and finish the database's prepared branches by hand before the next restart"),
+    OUTCOME_UNKNOWN("BSTP2817E", "%s: transaction branch %s is not rolled back, because %s cannot be read and may "
+            + "hold its commit; its rows stay locked; repair that directory or set stateDirectory, and run recovery"),
+    NOT_PREPARED("BSTP2818W", "%s: transaction branch %s could not be prepared: %s"),
+    WATCHING("BSTP5000I", "%s: the database does not list transaction branch %s, so it has probably ended; Backstop "
+            + "looks for it for %d more seconds, and carries out its %s if it appears"),
+    HEURISTIC("BSTP5001E", "%s: the decision was to %s transaction branch %s, but the database reports a heuristic "
+            + "outcome (XA code %d); compare its rows with the messages, and have the database forget the branch"),
+    VANISHED("BSTP5002E", "%s: the database refused to commit transaction branch %s, and no longer lists it: %s; "
+            + "check that its rows are there"),
+    UNCLAIMED("BSTP5003W", "%s: the decision %s for transaction branch %s is not being carried out: %s"),
+    NO_MXBEAN("BSTP5004W", "the databases' pending transaction branches appear only in the log: %s");
+
+    /** In the jar for PostgreSQL, relocation makes this the name of that jar's package. */
+    private static final Logger LOG = System.getLogger("io.github.backstop.jdbc");
+
+    private final String id;
+    private final String format;
+
+    LogMessage(String id, String format) {
+        this.id = id;
+        this.format = format;
+    }
+
+    void log(Object... arguments) {
+        Level level = id.endsWith("E") ? Level.ERROR : id.endsWith("W") ? Level.WARNING : Level.INFO;
+        // the database's errors have several lines, and can quote data
+        LOG.log(level, id + " " + SafeText.line(String.format(Locale.ROOT, format, arguments)));
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.postgresql;
+
+import io.github.backstop.jdbc.internal.Backend;
+import io.github.backstop.jdbc.internal.BranchId;
+import io.github.backstop.jdbc.internal.CompletingResource;
+import io.github.backstop.jdbc.internal.CrashRecoveryGate;
+import io.github.backstop.jdbc.internal.Login;
+import io.github.backstop.jdbc.internal.Session;
+import java.sql.SQLException;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
+import org.postgresql.xa.PGXAConnection;
+
+/**
+ * The driver's connection, whose failures are judged by their SQL state. It is a subclass because pools compare the
+ * source of its events with the connection that they hold.
+ */
+final class PostgresConnection extends PGXAConnection implements Session {
+    private final BaseConnection physical;
+    private final Login login;
+    private final Backend backend;
+    private final XAResource resource;
+
+    PostgresConnection(BaseConnection physical, Login login, CrashRecoveryGate gate) throws SQLException {
+        super(physical);
+        this.physical = physical;
+        this.login = login;
+        backend = PostgresBackend.of(physical);
+        resource = new CompletingResource(this, this, login, gate);
+    }
+
+    @Override
+    public XAResource getXAResource() {
+        return resource;
+    }
+
+    @Override
+    public boolean isLost(XAException failure, BranchId branch) {
+        return SqlStates.isConnectionLost(failure)
+                || (failure.getCause() instanceof SQLException && physical.getQueryExecutor().isClosed());
+    }
+
+    @Override
+    public boolean isUnconfirmed(XAException failure, BranchId branch) {
+        return SqlStates.isUnconfirmed(failure);
+    }
+
+    /** Leaves out the error's detail, in which PostgreSQL quotes the row. */
+    @Override
+    public String refusal(XAException failure) {
+        ServerErrorMessage error = failure.getCause() instanceof PSQLException sql ? sql.getServerErrorMessage() : null;
+        return error == null ? login.reason(failure) : error.getMessage() + " (SQLSTATE " + error.getSQLState()
+                + ")" + (error.getHint() == null ? "" : "; " + error.getHint());
+    }
+
+    @Override
+    public Backend abort() {
+        physical.getQueryExecutor().abort();
+        return backend;
+    }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.backstop.testing.database.DatabaseProduct;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each database's faults on each server, with the data source that the manual recommends there. */
+@Tag("databases")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class ChaosDatabasesIT {
+
+    /** Payara with Derby is {@link ChaosIT}'s default. */
+    @ParameterizedTest(name = "{0}, {1}")
+    @CsvSource({"payara, POSTGRESQL", "payara, MARIADB", "wildfly, POSTGRESQL", "wildfly, MARIADB", "wildfly, DERBY",
+        "liberty, POSTGRESQL", "liberty, MARIADB", "liberty, DERBY"})
+    void eachGoodInputHasOneRowAndOneReply(String server, DatabaseProduct database) throws Exception {
+        ChaosIT.run(server, server + "-" + database, ChaosPool.of(database), ChaosPorts.TIMED,
+                ChaosFault.ofDatabase(), 1);
+    }
+
+    @Test
+    void payaraLosesARowWithTheDriversOwnDataSource() {
+        assertThatThrownBy(() -> ChaosIT.run("payara", "own-data-source", new ChaosPool(DatabaseProduct.MARIADB, false),
+                ChaosPorts.TIMED, ChaosFault.named("DATABASE_RESTART_AND_SERVER_KILL"), 1))
+                .hasMessageContaining(": 0 rows, 1 replies");
+    }
+}
