@@ -109,6 +109,40 @@ class DataSourcesTest {
         assertThat(cell.migrate()).contains("jdbc/db -> jdbc/Claims_READ_UNCOMMITTED\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({DB2 + ", jdbc, payara.sh", "org.apache.derby.jdbc.ClientXADataSource, jdbc, payara.sh wildfly.cli",
+        "org.postgresql.xa.PGXADataSource, postgresql, payara.sh wildfly.cli liberty-server.xml",
+        "com.ibm.db2.jcc.DB2ConnectionPoolDataSource, jdbc, ''"})
+    void theProfileWritesBackstopsDataSourceWhereARowCouldBeLost(String driver, String module, String wrapped)
+            throws Exception {
+        TestCell cell = cell(driver, REFERENCE, "databaseName=CLAIMS");
+
+        assertThat(cell.migrate("--profile=production")).doesNotContain("BSTP2802W");
+
+        for (String file : List.of("payara.sh", "wildfly.cli", "liberty-server.xml")) {
+            assertThat(Stream.of("io.github.backstop." + module + ".", "drivers/backstop-" + module + ".jar")
+                    .map(cell.written(file)::contains)).as(file).containsOnly(wrapped.contains(file));
+        }
+    }
+
+    @Test
+    void theWrapperGetsEveryPropertyOfTheDriver() throws Exception {
+        TestCell cell = cell("oracle.jdbc.xa.client.OracleXADataSource", REFERENCE, "URL=jdbc:oracle:thin:@db:1521:X",
+                "connectionProperties=a.b=1;c=2", "dataSourceName=x;y");
+
+        assertThat(cell.migrate("--profile=production")).contains("needs drivers/backstop-jdbc.jar");
+
+        assertThat(cell.written("payara.sh").replace("\\", "")).contains("uniqueName=jdbc_Claims_pool",
+                "xaDataSourceClass=oracle.", ":url=jdbc:oracle:thin:@db:1521:X", ":password=${ENV=MQ_DB_PASSWORD}",
+                ":xaProperties=connectionProperties.a.b=1;connectionProperties.c=2;dataSourceName=x;;y");
+    }
+
+    @Test
+    void saysWhatADriversOwnClassRisksAndWhichDatabasesHaveRun() throws Exception {
+        assertThat(cell("com.microsoft.sqlserver.jdbc.SQLServerXADataSource", REFERENCE).migrate())
+                .contains("can lose a row on Payara;", "never against Db2, Oracle or SQL Server", "so update it");
+    }
+
     @Test
     void saysWhereToPutAMissingDriver() throws Exception {
         assertThat(cell(DB2, REFERENCE).migrate()).contains("copy the driver to drivers/db2jcc4.jar");

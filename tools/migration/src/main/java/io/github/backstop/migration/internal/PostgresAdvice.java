@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.internal;
 
-/** Recommends Backstop's XA data source. It is not written in the driver's place, because it needs a further jar. */
+/** Recommends Backstop's XA data source. Only the production profile writes it, and only for a cell. */
 public final class PostgresAdvice {
     public static final String DRIVER_CLASS = "org.postgresql.xa.PGXADataSource";
     public static final String BACKSTOP_CLASS = "io.github.backstop.postgresql.BackstopXADataSource";

@@ -3,6 +3,8 @@ package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.internal.PostgresAdvice;
+import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.internal.XaWrapper;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,11 +33,13 @@ final class DataSources {
     private final Findings findings;
     private final UniqueNames names;
     private final Credentials credentials;
+    private final boolean production;
     private final DriverJars drivers = new DriverJars();
     private final Map<List<String>, DataSourcePlan> byNameAndAlias = new LinkedHashMap<>();
     private final Set<String> used = new HashSet<>();
 
-    DataSources(Findings findings, UniqueNames names, Credentials credentials) {
+    DataSources(Findings findings, UniqueNames names, Credentials credentials, boolean production) {
+        this.production = production;
         this.findings = findings;
         this.names = names;
         this.credentials = credentials;
@@ -103,11 +107,23 @@ final class DataSources {
         from.report(Finding.Kind.DATA_SOURCE, isolation.isEmpty() ? "gets the new server's isolation level and "
                 + "connection validation; check them, because WebSphere chose both for each database"
                 : "gets " + isolation + " as " + jndiName + ", and the new server's connection validation");
-        if (className.equals(PostgresAdvice.DRIVER_CLASS)) {
-            from.report(Finding.Kind.POSTGRESQL, PostgresAdvice.TEXT);
-        }
+        XaWrapper.of(className, TargetServer.PAYARA).filter(any -> xa)
+                .ifPresent(wrapper -> advise(from, className, wrapper));
         return new DataSourcePlan(jndiName, names.claim(PoolPlan.nameOf(jndiName)), className, xa, maximum, jars,
                 properties, secrets, isolation);
+    }
+
+    private void advise(Attributes from, String driver, XaWrapper wrapper) {
+        if (wrapper == XaWrapper.POSTGRESQL && !production) {
+            from.report(Finding.Kind.POSTGRESQL, PostgresAdvice.TEXT);
+            return;
+        }
+        // not a warning, which would change the exit code for those who do not move to Payara
+        from.report(Finding.Kind.DATA_SOURCE, wrapper.advice(driver, production));
+        if (production && wrapper.original().isEmpty()) {
+            from.report(Finding.Kind.EXTERNAL_FILE, "needs " + wrapper.path() + "; copy it from the distribution's "
+                    + "directory deploy");
+        }
     }
 
     private static Map<String, String> driverProperties(Attributes from) {

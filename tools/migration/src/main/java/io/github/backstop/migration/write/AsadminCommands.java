@@ -34,9 +34,9 @@ public final class AsadminCommands {
                 destination.jndiName())));
         plan.ports().forEach(port -> commands.add(adminObject(List.of("io.github.backstop.ra.ListenerPortSettings"),
                 dialect.properties(port), port.jndiName())));
-        plan.driverJars().forEach(jar -> commands.add(List.of("add-library", jar.path())));
-        plan.dataSources().forEach(dataSource -> {
-            commands.add(jdbcPool(dataSource, dialect));
+        ServerDataSources.jars(plan).forEach(jar -> commands.add(List.of("add-library", jar.path())));
+        ServerDataSources.of(plan, TargetServer.PAYARA).forEach(dataSource -> {
+            commands.add(jdbcPool(dataSource));
             commands.add(command(List.of("create-jdbc-resource", "--connectionpoolid", dataSource.name()),
                     dataSource.jndiName()));
         });
@@ -46,7 +46,7 @@ public final class AsadminCommands {
         return commands;
     }
 
-    private static List<String> jdbcPool(DataSourcePlan dataSource, Dialect dialect) {
+    private static List<String> jdbcPool(DataSourcePlan dataSource) {
         List<String> words = new ArrayList<>(List.of("create-jdbc-connection-pool", "--restype", dataSource.type(),
                 "--datasourceclassname", dataSource.className(), "--steadypoolsize", "0", "--maxpoolsize",
                 String.valueOf(dataSource.maximum())));
@@ -54,7 +54,7 @@ public final class AsadminCommands {
             words.addAll(List.of("--isolationlevel", dataSource.isolation().replace("TRANSACTION_", "")
                     .replace('_', '-').toLowerCase(Locale.ROOT)));
         }
-        return withProperties(words, dialect.properties(dataSource), dataSource.name());
+        return withProperties(words, dataSource.properties(), dataSource.name());
     }
 
     private static List<String> adminObject(List<String> type, Map<String, String> properties, String jndiName) {

@@ -73,7 +73,7 @@ final class LibertyServer {
                         dialect.activation(port, bean, plan.namespace()));
             }
         }
-        plan.dataSources().forEach(this::dataSource);
+        ServerDataSources.of(plan, TargetServer.LIBERTY).forEach(this::dataSource);
         LibertyApplications.elements(plan).forEach(this::kept);
         return xml.finish();
     }
@@ -99,7 +99,7 @@ final class LibertyServer {
         xml.open("jdbcDriver", Map.of(dataSource.type(), dataSource.className())).open("library");
         dataSource.jars().forEach(jar -> xml.empty("file", Map.of("name", "${server.config.dir}/" + jar.path())));
         xml.close().close().empty("connectionManager", Map.of("maxPoolSize", String.valueOf(dataSource.maximum())));
-        xml.empty("properties", dialect.properties(dataSource)).close();
+        xml.empty("properties", dataSource.properties()).close();
     }
 
     private void features(ServerPlan plan) {

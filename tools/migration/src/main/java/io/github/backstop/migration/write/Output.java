@@ -104,7 +104,7 @@ public final class Output {
     }
 
     private void applications(Path server, ServerPlan plan) throws IOException {
-        for (DataSourcePlan.DriverJar jar : plan.driverJars()) {
+        for (DataSourcePlan.DriverJar jar : ServerDataSources.jars(plan)) {
             Files.createDirectories(server.resolve(jar.path()).getParent());
             if (jar.original().isPresent()) {
                 Files.copy(jar.original().get(), server.resolve(jar.path()), StandardCopyOption.REPLACE_EXISTING);

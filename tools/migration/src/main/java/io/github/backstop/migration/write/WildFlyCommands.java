@@ -50,7 +50,8 @@ final class WildFlyCommands {
         }
         script.append("run-batch\n");
         line(":activate");
-        plan.dataSources().stream().map(dataSource -> WildFlyDataSources.script(dataSource, dialect))
+        ServerDataSources.of(plan, TargetServer.WILDFLY).stream()
+                .map(dataSource -> WildFlyDataSources.script(dataSource, dialect))
                 .forEach(script::append);
         return script.toString();
     }

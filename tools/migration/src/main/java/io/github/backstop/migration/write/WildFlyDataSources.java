@@ -3,6 +3,7 @@ package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.plan.DataSourcePlan;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ final class WildFlyDataSources {
         String name = dataSource.name();
         String module = "migrated." + name;
         String address = SUBSYSTEM + (dataSource.xa() ? "xa-data-source=" : "data-source=") + name;
-        Map<String, String> properties = dialect.properties(dataSource);
+        Map<String, String> properties = new LinkedHashMap<>(dataSource.properties());
         List<String> lines = new ArrayList<>();
         lines.add("module add --name=" + module + " --dependencies=java.se --resource-delimiter=, --resources="
                 + dataSource.jars().stream().map(DataSourcePlan.DriverJar::path).collect(Collectors.joining(",")));
