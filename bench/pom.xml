@@ -84,6 +84,16 @@
       <version>${activemq.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-jdbc</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-postgresql</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <version>42.7.13</version>

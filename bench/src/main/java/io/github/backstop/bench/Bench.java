@@ -9,6 +9,7 @@ import io.github.backstop.bench.mdb.BeanThroughput;
 import io.github.backstop.bench.report.Report;
 import io.github.backstop.bench.scaling.InputScaling;
 import io.github.backstop.bench.suite.Benchmark;
+import io.github.backstop.bench.suite.DataSourceCost;
 import io.github.backstop.bench.suite.DepthScaling;
 import io.github.backstop.bench.suite.Durability;
 import io.github.backstop.bench.suite.HandOff;
@@ -47,7 +48,8 @@ public final class Bench {
             Map.entry("11", FailedMessageScaling::new),
             Map.entry("12", FleetScaling::new),
             Map.entry("13", EstateScaling::new),
-            Map.entry("14", Soak::new)));
+            Map.entry("14", Soak::new),
+            Map.entry("15", DataSourceCost::new)));
 
     private Bench() {
     }
