@@ -24,7 +24,7 @@ export MQ_STORE_PASSWORD='store-secret'
 # export BACKSTOP_WEBHOOK_URL='https://chat.example.com/hook'
 # export BACKSTOP_WEBHOOK_CONSOLEURL='https://shop.example.com/backstop'
 
-# Only the files named postgresql read these.
+# Only the files named after a database read these.
 export DB_HOST=localhost
 export DB_PORT=5432
 export DB_NAME=shop

@@ -22,6 +22,8 @@ import java.util.Map;
 /** A database of the test's own, with the table that the booking beans write. */
 final class ChaosDatabase implements AutoCloseable {
     private final DatabaseServer server;
+    /** The column with the message's text, whose name is a reserved word in Derby. */
+    final String column;
     private Connection connection;
 
     ChaosDatabase() throws IOException, SQLException {
@@ -30,14 +32,15 @@ final class ChaosDatabase implements AutoCloseable {
 
     ChaosDatabase(DatabaseProduct product) throws IOException, SQLException {
         server = product.create();
+        column = product == DatabaseProduct.DERBY ? "\"INPUT\"" : "input";
         start();
-        execute("create table booking " + switch (product) {
-            case POSTGRESQL -> "(label text, id bigserial)";
-            case MARIADB -> "(label varchar(200), id serial)";
-            case DERBY -> "(label varchar(200), id bigint generated always as identity)";
+        execute("create table booking (" + column + switch (product) {
+            case POSTGRESQL -> " text, id bigserial)";
+            case MARIADB -> " varchar(200), id serial)";
+            case DERBY -> " varchar(200), id bigint generated always as identity)";
         });
         // not unique: a second booking must show, not fail
-        execute("create index by_label on booking (label)");
+        execute("create index by_input on booking (" + column + ")");
     }
 
     static void copyLibraries(Site site) throws IOException {
@@ -96,11 +99,11 @@ final class ChaosDatabase implements AutoCloseable {
 
     /** In the order in which they were written. */
     List<String> rows() throws SQLException {
-        return query("select label from booking order by id");
+        return query("select " + column + " from booking order by id");
     }
 
     boolean hasRow(String input) throws SQLException {
-        return !query("select label from booking where label = ?", input).isEmpty();
+        return !query("select id from booking where " + column + " = ?", input).isEmpty();
     }
 
     List<String> inDoubt() throws SQLException {

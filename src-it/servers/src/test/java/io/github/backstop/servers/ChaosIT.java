@@ -48,10 +48,11 @@ class ChaosIT {
     @Timeout(value = 40, unit = TimeUnit.MINUTES) // for the long form; each step has a limit of its own
     void eachInputIsBookedAndAnsweredOnceOrMovedOnce(String name, int faults, ChaosPorts ports) throws Exception {
         String named = System.getProperty("chaos.faults");
-        List<ChaosFault> plan = named == null ? ChaosFault.endingAtDatabase(ChaosFault.plan(ports, faults, SEED))
-                : ChaosFault.named(named);
-        String database = System.getProperty("chaos.database", "derby").toUpperCase(Locale.ROOT);
-        run(name, name, ChaosPool.of(DatabaseProduct.valueOf(database)), ports, plan, SEED);
+        List<ChaosFault> plan = named == null ? ChaosFault.plan(ports, faults, SEED) : ChaosFault.named(named);
+        DatabaseProduct database = DatabaseProduct.valueOf(System.getProperty("chaos.database", "postgresql")
+                .toUpperCase(Locale.ROOT));
+        run(name, name, ChaosPool.of(database), ports,
+                named == null && database == DatabaseProduct.DERBY ? ChaosFault.endingAtDatabase(plan) : plan, SEED);
     }
 
     static void run(String name, String directory, ChaosPorts ports, List<ChaosFault> plan, long seed,

@@ -32,9 +32,9 @@ final class ChaosOrder {
 
     /** Returns the totals. */
     String check() throws SQLException {
-        String ordered = " from booking where label like 'ORDERED-%' order by id";
+        String ordered = " from booking where " + database.column + " like 'ORDERED-%' order by id";
         List<String> ids = database.query("select id" + ordered);
-        List<String> inputs = database.query("select label" + ordered);
+        List<String> inputs = database.query("select " + database.column + ordered);
         List<Booked> rows = IntStream.range(0, ids.size()).mapToObj(i ->
                 new Booked(Long.parseLong(ids.get(i)), Integer.parseInt(inputs.get(i).split("-", -1)[1]))).toList();
         assertThat(rows).isNotEmpty();

@@ -37,7 +37,7 @@ public abstract class Booking implements MessageListener {
                 rate(URI.create("http://127.0.0.1:" + rated.group(1) + "/" + text));
             }
             try (Connection database = InitialContext.<DataSource>doLookup("jdbc/ledger").getConnection();
-                    PreparedStatement insert = database.prepareStatement("insert into booking (label) values (?)")) {
+                    PreparedStatement insert = database.prepareStatement("insert into booking values (?, default)")) {
                 insert.setString(1, text);
                 insert.executeUpdate();
             }

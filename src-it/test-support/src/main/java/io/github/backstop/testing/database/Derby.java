@@ -50,7 +50,7 @@ final class Derby extends DatabaseServer {
     public void setClerksPassword(String password) throws SQLException {
         sql("call syscs_util.syscs_set_database_property('derby.user.clerk', '" + password + "')");
         if (sql("select 1 from sys.sysschemas where schemaname = 'CLERK'").isEmpty()) {
-            sql("create synonym clerk.booking for booking");
+            sql("create synonym clerk.booking for " + USER + ".booking");
         }
     }
 
