@@ -172,6 +172,13 @@ class InterruptedTransactionTest extends WrapperFixture {
 
         CompletingXADataSource changed = wrapper(product, network.port(), product.databaseName);
         changed.getXAConnection("clerk", "new-secret").close();
+        if (product == DatabaseProduct.DERBY) {
+            // until it restarts, it demands the password that began the branch, with a code that means "rolled back"
+            await().untilAsserted(() -> assertThat(shown("PendingBranches")).singleElement().asString()
+                    .contains("XA_RBINTEGRITY"));
+            database.stop("fast");
+            database.start();
+        }
 
         awaitCompleter();
         assertThat(rows()).containsExactly("order");
