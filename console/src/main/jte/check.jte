@@ -33,6 +33,12 @@
       </div>
     </section>
   @endfor
+  <section id="releases" class="card padded stack">
+    <h2>Releases</h2>
+    @for(CheckReport.ServerReleases one : report.releases())
+      <p><b><bdi>${one.server()}</bdi>:</b> ${one.text()}</p>
+    @endfor
+  </section>
   @if(!report.notChecked().isEmpty())
     <section id="not-checked" class="card padded stack">
       <h2>Not checked</h2>

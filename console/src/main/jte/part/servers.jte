@@ -15,6 +15,7 @@
       This page comes from <bdi>${servers.self()}</bdi>.</summary>
     @for(FleetServer server : servers.all())
       <p><span class="badge ${Servers.tone(server)}">${Servers.label(server)}</span> <bdi>${server.name()}</bdi>
+        <span class="quiet">${server.releases().text()}${server.answers() ? "" : ";"}</span>
         @if(!server.answers())<span class="quiet">last seen @template.part.time(server.lastSeen())</span>@endif</p>
     @endfor
     @if(gone > 0)<p>A server that has gone may only have lost the database, and still be consuming.</p>@endif

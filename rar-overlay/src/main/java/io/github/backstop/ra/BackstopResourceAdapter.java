@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.port.internal.platform.PlatformCheck;
 import io.github.backstop.port.management.ExplanationRegistration;
 import io.github.backstop.port.retention.LeftState;
@@ -13,6 +12,7 @@ import io.github.backstop.ra.config.UnusedSettings;
 import io.github.backstop.ra.delegate.DelegateAdapters;
 import io.github.backstop.ra.delegate.DelegateRecovery;
 import io.github.backstop.ra.delegate.DelegateSource;
+import io.github.backstop.ra.internal.check.RunningRelease;
 import io.github.backstop.ra.internal.lifecycle.PortLifecycle;
 import io.github.backstop.ra.internal.lifecycle.Restorer;
 import io.github.backstop.ra.internal.log.RepeatedWarnings;
@@ -50,6 +50,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     private transient volatile ServerThreads threads;
     private transient volatile DelegateAdapters adapters;
     private transient volatile ExplanationRegistration explanation;
+    private transient volatile RunningRelease release;
     private final transient List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
     private final transient PortLifecycle lifecycle;
     private final transient AdapterTime time;
@@ -102,7 +103,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
 
     /** As much of a start as ports need. */
     void startPorts(BootstrapContext context) {
-        AdapterMessage.VERSION.log(BuildVersion.text());
+        release = RunningRelease.announce();
         platform.adapterStarts(BackstopResourceAdapter.class, context);
         threads = new ServerThreads(context, time);
         adapters = new DelegateAdapters(context);
@@ -118,6 +119,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         int open = lifecycle.stop();
         if (ending != null) {
             explanation.close();
+            release.close();
             adapters.close();
             ending.close();
         }

@@ -2,7 +2,6 @@
 package io.github.backstop.ra;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
-import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.port.HostControl;
 import io.github.backstop.port.internal.platform.PlatformCheck;
 import io.github.backstop.port.retention.LeftState;
@@ -12,12 +11,12 @@ import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.port.settings.StateRetention;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.internal.check.RunningRelease;
 import io.github.backstop.ra.internal.host.FactoryProperties;
 import io.github.backstop.ra.internal.host.HostEndpoints;
 import io.github.backstop.ra.internal.host.HostMessages;
 import io.github.backstop.ra.internal.host.HostThreads;
 import io.github.backstop.ra.internal.threads.AdapterTime;
-import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.ResourceException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,6 +42,7 @@ public final class PortHost implements AutoCloseable {
     private final List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
     private final List<HostedPort> ports = new CopyOnWriteArrayList<>();
     private final ServerThreads threads;
+    private final RunningRelease release;
     private boolean closed; // guarded by this
 
     /**
@@ -63,7 +63,7 @@ public final class PortHost implements AutoCloseable {
             }
         });
         HostThreads context = new HostThreads(executor);
-        AdapterMessage.VERSION.log(BuildVersion.text());
+        release = RunningRelease.announce();
         new PlatformCheck(System.getProperties()).adapterStarts(PortHost.class, context);
         threads = new ServerThreads(context, AdapterTime.SYSTEM);
     }
@@ -171,5 +171,6 @@ public final class PortHost implements AutoCloseable {
         ports.forEach(HostedPort::closeGate);
         ports.forEach(HostedPort::close);
         threads.close();
+        release.close();
     }
 }

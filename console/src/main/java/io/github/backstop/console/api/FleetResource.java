@@ -56,7 +56,11 @@ public class FleetResource {
             @Schema(description = "LEFT: its console was stopped. GONE: it fell silent, and may still consume.")
             FleetServer.Presence presence,
             @Schema(description = "ISO-8601, UTC.") String lastSeen,
-            @Schema(description = "New at each start of its console.") String id) { }
+            @Schema(description = "New at each start of its console.") String id,
+            @Schema(description = "Release of its adapter: a version and commit, before 0.6.0, unknown or none.")
+            String adapter,
+            @Schema(description = "Release of its console.") String console,
+            @Schema(description = "Version of IBM's client in its adapter.") String client) { }
 
     public record FleetServers(@Schema(description = PROBLEM) String problem, List<ServerSummary> servers) { }
 
@@ -100,7 +104,8 @@ public class FleetResource {
     public FleetServers listServers() {
         FleetView view = fleet.view();
         return new FleetServers(view.problem(), view.servers().stream().map(server ->
-                new ServerSummary(server.name(), server.presence(), server.lastSeen().toString(), server.id()))
+                new ServerSummary(server.name(), server.presence(), server.lastSeen().toString(), server.id(),
+                        server.releases().adapter(), server.releases().console(), server.releases().client()))
                 .toList());
     }
 

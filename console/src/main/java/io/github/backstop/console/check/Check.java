@@ -6,12 +6,14 @@ import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetServer;
 import io.github.backstop.fleet.internal.member.FleetView;
+import io.github.backstop.fleet.internal.member.Releases;
 import io.github.backstop.fleet.internal.member.ServerPort;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.port.internal.check.ChannelLimits;
 import io.github.backstop.port.internal.check.ChannelNeed;
 import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.check.NodeId;
 import io.github.backstop.port.internal.check.Rule;
 import io.github.backstop.port.internal.check.ServerFindings;
 import io.github.backstop.port.internal.threads.DaemonThreads;
@@ -33,6 +35,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.management.openmbean.CompositeData;
 
 /** One run of the check: asks each port on each server, and merges what they have in common. */
 public final class Check {
@@ -89,9 +93,14 @@ public final class Check {
                     "deploy the application, and look for BSTP lines in the server's log"), view.self());
         }
         ask(targets);
+        List<FleetServer> present = view.servers().stream()
+                .filter(server -> wholeFleet ? server.answers() : fleet.isSelf(server)).toList();
+        Stream.of(FleetFindings.mixedReleases("Backstop", present, Releases::ofBackstop),
+                FleetFindings.mixedReleases("IBM's client", present, Releases::ofClient)).flatMap(Optional::stream)
+                .forEach(finding -> present.forEach(server -> add(finding, server.name())));
         List<String> servers = targets.stream().map(Target::server).map(FleetServer::name).distinct().sorted().toList();
         return CheckReport.of(servers.isEmpty() ? List.of(view.self()) : servers,
-                targets.stream().map(Target::port).distinct().toList(), found, accepted);
+                targets.stream().map(Target::port).distinct().toList(), found, accepted, present);
     }
 
     private void ask(List<Target> targets) {
@@ -101,10 +110,44 @@ public final class Check {
             askEach(threads, targets, Ports::check, (target, why) -> List.of(Rule.NO_ANSWER.of("port " + target.port(),
                     "it was not checked: " + why, "remove that cause, and check again")))
                     .forEach((target, findings) -> findings.forEach(finding -> add(finding, target.server().name())));
+            compareNodeIds(threads, targets);
             checkChannels(threads, targets);
+            compareSettings(threads, targets);
         } finally {
             threads.shutdown();
         }
+    }
+
+    private void compareNodeIds(ExecutorService threads, List<Target> targets) {
+        Map<String, Target> oneOfEach = new LinkedHashMap<>();
+        targets.forEach(target -> oneOfEach.putIfAbsent(target.server().id(), target));
+        if (oneOfEach.size() < 2) {
+            return;
+        }
+        Map<Target, Optional<NodeId>> ids = askEach(threads, List.copyOf(oneOfEach.values()), Ports::nodeId,
+                (target, why) -> {
+                    add(Finding.unchecked("server " + target.server().name(), "its node id: " + why,
+                            "on WildFly, make sure that no other server has it"), target.server().name());
+                    return Optional.empty();
+                });
+        List<NodeId> all = ids.values().stream().flatMap(Optional::stream).toList();
+        ids.forEach((target, id) -> id.flatMap(own -> FleetFindings.sharedNodeId(own, all))
+                .ifPresent(finding -> add(finding, target.server().name())));
+    }
+
+    private void compareSettings(ExecutorService threads, List<Target> targets) {
+        Map<String, Long> readers = targets.stream()
+                .collect(Collectors.groupingBy(Target::port, Collectors.counting()));
+        Map<String, Map<FleetServer, CompositeData[]>> ports = new LinkedHashMap<>();
+        askEach(threads, targets.stream().filter(target -> readers.get(target.port()) > 1).toList(), Ports::settings,
+                (target, why) -> {
+                    add(Finding.unchecked("fleet", "whether ports that did not answer have the others' settings",
+                            "compare them with backstop show"), target.server().name());
+                    return new CompositeData[0];
+                }).forEach((target, settings) -> ports.computeIfAbsent(target.port(), any -> new LinkedHashMap<>())
+                        .put(target.server(), settings));
+        ports.forEach((port, settings) -> FleetFindings.differentSettings(port, settings)
+                .ifPresent(finding -> settings.keySet().forEach(server -> add(finding, server.name()))));
     }
 
     /** Asks one port for each channel's limits, because a refusal is written to the queue manager's error log. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
+import io.github.backstop.fleet.internal.member.FleetServer;
+import io.github.backstop.fleet.internal.member.Releases;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.Finding.Severity;
 import io.github.backstop.port.text.SafeText;
@@ -20,7 +22,19 @@ public record CheckReport(
         @Schema(description = "Names of the servers that were checked.") List<String> servers,
         @Schema(description = "Names of the ports that were checked.") List<String> ports,
         @Schema(description = "The worst first.") List<CheckFinding> findings,
-        @Schema(description = "What the check cannot see. It does not affect passed.") List<NotChecked> notChecked) {
+        @Schema(description = "What the check cannot see. It does not affect passed.") List<NotChecked> notChecked,
+        @Schema(description = "What each server runs.") List<ServerReleases> releases) {
+
+    public record ServerReleases(
+            @Schema(description = "Name of the server.") String server,
+            @Schema(description = "As in fleet/servers.") String adapter,
+            @Schema(description = "As in fleet/servers.") String console,
+            @Schema(description = "As in fleet/servers.") String client) {
+
+        public String text() {
+            return new Releases(adapter, console, client).text();
+        }
+    }
 
     public record CheckFinding(
             @Schema(description = "ERROR, WARNING or NOTE.") String severity,
@@ -38,7 +52,7 @@ public record CheckReport(
 
     /** @param found each finding with the servers on which it holds */
     static CheckReport of(List<String> servers, List<String> ports, Map<Finding, Set<String>> found,
-            Set<String> accepted) {
+            Set<String> accepted, List<FleetServer> present) {
         List<Finding> sorted = found.keySet().stream()
                 .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::subject)).toList();
         List<CheckFinding> findings = sorted.stream().filter(one -> one.severity() != Severity.UNCHECKED)
@@ -48,7 +62,9 @@ public record CheckReport(
         long warnings = count(findings, Severity.WARNING);
         return new CheckReport(errors + warnings == 0, errors, warnings, servers, ports, findings,
                 sorted.stream().filter(one -> one.severity() == Severity.UNCHECKED)
-                        .map(one -> new NotChecked(one.subject(), one.text(), one.remedy())).toList());
+                        .map(one -> new NotChecked(one.subject(), one.text(), one.remedy())).toList(),
+                present.stream().map(one -> new ServerReleases(one.name(), one.releases().adapter(),
+                        one.releases().console(), one.releases().client())).toList());
     }
 
     private static long count(List<CheckFinding> findings, Severity severity) {
@@ -81,7 +97,9 @@ public record CheckReport(
                     "    To do: " + gap.remedy())));
             lines.add("");
         }
-        lines.add(summary());
+        lines.add("Releases:");
+        releases.forEach(one -> lines.add("  " + one.server() + ": " + one.text()));
+        lines.addAll(List.of("", summary()));
         return lines.stream().map(SafeText::line).collect(Collectors.joining("\n"));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.membership;
 
+import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.ports.Ports;
@@ -29,7 +30,7 @@ public class FleetLifecycle {
 
     @PostConstruct
     void start() {
-        fleet = new Fleet(ManagementFactory.getPlatformMBeanServer(), journal.database());
+        fleet = new Fleet(ManagementFactory.getPlatformMBeanServer(), journal.database(), ConsoleVersion.text());
     }
 
     @Produces

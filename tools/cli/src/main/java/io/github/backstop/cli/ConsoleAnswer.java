@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.cli;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -77,6 +78,14 @@ final class ConsoleAnswer {
     /** False also if something between has dropped the header. */
     boolean passedCheck() {
         return header("X-Backstop-Check").equals("passed");
+    }
+
+    /** An earlier console names no release in its answers, so only the command can say that it still runs. */
+    Optional<String> otherRelease() {
+        String console = header("X-Backstop-Release");
+        return console.equals(BuildVersion.text()) ? Optional.empty() : Optional.of("This command is Backstop "
+                + BuildVersion.text() + ", but the console "
+                + (console.isEmpty() ? "names no release, as those before 0.6.0." : "is " + console + "."));
     }
 
     boolean hasOutcome() {

@@ -121,6 +121,9 @@ final class OperatorCommand implements Callable<Integer> {
         String text = answer.text().stripTrailing();
         return switch (answer.status()) {
             case 200 -> {
+                if (verb == Verb.CHECK || verb == Verb.SERVERS) {
+                    answer.otherRelease().ifPresent(err::println);
+                }
                 // scripts may parse the columns that backstop-cli has always printed
                 boolean verbatim = json || spec.root().name().equals(BackstopCommand.NAME);
                 spec.commandLine().getOut().println(verbatim ? text : PortText.format(verb, text));

@@ -87,6 +87,18 @@ class BackstopCommandTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("what the server says");
     }
 
+    @ParameterizedTest
+    @CsvSource({"X-Other, 'names no release, as those before 0.6.0.'", "X-Backstop-Release, the console is 9.9.9."})
+    void aConsoleOfAnotherReleaseIsNamed(String header, String notice) throws Exception {
+        server.createContext("/backstop/api/fleet/servers", exchange -> {
+            exchange.getResponseHeaders().add(header, "9.9.9");
+            answer(exchange);
+        });
+
+        assertThat(run("servers")).isEqualTo(ExitCode.DONE);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(notice);
+    }
+
     private static String header(HttpExchange exchange, String name) {
         String value = exchange.getRequestHeaders().getFirst(name);
         return value == null ? "" : " " + value;

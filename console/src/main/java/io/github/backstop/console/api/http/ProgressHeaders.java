@@ -11,6 +11,7 @@ import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.port.text.SafeText;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.net.URLEncoder;
@@ -27,7 +28,10 @@ public final class ProgressHeaders {
     public static final String JOB = "X-Backstop-Job";
     /** {@code passed} or {@code failed}. */
     private static final String CHECK = "X-Backstop-Check";
+    /** Lets the command say that the console is of another release than itself. */
+    private static final String RELEASE = "X-Backstop-Release";
 
+    private static final String VERSION = ConsoleVersion.text();
     private static final int MAX_WARNINGS = 3;
     private static final int MAX_NOTICE = 300;
 
@@ -35,6 +39,7 @@ public final class ProgressHeaders {
     }
 
     static void add(Object answer, MultivaluedMap<String, Object> headers) {
+        headers.add(RELEASE, VERSION);
         if (answer instanceof JobStatus job) {
             headers.add(JOB, job.id());
             headers.add(OUTCOME, outcome(job.state().name(), job.refused()));

@@ -8,6 +8,7 @@ import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Templates;
 import io.github.backstop.console.pages.html.View;
@@ -45,7 +46,7 @@ public final class TestServer implements AutoCloseable {
     public TestServer(MBeanServer jmx, Journal journal, Path directory) {
         this.jmx = jmx;
         this.journal = journal;
-        fleet = new Fleet(jmx, journal.database());
+        fleet = new Fleet(jmx, journal.database(), ConsoleVersion.text());
         MBeanServer mbeans = fleet.mbeans();
         failures = new FailureServices(new PortDirectory(mbeans, fleet), journal, directory, Instant::now);
         Ports ports = new Ports(mbeans);

@@ -4,6 +4,7 @@ package io.github.backstop.ra.internal.check;
 import io.github.backstop.port.internal.check.ChannelLimits;
 import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.check.NodeId;
 
 /** What the console asks of a port for {@code backstop check}, as {@code io.github.backstop:type=Check,name="..."}. */
 public interface CheckMXBean {
@@ -19,4 +20,7 @@ public interface CheckMXBean {
 
     /** Returns the row of its channel's {@link ChannelLimits}. Asks the queue manager. */
     String[] channelLimits();
+
+    /** Returns the row of its server's {@link NodeId}; empty if that has none. */
+    String[] nodeId();
 }

@@ -11,6 +11,7 @@ import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.ChannelUse.Consumer;
 import io.github.backstop.port.internal.check.FailureFindings;
 import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.check.NodeId;
 import io.github.backstop.port.internal.check.PortFindings;
 import io.github.backstop.port.internal.check.PortValues;
 import io.github.backstop.port.internal.check.Rule;
@@ -152,6 +153,12 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
     @Override
     public String[] channelLimits() {
         return ChannelInquiry.limits(config.connection().withoutClientId()).toRow();
+    }
+
+    @Override
+    public String[] nodeId() {
+        return ServerSetup.read(System.getProperties(), context)
+                .flatMap(setup -> NodeId.of(setup, System.getProperties())).map(NodeId::toRow).orElse(new String[0]);
     }
 
     private String subject() {

@@ -27,6 +27,9 @@ record Migrations(List<String> versions) {
     /** Columns that those tables gained later. Each has a default, because an earlier console does not fill it. */
     private static final List<Column> LATER_COLUMNS = List.of(
             new Column("backstop_server", "public_key", "varchar not null default ''"),
+            new Column("backstop_server", "adapter", "varchar not null default ''"),
+            new Column("backstop_server", "console", "varchar not null default ''"),
+            new Column("backstop_server", "client", "varchar not null default ''"),
             new Column("backstop_port", "stall", "varchar not null default ''"),
             new Column("backstop_port", "retrying", "bigint not null default 0"),
             new Column("backstop_port", "failing", "bigint not null default 0"),

@@ -49,13 +49,24 @@ public final class Fleet implements OtherPorts, AutoCloseable {
     private final MBeanServer mbeans;
     private final KnownPorts known;
     private final Flow flow;
+    private final MBeanServer jmx;
+    private final String console;
 
+    /** For a member without a console. */
     public Fleet(MBeanServer jmx, SharedDatabase database) {
+        this(jmx, database, Releases.NONE);
+    }
+
+    /** @param console the release of this server's console */
+    public Fleet(MBeanServer jmx, SharedDatabase database, String console) {
+        this.jmx = jmx;
+        this.console = console;
         this.database = database;
         ports = new Ports(jmx);
         known = new KnownPorts(jmx, database);
         flow = new Flow(ports);
-        member = database.isShared() ? Optional.of(new FleetMember(id, ports, database, jmx, flow)) : Optional.empty();
+        member = database.isShared() ? Optional.of(new FleetMember(id, ports, database, jmx, flow, console))
+                : Optional.empty();
         mbeans = member.map(self -> RelayedMBeans.of(id, jmx, database, self, Optional.empty())).orElse(jmx);
         member.ifPresent(FleetMember::start);
     }
@@ -207,7 +218,8 @@ public final class Fleet implements OtherPorts, AutoCloseable {
     }
 
     private FleetServer self() {
-        return new FleetServer(id, database.serverName(), FleetServer.Presence.PRESENT, Instant.now());
+        return new FleetServer(id, database.serverName(), FleetServer.Presence.PRESENT, Instant.now(),
+                Releases.running(jmx, console));
     }
 
     private String problem() {

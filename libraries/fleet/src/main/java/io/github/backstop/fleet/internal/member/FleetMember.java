@@ -48,6 +48,7 @@ final class FleetMember implements AutoCloseable {
     private final SharedDatabase database;
     private final MBeanServer jmx;
     private final Flow flow;
+    private final String console;
     private final KeptStops kept;
     private final ExecutorService threads = Executors.newCachedThreadPool(FleetMember::daemon);
     private final Semaphore wakeUp = new Semaphore(0);
@@ -71,7 +72,8 @@ final class FleetMember implements AutoCloseable {
     private boolean publishedIsSure = true;
     private boolean joined;
 
-    FleetMember(String id, Ports ports, SharedDatabase database, MBeanServer jmx, Flow flow) {
+    FleetMember(String id, Ports ports, SharedDatabase database, MBeanServer jmx, Flow flow, String console) {
+        this.console = console;
         this.flow = flow;
         kept = new KeptStops(database.directory());
         this.id = id;
@@ -197,7 +199,8 @@ final class FleetMember implements AutoCloseable {
         boolean sure = publishedIsSure;
         publishedIsSure = false; // a commit can succeed and its answer get lost
         database.transaction(connection -> {
-            boolean known = FleetRows.heartbeat(connection, id, database.serverName(), envelopes.publicKey());
+            boolean known = FleetRows.heartbeat(connection, id, database.serverName(), envelopes.publicKey(),
+                    Releases.running(jmx, console));
             publish(connection, known && sure, current);
             CommandRows.answer(connection, id, results);
             FleetRows.forgetGone(connection, database.serverName());

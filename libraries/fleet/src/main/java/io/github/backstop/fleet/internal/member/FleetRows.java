@@ -17,7 +17,8 @@ final class FleetRows {
     /** A server writes every second, and counts as gone after this. */
     static final Duration SILENCE = Duration.ofSeconds(15);
     static final String ANSWERS = "(not s.has_left and s.seen_at > " + Sql.ago(SILENCE) + ")";
-    static final String SERVER = "s.id, s.name, s.seen_at, s.has_left, " + ANSWERS + " as answers";
+    static final String SERVER = "s.id, s.name, s.seen_at, s.has_left, s.adapter, s.console, s.client, " + ANSWERS
+            + " as answers";
 
     private static final Duration FORGOTTEN = Duration.ofDays(1);
     private static final String CONDITION = "state, stopped_by, label, tone, summary, may_start, may_stop";
@@ -28,12 +29,15 @@ final class FleetRows {
     }
 
     /** Returns false if the server had no row, so that it has none for its ports either. */
-    static boolean heartbeat(Connection connection, String id, String name, String publicKey) throws SQLException {
-        if (Sql.update(connection, "update backstop_server set seen_at = current_timestamp where id = ?", id) > 0) {
+    static boolean heartbeat(Connection connection, String id, String name, String publicKey, Releases releases)
+            throws SQLException {
+        if (Sql.update(connection, "update backstop_server set seen_at = current_timestamp, adapter = ?, client = ? "
+                + "where id = ?", releases.adapter(), releases.client(), id) > 0) {
             return true;
         }
-        Sql.update(connection, "insert into backstop_server (id, name, seen_at, public_key) "
-                + "values (?, ?, current_timestamp, ?)", id, name, publicKey);
+        Sql.update(connection, "insert into backstop_server (id, name, seen_at, public_key, adapter, console, client) "
+                + "values (?, ?, current_timestamp, ?, ?, ?, ?)", id, name, publicKey, releases.adapter(),
+                releases.console(), releases.client());
         return false;
     }
 
@@ -109,7 +113,8 @@ final class FleetRows {
                 : FleetServer.Presence.GONE;
         return new FleetServer(row.getString("id"), row.getString("name"),
                 row.getBoolean("answers") ? FleetServer.Presence.PRESENT : absence,
-                Sql.instant(row, "seen_at").orElseThrow());
+                Sql.instant(row, "seen_at").orElseThrow(),
+                Releases.stored(row.getString("adapter"), row.getString("console"), row.getString("client")));
     }
 
     private static PortCondition condition(ResultSet row) throws SQLException {

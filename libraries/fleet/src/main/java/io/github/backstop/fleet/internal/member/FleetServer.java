@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param id new at each start of its console
  */
-public record FleetServer(String id, String name, Presence presence, Instant lastSeen) {
+public record FleetServer(String id, String name, Presence presence, Instant lastSeen, Releases releases) {
 
     /** Whether a server answers. */
     public enum Presence {

@@ -8,6 +8,7 @@ import io.github.backstop.port.internal.cause.Cause;
 import io.github.backstop.port.internal.check.ChannelLimits;
 import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.check.NodeId;
 import io.github.backstop.port.internal.log.LogMessage;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -178,6 +179,11 @@ public final class Ports {
     /** Waits for the queue manager. */
     public ChannelLimits channelLimits(String portName) {
         return ChannelLimits.ofRow(checkRow(portName, "channelLimits"));
+    }
+
+    /** Empty if the port's server has none. */
+    public Optional<NodeId> nodeId(String portName) {
+        return Optional.of(checkRow(portName, "nodeId")).filter(row -> row.length > 0).map(NodeId::ofRow);
     }
 
     private String[] checkRow(String portName, String operation) {

@@ -7,7 +7,11 @@ create table if not exists backstop_server (
     name       varchar not null,
     seen_at    timestamp with time zone not null,
     has_left   boolean not null default false,
-    public_key varchar not null default ''
+    public_key varchar not null default '',
+    -- the releases that it runs
+    adapter    varchar not null default '',
+    console    varchar not null default '',
+    client     varchar not null default ''
 );
 
 create table if not exists backstop_port (

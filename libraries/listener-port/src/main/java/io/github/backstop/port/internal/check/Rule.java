@@ -14,6 +14,7 @@ public enum Rule {
     NO_RECOVERY_POOL(Severity.ERROR),
     NO_RECOVERY_LOGIN(Severity.ERROR),
     DEFAULT_NODE_ID(Severity.ERROR),
+    SHARED_NODE_ID(Severity.ERROR),
     STATE_NOT_KEPT(Severity.ERROR),
     PLAIN_POSTGRESQL_XA(Severity.ERROR),
     NON_DURABLE(Severity.ERROR),
@@ -25,6 +26,7 @@ public enum Rule {
     GROUP_PARTLY_READ(Severity.WARNING),
     CHANNEL_TOO_SMALL(Severity.WARNING),
     TRANSACTION_TIMEOUT(Severity.WARNING),
+    RELOAD_REQUIRED(Severity.WARNING),
     PLAIN_XA_DATA_SOURCE(Severity.WARNING),
     DATA_SOURCE_SETTING(Severity.WARNING),
     NO_SOCKET_TIMEOUT(Severity.WARNING),
@@ -45,6 +47,8 @@ public enum Rule {
     QUEUE_FILLING(Severity.NOTE),
     ORDER_IMPLIED(Severity.NOTE),
     SEVERAL_READERS(Severity.NOTE),
+    SETTINGS_DIFFER(Severity.NOTE),
+    MIXED_RELEASES(Severity.NOTE),
     LOOPBACK_WITHOUT_TLS(Severity.NOTE);
 
     private final Severity severity;

@@ -13,7 +13,7 @@ import java.util.Properties;
 import java.util.UUID;
 
 /** Words fixes for the server that was checked. In a domain, they name its configuration or the server itself. */
-public record ServerCommands(ServerSetup setup) {
+record ServerCommands(ServerSetup setup) {
 
     private static final String NODE_ID = "jboss.tx.node.id";
     /** WildFly does not start its transaction manager with a longer id. */
@@ -68,9 +68,11 @@ public record ServerCommands(ServerSetup setup) {
         return "asadmin create-resource-ref --target " + word(setup.member().map(DomainMember::owner).orElse("server"));
     }
 
-    /** Returns how this WildFly gets a node id that no other server has. */
-    public String setNodeId(Properties system) {
-        if (setup.member().isEmpty()) {
+    /** Returns how this server gets a node id that no other server has. */
+    String setNodeId(Properties system) {
+        if (setup.server() == Product.PAYARA) {
+            return payaraSetting("property.xa-servername=<a name of its own>; ") + restart();
+        } else if (setup.member().isEmpty()) {
             return "start it with its own -D" + NODE_ID + "=<name>";
         }
         DomainMember member = setup.member().get();

@@ -36,6 +36,10 @@ public final class ServerFindings {
             found.add(Rule.DEFAULT_NODE_ID.of(SERVER, "it has WildFly's default node id, so another WildFly's recovery "
                     + "can roll back its prepared transactions", commands.setNodeId(System.getProperties())));
         }
+        if (setup.reloadRequired()) {
+            found.add(Rule.RELOAD_REQUIRED.of(SERVER, "it has saved changes that are not in force, so its recovery "
+                    + "and data sources may not be as they were checked", commands.restart()));
+        }
         setup.unrecovered().forEach(one -> found.add(Rule.NO_RECOVERY_LOGIN.of("connection factory " + one.jndiName(),
                 "WildFly does not recover it, so a crash during a commit can leave a sent message in doubt",
                 "set recovery-username and recovery-password on " + commands.profile() + one.address()

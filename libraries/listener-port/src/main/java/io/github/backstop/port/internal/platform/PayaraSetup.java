@@ -34,8 +34,8 @@ final class PayaraSetup {
         return new ServerSetup(Product.PAYARA,
                 Duration.ofSeconds(Long.parseLong(text(service(MANAGER), "EffectiveTimeout"))),
                 Duration.ofSeconds(Long.parseLong(text(transactions, "TimeoutInSeconds"))),
-                Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(server), List.of(), "",
-                member(server), false, PayaraPools.read(resources()));
+                Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(server), List.of(),
+                nodeId(), member(server), false, PayaraPools.read(resources()));
     }
 
     /** Returns all pools and adapter configurations, and those JNDI resources that are in force on this server. */
@@ -53,6 +53,14 @@ final class PayaraSetup {
 
     private static List<?> resourcesOfDomain() throws ReflectiveOperationException {
         return List.copyOf((List<?>) get(get(service(DOMAIN), "Resources"), "Resources"));
+    }
+
+    /** It consists of the host's and the instance's names, and is empty until the transaction service has started. */
+    private static String nodeId() throws ReflectiveOperationException {
+        // Payara Server exports only this neighbouring package of the module.
+        ClassLoader module = Class.forName("com.sun.jts.jta.TransactionServiceProperties").getClassLoader();
+        return Objects.toString(module.loadClass("com.sun.jts.CosTransactions.Configuration")
+                .getMethod("getServerName").invoke(null), "");
     }
 
     private static Optional<DomainMember> member(Object server) {

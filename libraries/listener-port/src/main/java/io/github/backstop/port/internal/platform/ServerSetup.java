@@ -15,7 +15,7 @@ import javax.management.JMException;
  * @param savedTimeout       the one in the configuration, which Payara reads only when it boots
  * @param recoveryPools      Payara: those that recovery uses, or would use if this server had them
  * @param unrecovered        WildFly: Backstop's connection definitions that have no login for recovery
- * @param nodeId             WildFly: the name that it gives its transaction branches
+ * @param nodeId             the name that it gives its transaction branches; empty on Liberty
  * @param member             empty for a server that stands alone
  * @param reloadRequired     WildFly: whether it has saved changes that it has not applied
  */

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.check;
+
+import io.github.backstop.fleet.internal.member.FleetServer;
+import io.github.backstop.fleet.internal.member.Releases;
+import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.check.NodeId;
+import io.github.backstop.port.internal.check.Rule;
+import io.github.backstop.port.internal.check.ServerFindings;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.management.openmbean.CompositeData;
+
+/** What shows only when servers are compared. */
+final class FleetFindings {
+
+    /** These decide what becomes of a message that fails. Sessions and timeouts may well differ between servers. */
+    private static final Set<String> FAILURE_SETTINGS = Set.of("maximumRetries", "retryCounting",
+            "maxSequentialDeliveryFailures", "halfOpenAfter", "halfOpenAttempts", "retryFor", "keepOrder",
+            "outageDetection", "outagePause", "outagePauseLimit", "outageExceptions", "poisonExceptions", "stopScope",
+            "stopTopic", "stopBeforeDelivery", "backoutThreshold", "backoutRequeueQueue", "deadLetterQueue",
+            "discardMessage", "requeueAt", "redeliveryDelay", "redeliveryDelayMultiplier", "maximumRedeliveryDelay");
+
+    private FleetFindings() { }
+
+    /** @param all those of all servers, this one's too */
+    static Optional<Finding> sharedNodeId(NodeId own, List<NodeId> all) {
+        long servers = all.stream().filter(other -> other.id().equals(own.id())).count();
+        return servers < 2 ? Optional.empty() : Optional.of(Rule.SHARED_NODE_ID.of(ServerFindings.SERVER, servers
+                + " servers have the node id " + own.id() + ", so the recovery of one can roll back the prepared "
+                + "transactions of another; change it while no transaction is in doubt", own.remedy()));
+    }
+
+    /** @param settings those of one port in force, by server */
+    static Optional<Finding> differentSettings(String port, Map<FleetServer, CompositeData[]> settings) {
+        Map<String, Map<String, Set<String>>> serversByValue = new TreeMap<>();
+        settings.forEach((server, all) -> Stream.of(all).filter(one -> FAILURE_SETTINGS.contains(text(one, "name")))
+                .forEach(one -> serversByValue.computeIfAbsent(text(one, "name"), name -> new TreeMap<>())
+                        .computeIfAbsent(text(one, "value"), value -> new TreeSet<>()).add(server.name())));
+        String differences = serversByValue.entrySet().stream().filter(setting -> setting.getValue().size() > 1)
+                .map(setting -> setting.getKey() + " is " + where(setting.getValue()))
+                .collect(Collectors.joining("; "));
+        return differences.isEmpty() ? Optional.empty() : Optional.of(Rule.SETTINGS_DIFFER.of("port " + port,
+                "what becomes of a failing message depends on the server that gets it: " + differences,
+                "give all servers the same settings, then stop and start the port on each; on WildFly, reload each"));
+    }
+
+    /** @param part such as Backstop */
+    static Optional<Finding> mixedReleases(String part, List<FleetServer> servers,
+            Function<Releases, Stream<String>> versions) {
+        Map<String, Set<String>> running = new TreeMap<>();
+        servers.forEach(server -> versions.apply(server.releases())
+                .forEach(version -> running.computeIfAbsent(version, any -> new TreeSet<>()).add(server.name())));
+        return running.size() < 2 ? Optional.empty() : Optional.of(Rule.MIXED_RELEASES.of(part,
+                "several releases run: " + where(running), "finish the upgrade, as docs/reference/upgrading.md says"));
+    }
+
+    private static String where(Map<String, Set<String>> serversByValue) {
+        return serversByValue.entrySet().stream().map(value -> (value.getKey().isEmpty() ? "unset" : value.getKey())
+                + " on " + String.join(" and ", value.getValue())).collect(Collectors.joining(", "));
+    }
+
+    private static String text(CompositeData setting, String key) {
+        return Objects.toString(setting.get(key), "");
+    }
+}
