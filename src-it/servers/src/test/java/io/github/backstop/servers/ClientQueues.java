@@ -24,7 +24,11 @@ final class ClientQueues implements AutoCloseable {
     private final MQConnectionFactory factory = new MQConnectionFactory();
 
     ClientQueues(String name, String mqsc) {
-        queueManager = EmbeddedQueueManager.named(name).port(0).mqsc(mqsc).start();
+        this(name, EmbeddedQueueManager.named(name).port(0).mqsc(mqsc).start());
+    }
+
+    ClientQueues(String name, EmbeddedQueueManager started) {
+        queueManager = started;
         try {
             factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
             factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");

@@ -9,14 +9,15 @@ import java.util.List;
 /** The zip that users install from. */
 final class Distribution {
 
+    private static final String NAME = "backstop-" + System.getProperty("servers.version");
+    static final Path ZIP = Path.of("../../tools/distribution/target", NAME + "-dist.zip").toAbsolutePath();
+
     private Distribution() { }
 
     /** Unpacks it below the directory, on a path with a space. */
     static Site unpack(Path directory, int mqPort) {
-        String name = "backstop-" + System.getProperty("servers.version");
-        Path zip = Path.of("../../tools/distribution/target", name + "-dist.zip");
-        new Command(directory, "unzip", "unzip", "-q", "-d", "my downloads", zip.toAbsolutePath()).run();
-        return new Site(directory.resolve("my downloads").resolve(name), mqPort, List.of());
+        new Command(directory, "unzip", "unzip", "-q", "-d", "my downloads", ZIP).run();
+        return new Site(directory.resolve("my downloads").resolve(NAME), mqPort, List.of());
     }
 
     /** Returns one of its files, with the port of this test's queue manager. */

@@ -33,9 +33,14 @@ final class Payara implements Server {
     /** Starts a new domain with nothing deployed. */
     ServerProcess launch(Site site) {
         Path domains = site.copy(Site.server("payara").resolve("glassfish/domains"), "domains");
+        return launch(site, asadmin, domains);
+    }
+
+    /** The same with a copy of the installation, in which Payara keeps the directories of instances. */
+    ServerProcess launch(Site site, Path program, Path domains) {
         offset = FreePorts.offset(ADMIN, OTHERS);
         keepToLoopback(domains.resolve("domain1/config/domain.xml"), offset);
-        return new Command(site.directory(), "server", "bash", asadmin, "start-domain", "--verbose",
+        return new Command(site.directory(), "server", "bash", program, "start-domain", "--verbose",
                 "--domaindir", domains, "domain1").start().awaitOutput("startup time");
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the commands of docs/guide/production.md in the distribution, up to a clean check and a processed message. */
 class ProductionPageIT {
     private static final String PASSWORD = UUID.randomUUID().toString();
+    private static final String BINDING = "examples/sample-bean/src/main/resources/META-INF/jboss-ejb3.xml";
 
     private final int mqPort = FreePorts.one();
     private final int httpPort = FreePorts.one();
@@ -97,17 +98,9 @@ class ProductionPageIT {
         change("postgresql.cli", "module add", "module add --module-root-dir=" + modules);
         home.write(run(page(". setup") + "\nenv | grep -E '^(MQ|DB|BACKSTOP)_'") + "JBOSS_MODULEPATH="
                 + WildFly.home(home).resolve("modules") + ":" + modules, "server.env");
-        String binding = "examples/sample-bean/src/main/resources/META-INF/jboss-ejb3.xml";
         assertThat(Distribution.read(site, "setup/production/wildfly.cli"))
-                .contains(binding, "java:/jdbc/shop", "--file=setup/production/postgresql.cli");
-        useOwnBean(new Archive().file("META-INF/", site.directory().resolve(binding)).text("META-INF/ejb-jar.xml", """
-                <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0"><enterprise-beans><message-driven>
-                  <ejb-name>InvoicingBean</ejb-name>
-                  <resource-ref>
-                    <res-ref-name>shop</res-ref-name><res-type>javax.sql.DataSource</res-type>
-                    <lookup-name>java:/jdbc/shop</lookup-name>
-                  </resource-ref>
-                </message-driven></enterprise-beans></ejb-jar>"""));
+                .contains(BINDING, "java:/jdbc/shop", "--file=setup/production/postgresql.cli");
+        useOwnBean(wildFlyDescriptors(site));
         wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
         try (ServerProcess server = wildFly.launch(home, "-Djboss.tx.node.id=first")) {
             wildFly.configure(site, site.directory().resolve("setup/production/postgresql.cli"));
@@ -116,6 +109,18 @@ class ProductionPageIT {
             assertThat(server.output()).doesNotContain("IJ020016");
             assertThat(database.query("select body from invoice")).containsExactly("hello");
         }
+    }
+
+    /** Returns what {@link InvoicingBean} needs on WildFly. */
+    static Archive wildFlyDescriptors(Site site) throws IOException {
+        return new Archive().file("META-INF/", site.directory().resolve(BINDING)).text("META-INF/ejb-jar.xml", """
+                <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0"><enterprise-beans><message-driven>
+                  <ejb-name>InvoicingBean</ejb-name>
+                  <resource-ref>
+                    <res-ref-name>shop</res-ref-name><res-type>javax.sql.DataSource</res-type>
+                    <lookup-name>java:/jdbc/shop</lookup-name>
+                  </resource-ref>
+                </message-driven></enterprise-beans></ejb-jar>""");
     }
 
     private void useOwnBean(Archive descriptors) throws IOException {

@@ -30,12 +30,16 @@ final class WildFly implements Server {
         if (!Files.isDirectory(base)) {
             site.copy(home(site).resolve("standalone"), "standalone");
         }
-        offset = FreePorts.offset(HTTP, OTHERS);
+        offset = freeOffset();
         List<Object> words = new ArrayList<>(List.of("bash", home(site).resolve("bin/standalone.sh"), "-c",
                 "standalone-full.xml", "-Djboss.server.base.dir=" + base,
                 "-Djboss.socket.binding.port-offset=" + offset));
         words.addAll(List.of(options));
         return new Command(site.directory(), "server", words.toArray()).start().awaitOutput("WFLYSRV0025");
+    }
+
+    static int freeOffset() {
+        return FreePorts.offset(HTTP, OTHERS);
     }
 
     static Path home(Site site) {

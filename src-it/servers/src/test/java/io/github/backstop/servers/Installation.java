@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.servers.booking.InvoicingBean;
+import io.github.backstop.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** An unpacked distribution with the production set-up's queue manager, database and bean, and an operator's shell. */
+final class Installation implements AutoCloseable {
+
+    static final String UPGRADING = "reference/upgrading.md";
+    static final String RELEASE = System.getProperty("servers.version");
+    private static final String PASSWORD = UUID.randomUUID().toString();
+    private static final String STORE_PASSWORD = "store-secret";
+
+    private final Site site;
+    private final Site current;
+    private final ChaosDatabase database;
+    private final ClientQueues queues;
+    private final Map<String, String> environment = new HashMap<>();
+    private int commands;
+
+    /** @param zip the release to install; the variable NEW names that of this build */
+    Installation(String name, Path zip) throws IOException, SQLException {
+        Path run = Site.prepare(name, "", 0, List.of()).directory();
+        int mqPort = FreePorts.one();
+        current = Distribution.unpack(run, mqPort);
+        new Command(run, "unzip", "unzip", "-q", zip).run();
+        site = new Site(run.resolve(zip.getFileName().toString().replace("-dist.zip", "")), mqPort, List.of());
+        site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "operator.password");
+        environment.putAll(Map.of("NEW", current.directory().toString(), "OPERATOR_PASSWORD", PASSWORD,
+                "BACKSTOP_USER", "operator", "BACKSTOP_PASSWORD_FILE", site.write(PASSWORD, "password").toString()));
+        run("sh examples/orders/setup/keys.sh");
+        queues = new ClientQueues("QM1", EmbeddedQueueManager.named("QM1").port(mqPort)
+                .keyStore(file("QM1.p12"), STORE_PASSWORD).trustStore(file("trust.p12"), STORE_PASSWORD)
+                .mqscFile(file("setup/production/queues.mqsc")).start());
+        database = new ChaosDatabase();
+        // The journal needs UTF-8. The body is not unique, so that a second delivery shows.
+        database.execute("""
+                update pg_database set encoding = pg_char_to_encoding('UTF8') where datname = 'postgres';
+                create user shop; grant create on schema public to shop;
+                create table invoice (body text constraint valid check (body not like 'bad%'), seconds_left integer);
+                grant all on invoice to shop""");
+        ChaosDatabase.copyDriver(file("deploy"));
+        site.write(Files.readString(file("setup/production/settings.sh")).replace("(1414)", "(" + mqPort + ")")
+                .replace("=5432", "=" + database.port()).replace("DB_NAME=shop", "DB_NAME=postgres"),
+                "setup/production/settings.sh");
+        new Archive().classes("", InvoicingBean.class).write(file("deploy/sample.jar"));
+    }
+
+    /** Gives this test a copy of a server, and puts its programs on the path. */
+    Path install(String server) {
+        Path home = site.copy(Site.server(server), server);
+        run("find " + server + " -path '*/bin/*' -o -name nadmin | xargs chmod +x");
+        putOnPath(home.resolve("bin"));
+        return home;
+    }
+
+    /** Also gives the bean the descriptors that it needs there. */
+    void installWildFly(int managementPort) throws IOException {
+        set("JBOSS_HOME", install("wildfly"));
+        change("wildfly/bin/jboss-cli.xml", "<port>9990", "<port>" + managementPort);
+        change("wildfly/bin/jboss-cli.xml", "</jboss-cli>",
+                "<connection-timeout>120000</connection-timeout></jboss-cli>");
+        ProductionPageIT.wildFlyDescriptors(site).classes("", InvoicingBean.class).write(file("deploy/sample.jar"));
+    }
+
+    void putOnPath(Path directory) {
+        set("PATH", directory + ":" + System.getenv("PATH"));
+    }
+
+    void set(String variable, Object value) {
+        environment.put(variable, value.toString());
+    }
+
+    void change(String file, String shipped, String own) throws IOException {
+        String text = Files.readString(file(file));
+        assertThat(text).as(file).contains(shipped);
+        Files.writeString(file(file), text.replace(shipped, own));
+    }
+
+    /** Returns the shell commands under a heading of this build's manual. */
+    List<String> page(String page, String heading) throws IOException {
+        List<String> found = new ArrayList<>();
+        boolean inBlock = false;
+        for (String line : Files.readAllLines(Path.of("../../docs", page)).stream()
+                .dropWhile(text -> !text.matches("#+ " + heading)).skip(1).takeWhile(text -> !text.startsWith("#"))
+                .toList()) {
+            if (line.startsWith("```")) {
+                inBlock = line.equals("```sh");
+            } else if (inBlock) {
+                found.add(line);
+            }
+        }
+        assertThat(found).as("commands under " + heading).isNotEmpty();
+        return found;
+    }
+
+    String run(String script) {
+        Command command = shell(script);
+        command.run();
+        return command.text();
+    }
+
+    Command shell(String script) {
+        return new Command(site.directory(), "command-" + ++commands, "bash", "-ec",
+                ". setup/production/settings.sh; export MQ_KEEP_ORDER=false\n"
+                        + script.replace("choose-a-password", PASSWORD)).with(environment);
+    }
+
+    ConsoleAccess console(int httpPort) {
+        return new ConsoleAccess(httpPort, "operator", file("password"));
+    }
+
+    /** Runs the manual's proof, and compares the data source's jar that each server has open with the new one. */
+    void proveUpgrade(int httpPort, List<ProcessHandle> servers) throws IOException {
+        set("BACKSTOP_URL", "http://127.0.0.1:" + httpPort + "/backstop");
+        List<String> proof = page(UPGRADING, "Prove the upgrade");
+        String release = RELEASE + " \\(commit \\S+ +";
+        assertThat(run(proof.get(0)).lines().filter(line -> line.contains("PRESENT"))).hasSameSizeAs(servers)
+                .allMatch(line -> line.matches(".* " + release + release + System.getProperty("servers.client")));
+        assertThat(run(proof.get(1))).contains("Passed:", "adapter " + RELEASE, "console " + RELEASE)
+                .doesNotContain("MIXED_RELEASES");
+        for (ProcessHandle server : servers) {
+            assertThat(run("lsof -Fn -p " + server.pid()).lines().filter(line -> line.contains("backstop-postgresql")))
+                    .isNotEmpty().allSatisfy(line -> assertThat(Path.of(line.substring(1)))
+                            .hasSameBinaryContentAs(current.directory().resolve("deploy/backstop-postgresql.jar")));
+        }
+    }
+
+    List<String> rows() throws SQLException {
+        return database.query("select body from invoice");
+    }
+
+    Path file(String name) {
+        return site.directory().resolve(name);
+    }
+
+    Site site() {
+        return site;
+    }
+
+    ChaosDatabase database() {
+        return database;
+    }
+
+    ClientQueues queues() {
+        return queues;
+    }
+
+    @Override
+    public void close() throws IOException, SQLException {
+        try {
+            queues.close();
+        } finally {
+            database.close();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.servers.booking.InvoicingBean;
+import io.github.backstop.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the last release's production set-up, and upgrades it with the commands of docs/reference/upgrading.md. */
+@Tag("domains")
+class UpgradeIT {
+
+    private static final String COMMIT = "2b354823";
+    private static final String VERSION = "0.5.0";
+    private static final String PRODUCTION = "guide/production.md";
+
+    private static Path released;
+    private Installation shop;
+
+    /** Keeps the build for later runs. */
+    @BeforeAll
+    static void buildTheRelease() throws IOException {
+        Path sources = Files.createDirectories(Path.of(System.getProperty("servers.target"), "release-" + COMMIT));
+        released = sources.resolve("tools/distribution/target/backstop-" + VERSION + "-dist.zip");
+        if (!Files.exists(released)) {
+            new Command(sources, "build", "bash", "-eo", "pipefail", "-c", "git -C \"$0\" archive " + COMMIT
+                    + " | tar -x; mvn -B -ntp package -Dmaven.test.skip -pl tools/distribution -am",
+                    Path.of("../..").toAbsolutePath()).run();
+        }
+    }
+
+    @BeforeEach
+    void install() throws Exception {
+        shop = new Installation("UpgradeIT", released);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        shop.close();
+    }
+
+    @Test
+    void payaraMicro() throws Exception {
+        int port = FreePorts.one();
+        Files.copy(Payara7.jar(), shop.file("payara-micro.jar"));
+        shop.putOnPath(Payara7.java().getParent());
+        String start = String.join("\n", shop.page(PRODUCTION, "Payara Micro").subList(1, 3)) + " --port " + port;
+        try (ServerProcess server = shop.shell(start).start()) {
+            server.awaitOutput("ready in");
+            leaveWorkUndone(port);
+        }
+        try (ServerProcess server = shop.shell(upgrade("Payara Micro") + " --port " + port).start()) {
+            finishTheWork(server.awaitOutput("ready in"), port);
+        }
+    }
+
+    @Test
+    void liberty() throws Exception {
+        int port = FreePorts.one();
+        Files.move(shop.install("liberty"), shop.file("wlp"));
+        shop.change("setup/production/liberty.xml", "9080", String.valueOf(port));
+        shop.change("setup/production/liberty.xml", "SampleBean", "InvoicingBean");
+        List<String> afterDownload = shop.page(PRODUCTION, "Open Liberty").stream().skip(2).toList();
+        try (ServerProcess server = shop.shell(String.join("\n", afterDownload)).start()) {
+            server.awaitOutput("CWWKF0011I");
+            leaveWorkUndone(port);
+        }
+        try (ServerProcess server = shop.shell(upgrade("Open Liberty")).start()) {
+            finishTheWork(server.awaitOutput("CWWKF0011I"), port);
+        }
+    }
+
+    @Test
+    void wildFly() throws Exception {
+        int offset = WildFly.freeOffset();
+        shop.installWildFly(9990 + offset);
+        List<String> steps = shop.page(PRODUCTION, "WildFly");
+        String start = "\n" + steps.get(1) + " -Djboss.socket.binding.port-offset=" + offset;
+        try (ServerProcess server = shop.shell(steps.get(0) + start).start()) {
+            server.awaitOutput("WFLYSRV0025");
+            steps.stream().skip(2).forEach(shop::run);
+            leaveWorkUndone(8080 + offset);
+        }
+        shop.run(upgrade("WildFly"));
+        try (ServerProcess server = shop.shell(start).start()) {
+            finishTheWork(server.awaitOutput("WFLYSRV0025"), 8080 + offset);
+        }
+    }
+
+    private String upgrade(String server) throws IOException {
+        shop.page(Installation.UPGRADING, "Replace the files").forEach(shop::run);
+        return String.join("\n", shop.page(Installation.UPGRADING, server));
+    }
+
+    /** Leaves two retrying messages, their failures in the journal, and an operator's stop. */
+    private void leaveWorkUndone(int port) throws Exception {
+        ConsoleAccess console = shop.console(port);
+        shop.queues().send("ORDERS", List.of("bad 1", "before", "bad 2"));
+        await().untilAsserted(() -> assertThat(shop.queues().textsBackedOut("ORDERS", 1)).hasSize(2));
+        await().untilAsserted(() -> assertThat(console.run("history --json")).contains("check constraint"));
+        assertThat(console.attempt("servers").err()).contains("names no release");
+        console.run("stop LP.ORDERS");
+        await().untilAsserted(() -> assertThat(console.run("show LP.ORDERS")).contains("state: STOPPED"));
+        shop.queues().send("ORDERS", List.of("meanwhile"));
+    }
+
+    private void finishTheWork(ServerProcess server, int port) throws Exception {
+        ConsoleAccess console = shop.console(port);
+        await().untilAsserted(() -> assertThat(console.run("show LP.ORDERS --json"))
+                .contains("\"state\":\"STOPPED\"", "\"stoppedBy\":\"OPERATOR\""));
+        await().untilAsserted(() -> assertThat(console.run("history --json")).contains("check constraint"));
+        assertThat(shop.rows()).containsExactly("before");
+        assertThat(shop.queues().textsBackedOut("ORDERS", 1)).containsExactly("bad 1", "bad 2");
+
+        shop.database().execute("alter table invoice drop constraint valid");
+        console.run("start LP.ORDERS");
+
+        await().until(() -> shop.queues().depth("ORDERS") == 0 && shop.database().inDoubt().isEmpty());
+        assertThat(shop.rows()).containsExactlyInAnyOrder("before", "meanwhile", "bad 1", "bad 2");
+        shop.proveUpgrade(port, List.of(server.java()));
+    }
+}
