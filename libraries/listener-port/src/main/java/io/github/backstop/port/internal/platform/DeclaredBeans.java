@@ -22,7 +22,7 @@ public record DeclaredBeans(String own, Map<String, Map<String, String>> others)
         ServerObject factory = new ServerObject(bean.factory());
         try {
             if (payara) {
-                return onPayara(factory.field("descriptor_"));
+                return onPayara(factory.beanDescriptor());
             }
             return bean.isGeneric() ? onWildFly(factory.field("service").field("this$0").get("getComponentDescription"))
                     : UNKNOWN;

@@ -18,7 +18,7 @@ public final class PayaraStartup {
             return Optional.empty();
         }
         try {
-            ServerObject application = new ServerObject(factory).field("descriptor_").get("getApplication");
+            ServerObject application = new ServerObject(factory).beanDescriptor().get("getApplication");
             List<ServerObject> modules = hasStartupSingleton(application) ? modules(application) : List.of();
             return isStarting(modules) ? Optional.of(() -> isStarting(modules)) : Optional.empty();
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** An object of a server whose class the adapter cannot see. */
 record ServerObject(Object value) {
@@ -19,6 +20,14 @@ record ServerObject(Object value) {
         Field field = value.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return new ServerObject(field.get(value));
+    }
+
+    /** Returns the bean behind an endpoint factory. GlassFish has renamed that field, so it is found by its type. */
+    ServerObject beanDescriptor() throws ReflectiveOperationException {
+        String type = "EjbMessageBeanDescriptor";
+        return field(Stream.of(value.getClass().getDeclaredFields())
+                .filter(field -> field.getType().getSimpleName().equals(type)).findFirst()
+                .orElseThrow(() -> new NoSuchFieldException(type)).getName());
     }
 
     /** Returns an empty string for null. */
