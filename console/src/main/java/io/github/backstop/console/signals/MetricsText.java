@@ -111,7 +111,7 @@ final class MetricsText {
     }
 
     private void waiting() {
-        metrics.gauge("backstop_port_waiting_messages", "", "Messages that have failed here and wait for a retry.");
+        metrics.gauge("backstop_port_waiting_messages", "", "Messages that have failed and wait for a retry.");
         each(port -> port.waiting().total());
         metrics.gauge("backstop_port_waiting_causes", "", "Messages that wait for a retry, by the exception's class.");
         ports.forEach(port -> port.view().waiting().causes().forEach((exception, count) ->

@@ -103,11 +103,12 @@ public final class ListenerPortBuilder {
 
     FailureRecord record(Runnable putBackOwed) {
         AtomicBoolean warned = new AtomicBoolean();
-        return new FailureRecord(millis, putBackOwed, new CrashNotes(crashNotes, crashTurn, millis, (file, cause) -> {
+        CrashNotes notes = new CrashNotes(crashNotes, crashTurn, millis, (file, cause) -> {
             if (!warned.getAndSet(true)) {
                 new PortLog().write(PortMessage.CRASH_NOTE_FAILED, identity.name(), file, cause);
             }
-        }));
+        });
+        return new FailureRecord(millis, clock, putBackOwed, notes);
     }
 
     /**

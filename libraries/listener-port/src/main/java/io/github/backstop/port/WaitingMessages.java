@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 public final class WaitingMessages {
 
     /**
-     * One message that has failed on this server and is still on its queue.
+     * One message that has failed and is still on its queue.
      *
-     * @param failures  all its failed deliveries here, whether their time counts or not
+     * @param failures  all its failed deliveries here, whether their time counts or not; 0 if it failed elsewhere
      * @param failedFor the time that counts towards {@code retryFor}
      * @param nextRetry when its delay ends, or when a paused port makes its next attempt
      * @param movesAt   the earliest time at which it is moved, if it goes on failing while others succeed
@@ -212,7 +212,7 @@ public final class WaitingMessages {
         }
         guarded.change(() -> {
             for (Retry retry : found) {
-                if (move && record.states().of(retry.message()).retry().isPresent()) { // it may just have succeeded
+                if (move && record.states().isRetrying(retry.message())) { // it may just have succeeded
                     record.moveNext(retry.message(), Verdict.Move.because("an operator has ended its wait"));
                 }
                 record.states().hurry(retry.message().id());

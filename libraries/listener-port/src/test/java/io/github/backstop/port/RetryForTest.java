@@ -99,17 +99,18 @@ class RetryForTest extends RetryForFixture {
     }
 
     @Test
-    void aDeepQueueIsLeftAloneAfterTwoHundredFailuresAndEachAttemptCostsTheSame() {
+    void aDeepQueueIsLeftAloneAfterTwoHundredFailuresAndIsReadOnlyOnce() {
         SimulatedQueue queue = unordered();
         outage = UNKNOWN;
         queue.put("good", 5000);
 
         queue.settle();
         assertThat(queue.calls).hasSize(200 + 3);
+        int toTheEnd = queue.model.browsed();
         queue.runFor(5 + 10);
 
         assertThat(queue.calls).hasSize(200 + 3 + 4 + 4);
-        assertThat(queue.model.browsed()).isEqualTo(3 * 100);
+        assertThat(queue.model.browsed() - toTheEnd).isEqualTo(2 * (100 + 30));
     }
 
     @Test
@@ -118,9 +119,9 @@ class RetryForTest extends RetryForFixture {
         queue.put("bad", 650);
         queue.put("free", 20);
 
-        queue.runFor(5 + 10 + 20 + 40 + 60 + 60);
+        queue.settle();
 
-        assertThat(queue.processed).hasSize(20);
+        assertThat(queue.processed).hasSize(20).startsWith("free19", "free0");
         assertThat(queue.backedOut).isEmpty();
     }
 

@@ -24,6 +24,7 @@ final class SimulatedServer {
     private final Optional<Path> directory;
     private QueuedWork work;
     private ListenerPort port; // null while the server is down
+    private ListenerPort latestPort;
     private Instant startsAt;
     private boolean suspended;
 
@@ -39,6 +40,11 @@ final class SimulatedServer {
         return Optional.ofNullable(port);
     }
 
+    /** Deliveries outlive a port that has been closed. */
+    ListenerPort latestPort() {
+        return latestPort;
+    }
+
     private void start() {
         QueuedWork own = new QueuedWork();
         work = own;
@@ -52,6 +58,7 @@ final class SimulatedServer {
         directory.ifPresent(builder::crashNotes);
         builder.crashTurn = new AtomicLong(Long.MIN_VALUE);
         port = builder.build();
+        latestPort = port;
         consumers.stream().skip(1).forEach(consumer -> port.join("bean", consumer));
         port.open();
     }

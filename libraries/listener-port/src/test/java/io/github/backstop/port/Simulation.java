@@ -129,9 +129,8 @@ final class Simulation {
                 return ended(id, server);
             }
         };
-        ListenerPort[] last = new ListenerPort[1];
-        queues.forEach(queue -> server.consumers.add(new ModelConsumer(queue, bean, time,
-                () -> server.port().map(port -> last[0] = port).orElse(last[0]), wrapped)));
+        queues.forEach(queue ->
+                server.consumers.add(new ModelConsumer(queue, bean, time, server::latestPort, wrapped)));
         return server;
     }
 

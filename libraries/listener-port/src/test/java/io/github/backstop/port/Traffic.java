@@ -27,29 +27,32 @@ import java.util.stream.Stream;
  */
 final class Traffic {
 
-    private static final Throwable FAILURE = new IllegalStateException("the service has not answered");
-
-    static {
-        FAILURE.setStackTrace(new StackTraceElement[0]); // the port would read JUnit's frames at each failure
-    }
-
     /** One message. Its times are null until they have come. */
     static final class Sent {
         final String id;
         final QueueModel queue;
-        final boolean healthy;
+        final Fault fault;
         final Instant at;
         Instant firstDelivery;
         Instant processed;
         Instant moved;
         boolean expired;
-        private boolean failing;
+        int deliveries;
+        /** In the bean. */
+        int failures;
+        /** Also by crashes and other programs. A running delivery counts as one. */
+        int rollbacks;
+        private Fault failing;
 
-        Sent(String id, QueueModel queue, boolean healthy, Instant at) {
+        Sent(String id, QueueModel queue, Fault fault, Instant at) {
             this.id = id;
             this.queue = queue;
-            this.healthy = healthy;
+            this.fault = fault;
             this.at = at;
+        }
+
+        boolean hasLeft() {
+            return processed != null || moved != null || expired;
         }
     }
 
@@ -63,24 +66,37 @@ final class Traffic {
     Duration failureTakes = work;
     /** Of healthy messages; zero if they do not expire. */
     Duration lifetime = Duration.ZERO;
+    /** The shares of the arrivals that fail in other ways. */
+    final Map<Fault, Double> mix = new LinkedHashMap<>();
+    /** How every delivery fails. */
+    Fault outage = Fault.NONE;
+    long deliveries;
+    final List<SimulatedServer> servers = new ArrayList<>();
+    final List<Sent> inOrder = new ArrayList<>();
 
-    private final Random arrivals = new Random(Long.getLong("flow.seed", 1));
-    private final Random turns = new Random(arrivals.nextLong());
-    private final List<SimulatedServer> servers = new ArrayList<>();
+    private final Random arrivals;
+    private final Random turns;
     private final Map<String, Sent> sent = new LinkedHashMap<>();
     private final Deque<Sent> expiring = new ArrayDeque<>();
     private Instant nextArrival = time.instant();
 
     /** @param settings as in {@code retryFor=900 maximumSessions=5} */
     Traffic(int serverCount, int queueCount, int threshold, String settings) {
+        this(Long.getLong("flow.seed", 1), serverCount, queueCount, threshold, settings);
+    }
+
+    Traffic(long seed, int serverCount, int queueCount, int threshold, String settings) {
+        arrivals = new Random(seed);
+        turns = new Random(arrivals.nextLong());
         PortSettings.Builder values = PortSettings.builder();
         Stream.of(("drainTimeout=0 " + settings).split(" ")).map(pair -> pair.split("="))
                 .forEach(pair -> values.set(pair[0], pair[1], SettingSource.ADMIN_OBJECT));
         Stream.generate(() -> new QueueModel(threshold)).limit(queueCount).forEach(queues::add);
+        queues.forEach(queue -> queue.roundTrip = Duration.ofMillis(1));
         for (int i = 0; i < serverCount; i++) {
             SimulatedServer server = new SimulatedServer(time, values.build(), Optional.empty());
             queues.forEach(queue -> server.consumers.add(
-                    new ModelConsumer(queue, new Bean(), time, () -> server.port().orElseThrow(), false)));
+                    new ModelConsumer(queue, new Bean(), time, server::latestPort, false)));
             servers.add(server);
         }
     }
@@ -90,8 +106,11 @@ final class Traffic {
         public Duration begin(String id) {
             Sent message = sent.get(id);
             message.firstDelivery = Objects.requireNonNullElse(message.firstDelivery, time.instant());
-            message.failing = fault && !message.healthy;
-            return message.failing ? failureTakes : work;
+            message.failing = faultOf(message);
+            message.deliveries++;
+            message.rollbacks++;
+            deliveries++;
+            return nextDelivery(message);
         }
 
         @Override
@@ -100,25 +119,54 @@ final class Traffic {
             if (message.processed != null) {
                 throw new AssertionError(id + " was delivered after it had been processed");
             }
-            message.processed = message.failing ? null : time.instant();
-            return message.failing ? FAILURE : null;
+            if (message.failing.times() == 0) {
+                message.processed = time.instant();
+                return null;
+            }
+            message.failures++;
+            return message.failing.cause();
         }
     }
 
+    private Fault faultOf(Sent message) {
+        boolean fails = message.failures < message.fault.times() && (fault || !message.fault.mends());
+        return fails && outage.times() == 0 ? message.fault : outage;
+    }
+
+    /** Returns how long a delivery of the message would take now. */
+    Duration nextDelivery(Sent message) {
+        Fault failing = faultOf(message);
+        return failing.times() == 0 ? work : failing.takes();
+    }
+
+    /** Returns those of the servers that are up. */
     List<ListenerPort> ports() {
-        return servers.stream().map(server -> server.port().orElseThrow()).toList();
+        return servers.stream().flatMap(server -> server.port().stream()).toList();
+    }
+
+    Sent sent(String id) {
+        return sent.get(id);
+    }
+
+    Sent send(boolean healthy) {
+        return send(healthy ? Fault.NONE : new Fault(Fault.ALWAYS, failureTakes, Fault.UNKNOWN, true));
+    }
+
+    List<Sent> send(Fault kind, int count) {
+        return Stream.generate(() -> send(kind)).limit(count).toList();
     }
 
     /** Failing messages all go to the first queue. */
-    Sent send(boolean healthy) {
-        return send("m" + sent.size(), queues.get(healthy ? sent.size() % queues.size() : 0), healthy);
+    private Sent send(Fault kind) {
+        return send("m" + sent.size(), queues.get(kind.times() == 0 ? sent.size() % queues.size() : 0), kind);
     }
 
-    private Sent send(String id, QueueModel queue, boolean healthy) {
-        Sent message = new Sent(id, queue, healthy, time.instant());
+    private Sent send(String id, QueueModel queue, Fault kind) {
+        Sent message = new Sent(id, queue, kind, time.instant());
         sent.put(id, message);
+        inOrder.add(message);
         queue.put(id);
-        if (healthy && !lifetime.isZero()) {
+        if (kind.times() == 0 && !lifetime.isZero()) {
             expiring.add(message);
         }
         return message;
@@ -127,7 +175,7 @@ final class Traffic {
     /** A program that the ports know nothing of sends all moved messages again. Their times start anew. */
     void resend() {
         for (QueueModel queue : queues) {
-            queue.backedOut.forEach(id -> send(id, queue, sent.get(id).healthy));
+            queue.backedOut.forEach(id -> send(id, queue, sent.get(id).fault));
             queue.backedOut.clear();
         }
     }
@@ -149,13 +197,29 @@ final class Traffic {
 
     private void arriveAndExpire() {
         while (!nextArrival.isAfter(time.instant())) {
-            send(arrivals.nextDouble() >= failingShare);
+            arrive(arrivals.nextDouble());
             nextArrival = nextArrival.plusMillis(Math.round(-1000 * Math.log(1 - arrivals.nextDouble()) / perSecond));
         }
         while (!expiring.isEmpty() && expiring.peek().at.plus(lifetime).isBefore(time.instant())) {
-            Sent message = expiring.remove();
-            message.expired = message.queue.delete(message.id);
+            expire(expiring.remove());
         }
+    }
+
+    private void arrive(double draw) {
+        double left = draw;
+        for (Map.Entry<Fault, Double> share : mix.entrySet()) {
+            left -= share.getValue();
+            if (left < 0) {
+                send(share.getKey());
+                return;
+            }
+        }
+        send(left >= failingShare);
+    }
+
+    /** Takes the message from its queue, unless it is being delivered. */
+    void expire(Sent message) {
+        message.expired |= message.queue.delete(message.id);
     }
 
     private void settle() {
@@ -174,11 +238,11 @@ final class Traffic {
     }
 
     Stream<Sent> healthy() {
-        return sent.values().stream().filter(message -> message.healthy);
+        return sent.values().stream().filter(message -> message.fault.times() == 0);
     }
 
     Stream<Sent> failing() {
-        return sent.values().stream().filter(message -> !message.healthy);
+        return sent.values().stream().filter(message -> message.fault.times() > 0);
     }
 
     long healthyProcessed() {
@@ -203,7 +267,7 @@ final class Traffic {
                 .orElse(0);
     }
 
-    private double seconds(Instant from, Instant to) {
+    double seconds(Instant from, Instant to) {
         return Duration.between(from, to == null ? time.instant() : to).toMillis() / 1000.0;
     }
 

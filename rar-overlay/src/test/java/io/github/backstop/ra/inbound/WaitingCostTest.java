@@ -51,7 +51,7 @@ class WaitingCostTest {
     }
 
     @Test
-    void anAttemptCostsTheSameAtAnyDepth() throws Exception {
+    void anAttemptCostsTheSameAtAnyDepthOnceItHasReachedTheEnd() throws Exception {
         service.outage = Service.REFUSED;
         site.send(Service.numbered("m", 700));
         ListenerPortMXBean port = start(spec -> {
@@ -61,10 +61,13 @@ class WaitingCostTest {
             spec.setOutagePause("600");
             spec.setOutagePauseLimit("600");
         });
+        await().until(() -> !port.getNextAttempt().isEmpty());
+        site.time().stop(); // so that one attempt reads to the end on any machine
         Service.failAttempts(port, 1);
         long shallow = attempt(port);
 
-        site.send(Service.numbered("m", 3000));
+        site.send(Service.numbered("m", 1000));
+        assertThat(attempt(port)).isGreaterThan(1000);
 
         assertThat(attempt(port)).isLessThan(shallow + 30).isLessThan(300);
     }

@@ -20,7 +20,6 @@ import io.github.backstop.port.policy.RedeliveryDelay;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.support.ModelBrowser.Browsed;
 import io.github.backstop.port.support.QueueModel.Queued;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ public final class ModelConsumer implements Delegate {
 
     private final QueueModel queue;
     private final Bean bean;
-    private final Clock clock;
+    private final VirtualTime clock;
     private final Supplier<ListenerPort> port;
     private final boolean wrapped;
     private final List<Running> running = new ArrayList<>();
@@ -74,7 +73,8 @@ public final class ModelConsumer implements Delegate {
     private Trial trial;
 
     /** @param wrapped whether it can only take the next message, like another provider's adapter */
-    public ModelConsumer(QueueModel queue, Bean bean, Clock clock, Supplier<ListenerPort> port, boolean wrapped) {
+    public ModelConsumer(QueueModel queue, Bean bean, VirtualTime clock, Supplier<ListenerPort> port,
+            boolean wrapped) {
         this.queue = queue;
         this.bean = bean;
         this.clock = clock;
@@ -180,7 +180,10 @@ public final class ModelConsumer implements Delegate {
         if (trial == null || !mayEnter()) {
             return false;
         }
+        Instant began = clock.instant();
         Optional<List<Choice>> choices = trial.next(String.valueOf(queue.hashCode()), this::ids);
+        browsingUntil = clock.instant();
+        clock.shift(Duration.between(browsingUntil, began));
         if (choices.isEmpty()) {
             trial = null;
             life.trialEnded();
@@ -202,7 +205,7 @@ public final class ModelConsumer implements Delegate {
 
     private List<String> ids(Optional<String> after, int most) {
         List<String> ids = queue.ids(after, most);
-        browsed(ids.size());
+        clock.shift(queue.roundTrip.multipliedBy(ids.size()));
         return ids;
     }
 
@@ -312,8 +315,8 @@ public final class ModelConsumer implements Delegate {
         delivery.number(message.id, message.backoutCount + 1, message.backoutCount > 0);
         if (delivery.started(message.id, message.backoutCount + 1, message.backoutCount > 0)) {
             queue.take(message);
-            running.add(new Running(message, delivery, clock.instant().plus(bean.begin(message.name)), current,
-                    turnEnd, finished));
+            Instant end = (trial == null ? clock.instant() : browsingUntil).plus(bean.begin(message.name));
+            running.add(new Running(message, delivery, end, current, turnEnd, finished));
         } else {
             queue.rollBack(message);
             delivery.completed(DeliveryOutcome.REFUSED_BY_GATE, null);

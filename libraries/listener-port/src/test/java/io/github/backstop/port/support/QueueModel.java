@@ -106,6 +106,16 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
         rollBack(message);
     }
 
+    /** Another consumer gets the message and rolls it back. */
+    public void rollBackElsewhere(String id) {
+        rollBack(withId(id).orElseThrow());
+    }
+
+    /** Returns whether a message with that id is being delivered. */
+    public boolean isTaken(String id) {
+        return byId.containsKey(id) && byId.get(id).get(0).taken;
+    }
+
     /** Another consumer takes all messages. */
     public void clear() {
         List.copyOf(messages).forEach(this::remove);
@@ -113,7 +123,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
 
     /** The message expires, or a program takes it. Returns false if it is not there, or is being delivered. */
     public boolean delete(String name) {
-        Optional<Queued> found = available().filter(message -> message.name.equals(name)).findFirst();
+        Optional<Queued> found = shown(new Queued(name).id).filter(message -> message.name.equals(name)).findFirst();
         found.ifPresent(this::remove);
         return found.isPresent();
     }
@@ -194,15 +204,16 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     List<String> ids(Optional<String> after, int most) {
-        List<String> ids = available().map(message -> message.id).toList();
-        int start = after.map(id -> ids.contains(id) ? ids.indexOf(id) + 1 : ids.size()).orElse(0);
-        List<String> read = ids.subList(start, Math.min(ids.size(), start + most));
+        Stream<String> ids = available().map(message -> message.id);
+        List<String> read = after.map(id -> ids.dropWhile(other -> !other.equals(id)).skip(1)).orElse(ids).limit(most)
+                .toList();
         browsed += read.size();
         return read;
     }
 
     Optional<Queued> select(Choice choice) {
-        return available().filter(message -> choice.matches(message.id, message.backoutCount)).findFirst();
+        return choice.id().map(this::shown).orElseGet(this::available)
+                .filter(message -> choice.matches(message.id, message.backoutCount)).findFirst();
     }
 
     private Optional<Queued> named(MessageKey message) {
@@ -210,7 +221,11 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     Optional<Queued> withId(String id) {
-        return byId.getOrDefault(id, List.of()).stream().filter(this::shows).findFirst();
+        return shown(id).findFirst();
+    }
+
+    private Stream<Queued> shown(String id) {
+        return byId.getOrDefault(id, List.of()).stream().filter(this::shows);
     }
 
     @Override

@@ -30,9 +30,17 @@ public final class VirtualTime extends Clock implements PortScheduler {
 
     public void advance(Duration step) {
         now = now.plus(step);
+        if (due.isEmpty()) {
+            return;
+        }
         List<Due> ripe = due.stream().filter(entry -> !entry.at().isAfter(now)).toList();
         due.removeAll(ripe);
         ripe.forEach(entry -> entry.task().run());
+    }
+
+    /** One thread spends time in a call. A negative step takes it back afterwards, for all other threads. */
+    void shift(Duration step) {
+        now = now.plus(step);
     }
 
     @Override

@@ -32,12 +32,12 @@ import java.util.stream.Stream;
  */
 public final class CrashNotes {
 
-    /** The first may have been a neighbour's fault. */
+    /** More than one, because another message in the same JVM may have caused the first crash. */
     static final int MAX_CRASHES = 3;
     private static final String SUFFIX = ".delivery";
-    /** After which a delivery that hangs no longer holds up the other suspects. */
+    /** After this time, a delivery that hangs no longer holds up the other suspects. */
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
-    /** By then another server has dealt with the message. */
+    /** Older notes are deleted, because another server will have dealt with their messages. */
     private static final Duration KEPT = Duration.ofDays(7);
     private static final int MAX_PUT_BACK = 1000;
     private static final int LARGEST_FILE = 4096;

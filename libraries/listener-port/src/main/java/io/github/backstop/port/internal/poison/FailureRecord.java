@@ -7,6 +7,7 @@ import io.github.backstop.port.policy.FailedMessages;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.requeue.RequeueRule;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +22,14 @@ import java.util.function.LongSupplier;
  * as long as its port, across stops and reconnections. Keys are those of {@link FailedDelivery#key}. Thread safe.
  */
 public final class FailureRecord {
-    /** As many as have a cause on record. */
+    /** The number of causes that {@link FailedMessages} keeps. */
     private static final int MAX_GONE = 1000;
 
     private final FailedMessages causes = new FailedMessages();
     private final MessageStates states;
     private final PutBacks putBacks;
     private final CrashNotes crashes;
+    private final BatchSearch batches;
     /** Where the next attempt of a pause goes on reading each of the port's queues. */
     final Map<String, Sample.Place> places = new ConcurrentHashMap<>();
     /** Whether the latest retry has failed. Until one has succeeded, that is the safer guess. */
@@ -36,20 +38,23 @@ public final class FailureRecord {
     volatile long lastFailureMillis;
     private volatile PoisonPolicy policy = PoisonPolicy.moving(new RequeueRule(0, ""));
     // guarded by this
-    /** Messages whose cause has outlived their entry. */
+    /** Messages that have left the queue, and whose cause is still kept for operators. */
     private final Set<String> gone = new LinkedHashSet<>();
 
-    /** For whoever only counts failures, and has no port. */
+    /** For callers without a port, which only count failures. */
     public FailureRecord() {
-        this(() -> 0, () -> { }, new CrashNotes(Optional.empty(), new AtomicLong(), () -> 0, (file, cause) -> { }));
+        this(() -> 0, () -> Instant.EPOCH, () -> { },
+                new CrashNotes(Optional.empty(), new AtomicLong(), () -> 0, (file, cause) -> { }));
     }
 
     /**
      * @param millis a clock that is never set
+     * @param clock  gives the times that operators see
      * @param owed   is told when a put-back is owed
      */
-    public FailureRecord(LongSupplier millis, Runnable owed, CrashNotes crashes) {
-        states = new MessageStates(millis);
+    public FailureRecord(LongSupplier millis, InstantSource clock, Runnable owed, CrashNotes crashes) {
+        states = new MessageStates(millis, clock);
+        batches = new BatchSearch(millis);
         putBacks = new PutBacks(states, millis, owed);
         this.crashes = crashes;
     }
@@ -67,6 +72,10 @@ public final class FailureRecord {
         return putBacks;
     }
 
+    public BatchSearch batches() {
+        return batches;
+    }
+
     public CrashNotes crashes() {
         return crashes;
     }
@@ -76,12 +85,12 @@ public final class FailureRecord {
         if (policy.waiting() != PoisonPolicy.Waiting.THE_MESSAGE) {
             return 0;
         } else if (backoutCount > 0 && states.ranOutElsewhere(id, backoutCount, policy)) {
-            return 1; // the servers whose clocks started later might else win the message again and again
+            return 1; // the shortest delay, so that this server, which can move it, gets it before the others
         }
         return backoutCount == 0 || !policy.putsBack() ? backoutCount : Math.max(backoutCount, states.tries(id));
     }
 
-    /** Returns whether a message whose delay is over needs a fresh count, lest IBM's client end its wait early. */
+    /** Returns whether a message must be put back before its retry, or IBM's client would move it at BOTHRESH. */
     public boolean needsPutBack(int backoutCount) {
         return policy.needsPutBack(backoutCount);
     }
@@ -171,7 +180,7 @@ public final class FailureRecord {
         states.scheduleMove(key, afterDelivery, move);
     }
 
-    /** An identical message that has failed less often is not meant. */
+    /** Returns the move that replaces that delivery. An identical message with a lower count is not moved. */
     public Optional<Verdict.Move> pendingMove(String key, int deliveryNumber) {
         return states.pendingMove(key, deliveryNumber);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The exceptions that need no evidence. docs/reference/retries.md lists them. */
+/** The exceptions that by themselves indicate an outage or a bad message. docs/reference/retries.md lists them. */
 final class KnownCauses {
     private static final Set<String> OUTAGES = Set.of(
             "java.net.SocketException", "java.net.ConnectException", "java.net.NoRouteToHostException",

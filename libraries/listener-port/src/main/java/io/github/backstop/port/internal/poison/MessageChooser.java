@@ -26,6 +26,8 @@ public final class MessageChooser<M, E extends Exception> {
     private static final int MOST_RENEWED = 32;
     /** After passing so many messages that it cannot deliver, the chooser sends a session to look behind them. */
     private static final int MOST_PASSED = 32;
+    /** The same for a session whose delivery has failed. Unlike the others, it does not go on receiving by itself. */
+    private static final int MOST_PASSED_AFTER_FAILURE = 3;
     /** The wait of a message that could not be delivered or moved. */
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
 
@@ -76,7 +78,10 @@ public final class MessageChooser<M, E extends Exception> {
     private final RedeliveryTimes<M> times;
     private final PresenceCheck presence;
     private final Set<Picked<M>> inFlight = ConcurrentHashMap.newKeySet();
+    /** Since a session was last sent behind them, or the browser last reached the end of the queue. */
     private int passed;
+    /** The consumer's backouts that need no session to be sent on any more. */
+    private long backoutsServed;
     /** Marks of delayed messages in a row. With a short MARKINT, the first can end before the last is renewed. */
     private int renewed;
     /** The consumer's backouts when a retry was last sent, or -1 once a new message has had its turn. */
@@ -93,12 +98,18 @@ public final class MessageChooser<M, E extends Exception> {
     /** Looks at one message, and may wait for it. */
     public Next<M> next() throws E {
         presence.runIfDue(times::hasId, this::finds);
-        if (passed >= MOST_PASSED && queue.receivesDirectly()) {
+        boolean afterFailure = backoutsServed < queue.backouts();
+        if (passed >= (afterFailure ? MOST_PASSED_AFTER_FAILURE : MOST_PASSED) && queue.receivesDirectly()) {
+            backoutsServed += afterFailure ? 1 : 0;
             passed = 0;
             retriedAt = -1;
             return new AnyNew<>();
         }
-        record.states().hurried().stream().filter(times::hurry).forEach(record.states()::served);
+        for (String id : record.states().hurried()) {
+            if (times.hurry(id)) {
+                record.states().served(id);
+            }
+        }
         // After a retry that failed, a new message comes first. Thousands of retries would else take all sessions.
         if (retriedAt < 0 || retriedAt == queue.backouts()) {
             M due = times.due();
@@ -128,6 +139,8 @@ public final class MessageChooser<M, E extends Exception> {
         M found = queue.markNext(renewed >= MOST_RENEWED ? Duration.ZERO : times.untilDue(LONGEST_WAIT));
         if (found == null && queue.isAtEnd()) {
             budget.nothingNew();
+            passed = 0;
+            backoutsServed = queue.backouts();
         }
         return found == null ? notFound() : offer(new Picked<>(found, true, false), false);
     }
@@ -205,7 +218,11 @@ public final class MessageChooser<M, E extends Exception> {
     private boolean waits(M message) {
         Found found = queue.describe(message);
         if (found.backoutCount() > 0) {
-            presence.seen(queue.key(message), found.backoutCount());
+            MessageKey key = queue.key(message);
+            if (record.policy().isTimed() && record.policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE) {
+                record.states().inherit(key, found.backoutCount());
+            }
+            presence.seen(key, found.backoutCount());
         }
         return times.holds(message, record.failuresForDelay(found.id(), found.backoutCount()));
     }

@@ -10,6 +10,12 @@ public record MessageKey(String id, Fingerprint fingerprint) {
         return new MessageKey(failure.messageId(), failure.fingerprint());
     }
 
+    /** Reverses {@link #text} for an id without a slash, such as IBM MQ's. */
+    static MessageKey parse(String text) {
+        String[] parts = text.split("/", 2);
+        return new MessageKey(parts[0], parts.length == 1 ? Fingerprint.NONE : new Fingerprint(parts[1]));
+    }
+
     /** Returns the form that {@link FailedDelivery#key} has. */
     public String text() {
         return fingerprint.key(id);

@@ -4,6 +4,8 @@ package io.github.backstop.port.internal.poison;
 import io.github.backstop.port.internal.status.FailingMessages;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +19,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What a port knows of each message that has failed and has not left its queue: counts, clock and a move that is still
@@ -25,12 +28,17 @@ import java.util.function.UnaryOperator;
  */
 public final class MessageStates {
 
-    /** A run of poison messages is moved only if the first is still known when it comes round again. */
+    /** Large, because a message that is forgotten before its next failure starts anew, and is never moved. */
     static final int MAX_MESSAGES = 100_000;
+    /** A browser can see a rollback before the port has recorded the failure. So it counts as inherited only later. */
+    private static final long LISTED_AFTER_MILLIS = 1_000;
+    /** A message raises an alert only if it was seen at most this long before the alert became due, or since. */
+    private static final long FRESH_MILLIS = 10_000;
 
     private static final class Entry {
         MessageKey message; // null while nothing but a move is known
         FailureCount count = FailureCount.NONE;
+        Retry inherited; // what operators see until it fails here; null unless it was found backed out
         Verdict.Move move; // null unless one is pending
         int movesAfterDelivery;
         long uncountedMillis; // of the time since its last failure
@@ -41,17 +49,19 @@ public final class MessageStates {
     }
 
     private final LongSupplier millis;
+    private final InstantSource clock;
     // guarded by this
     /** By {@link MessageKey#text}. */
     private final Map<String, Entry> entries = new LinkedHashMap<>();
-    /** Spares a delivery that succeeds the cost of its fingerprint, and serves those who know only an id. */
+    /** Lets a successful delivery skip computing its fingerprint, and serves callers that have only an id. */
     private final Map<String, Set<Entry>> byId = new HashMap<>();
     private final Set<String> hurriedIds = new LinkedHashSet<>();
     private int pendingMoves;
     private long period;
 
     /** @param millis a clock that is never set */
-    MessageStates(LongSupplier millis) {
+    MessageStates(LongSupplier millis, InstantSource clock) {
+        this.clock = clock;
         this.millis = millis;
     }
 
@@ -68,8 +78,42 @@ public final class MessageStates {
         return byId.getOrDefault(id, Set.of());
     }
 
+    /** Returns the entry of a message that this port has only browsed. An id that has such an entry has no other. */
+    private Optional<Entry> onlyBrowsed(String id) {
+        Set<Entry> same = entriesWith(id);
+        return same.isEmpty() ? Optional.empty()
+                : Optional.of(same.iterator().next()).filter(entry -> entry.seen.onlyBrowsed);
+    }
+
+    /** Returns the key under which a received message is stored, which differs if it has only been browsed so far. */
+    private String stored(String key) {
+        if (entries.containsKey(key)) {
+            return key;
+        }
+        MessageKey received = MessageKey.parse(key);
+        return onlyBrowsed(received.id()).map(entry -> entry.message)
+                .filter(browsed -> browsed.fingerprint().matches(received.fingerprint())).map(MessageKey::text)
+                .orElse(key);
+    }
+
+    /** Returns the entry of a delivered message, which takes the place of one that has only been browsed. */
+    private Entry delivered(MessageKey message) {
+        onlyBrowsed(message.id()).ifPresent(entry -> {
+            String browsed = entry.message.text();
+            if (browsed.equals(stored(message.text()))) {
+                entries.put(message.text(), entries.remove(browsed));
+                entry.seen.onlyBrowsed = false;
+                entry.inherited = null;
+            } else {
+                end(browsed);
+            }
+        });
+        return touch(message.text());
+    }
+
     /** Forgets all that is known of the message with that {@link MessageKey#text}. */
-    public synchronized void end(String key) {
+    public synchronized void end(String text) {
+        String key = stored(text);
         cancelMove(key);
         Entry entry = entries.remove(key);
         if (entry != null && entry.message != null && byId.computeIfPresent(entry.message.id(),
@@ -84,6 +128,10 @@ public final class MessageStates {
         return byId.containsKey(id);
     }
 
+    public synchronized boolean wasDeliveredHere(String id) {
+        return hasId(id) && onlyBrowsed(id).isEmpty();
+    }
+
     /** Returns the known messages with that id, which senders may repeat. */
     public synchronized List<MessageKey> withId(String id) {
         return entriesWith(id).stream().map(entry -> entry.message).toList();
@@ -94,15 +142,18 @@ public final class MessageStates {
         return entry == null ? FailureCount.NONE : entry.count;
     }
 
-    /** Returns the key under which a browsed message is known, whose traits differ from those that a bean sees. */
+    /** Returns the key that a browsed message had in its deliveries here. A browser sees fewer traits than a bean. */
     public synchronized Optional<MessageKey> matching(MessageKey browsed) {
+        if (!wasDeliveredHere(browsed.id())) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(entries.get(browsed.text())).map(entry -> entry.message)
                 .or(() -> entriesWith(browsed.id()).stream().map(entry -> entry.message)
                         .filter(known -> known.fingerprint().matches(browsed.fingerprint())).findFirst());
     }
 
     public synchronized void record(MessageKey message, UnaryOperator<FailureCount> change) {
-        Entry entry = touch(message.text());
+        Entry entry = delivered(message);
         entry.message = message;
         entry.seen.inDelivery = false;
         entry.count = change.apply(entry.count);
@@ -131,7 +182,9 @@ public final class MessageStates {
     /** The move is tied to the count that the message has now, so that it spares one that has been sent again. */
     synchronized void moveAtPresentCount(String key, Verdict.Move move) {
         Entry entry = touch(key);
-        scheduleMove(key, Math.min(entry.seen.backoutCount(), Math.max(1, entry.count.providerCount())), move);
+        int count = entry.seen.backoutCount();
+        scheduleMove(key, entry.seen.onlyBrowsed ? count : Math.min(count, Math.max(1, entry.count.providerCount())),
+                move);
     }
 
     synchronized void scheduleMove(String key, int afterDelivery, Verdict.Move move) {
@@ -142,7 +195,7 @@ public final class MessageStates {
     }
 
     synchronized Optional<Verdict.Move> pendingMove(String key, int deliveryNumber) {
-        return Optional.ofNullable(entries.get(key)).filter(entry -> deliveryNumber > entry.movesAfterDelivery)
+        return Optional.ofNullable(entries.get(stored(key))).filter(entry -> deliveryNumber > entry.movesAfterDelivery)
                 .map(entry -> entry.move);
     }
 
@@ -151,7 +204,7 @@ public final class MessageStates {
     }
 
     public synchronized void cancelMove(String key) {
-        Entry entry = entries.get(key);
+        Entry entry = entries.get(stored(key));
         if (entry != null && entry.move != null) {
             entry.move = null;
             pendingMoves--;
@@ -165,7 +218,7 @@ public final class MessageStates {
         long now = millis.getAsLong();
         Retry before = of(failure.message()).retry()
                 .orElse(new Retry(failure.at(), failure, cause, 0, Duration.ZERO, now, period));
-        Entry entry = touch(failure.message().text());
+        Entry entry = delivered(failure.message());
         long gap = Math.max(0, now - before.lastMillis() - entry.uncountedMillis);
         entry.uncountedMillis = 0;
         Retry retry = new Retry(before.since(), failure, cause, before.tries() + 1,
@@ -179,7 +232,7 @@ public final class MessageStates {
         return retry;
     }
 
-    /** So much of the time since its last failure does not count for a message with this id. */
+    /** Keeps that many milliseconds off the clock of each message with this id, at its next failure. */
     synchronized void leaveUncounted(String id, long uncounted) {
         entriesWith(id).forEach(entry -> entry.uncountedMillis = Math.max(entry.uncountedMillis, uncounted));
     }
@@ -195,7 +248,7 @@ public final class MessageStates {
                 .orElse(0);
     }
 
-    /** Returns whether the message has since failed twice elsewhere, and a failure here would move it. */
+    /** Returns whether its time is up here, while other servers have had its last two or more deliveries. */
     synchronized boolean ranOutElsewhere(String id, int backoutCount, PoisonPolicy policy) {
         long now = millis.getAsLong();
         return entriesWith(id).size() == 1 && entriesWith(id).iterator().next().count.retry().filter(retry ->
@@ -205,7 +258,8 @@ public final class MessageStates {
 
     /** Returns how long the slowest failed delivery of a message with this id took. */
     synchronized OptionalLong slowestMillis(String id) {
-        return entriesWith(id).stream().mapToLong(entry -> entry.seen.slowestMillis).max();
+        return entriesWith(id).stream().filter(entry -> entry.count.retry().isPresent())
+                .mapToLong(entry -> entry.seen.slowestMillis).max();
     }
 
     /** A message behind this one has failed its trial. The wait depends on how many have done so before. */
@@ -222,9 +276,50 @@ public final class MessageStates {
     // ---- which messages wait
 
     /**
+     * A consumer has found a message that was backed out. If it has not failed here, it is listed all the same. It gets
+     * no clock, because a crash or a shutdown may have caused its rollbacks.
+     */
+    synchronized void inherit(MessageKey browsed, int backoutCount) {
+        Entry known = onlyBrowsed(browsed.id()).filter(entry -> entry.message.equals(browsed)).orElse(null);
+        if (known != null) {
+            known.seen.retriedElsewhere |= known.seen.backoutCount() < Math.min(backoutCount, Sightings.HIGHEST_COUNT);
+            known.seen.inDelivery = false;
+            recount(known, backoutCount);
+        }
+        if (!hasId(browsed.id()) && entries.size() < MAX_MESSAGES) { // it must not push out a message with a clock
+            record(browsed, count -> count);
+            Sightings seen = entries.get(browsed.text()).seen;
+            seen.onlyBrowsed = true;
+            seen.counted(backoutCount);
+        }
+        for (Entry entry : entriesWith(browsed.id())) {
+            if (entry.inherited == null && entry.count.retry().isEmpty()) {
+                entry.inherited = Retry.inherited(entry.message, backoutCount, clock.instant(), millis.getAsLong());
+            }
+        }
+    }
+
+    /** A count that has fallen ends the entry, so that an operator's move spares a message that was sent again. */
+    private void recount(Entry onlyBrowsed, int backoutCount) {
+        if (onlyBrowsed.seen.hasFallenTo(backoutCount)) {
+            end(onlyBrowsed.message.text());
+        }
+        onlyBrowsed.seen.counted(backoutCount);
+    }
+
+    synchronized boolean isRetriedElsewhere(String id) {
+        return onlyBrowsed(id).filter(entry -> entry.seen.retriedElsewhere).isPresent();
+    }
+
+    /** Returns the highest backout count that a message with this id was last seen with. */
+    synchronized int backoutCount(String id) {
+        return entriesWith(id).stream().mapToInt(entry -> entry.seen.backoutCount()).max().orElse(0);
+    }
+
+    /**
      * A consumer has browsed the message.
      *
-     * @param onlyRises whether nothing but a new put lowers a backout count
+     * @param onlyRises whether a lower backout count proves that the message was sent again
      */
     synchronized void seen(String queue, MessageKey browsed, int backoutCount, boolean onlyRises) {
         if (entriesWith(browsed.id()).size() == 1) { // a browser cannot tell several apart
@@ -235,7 +330,11 @@ public final class MessageStates {
 
     /** The bean is about to get the message. */
     synchronized void delivering(MessageKey message, int backoutCount, boolean onlyRises) {
-        if (entries.containsKey(message.text())) {
+        Entry entry = entries.get(stored(message.text()));
+        if (entry != null && entry.seen.onlyBrowsed) {
+            entry.seen.inDelivery = true;
+            recount(entry, backoutCount);
+        } else if (entry != null) {
             counted(message, backoutCount, onlyRises).inDelivery = true;
         }
     }
@@ -255,16 +354,25 @@ public final class MessageStates {
     /** Returns the first ids that the consumer of that queue is to look for, as nobody has seen them lately. */
     synchronized List<String> unseen(String queue, Predicate<String> held, int most) {
         long now = millis.getAsLong();
-        return entries.values().stream().filter(entry -> entry.message != null
-                        && entry.seen.needsLook(queue, held.test(entry.message.id()), now))
-                .map(entry -> entry.message.id()).distinct().limit(most).toList();
+        List<String> listed = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (Entry entry : entries.values()) {
+            List<String> ids = entry.seen.present ? listed : missing;
+            if (ids.size() < most && entry.message != null && entry.seen.needsLook(queue, entries.size(), now)
+                    && !(entry.seen.canWaitForRetry(now) && held.test(entry.message.id()))) {
+                ids.add(entry.message.id());
+            }
+        }
+        // Each kind gets half, or a message that has gone would stay listed while hundreds of others are missing.
+        return Stream.concat(listed.stream().limit(Math.max(most / 2, most - missing.size())), missing.stream())
+                .distinct().limit(most).toList();
     }
 
     /** The queue shows no message with that id. */
     synchronized void notFound(String queue, String id) {
         long now = millis.getAsLong();
         for (Entry entry : List.copyOf(entriesWith(id))) {
-            if (entry.seen.needsLook(queue, false, now) && entry.seen.notFound(now)) {
+            if (entry.seen.needsLook(queue, 0, now) && entry.seen.notFound(now)) {
                 end(entry.message.text());
             }
         }
@@ -288,21 +396,40 @@ public final class MessageStates {
 
     /** Returns the messages that wait, the one that failed least recently first. */
     public synchronized List<Retry> waiting() {
-        return entries.values().stream().filter(entry -> entry.seen.present)
-                .flatMap(entry -> entry.count.retry().stream()).toList();
+        long now = millis.getAsLong();
+        List<Retry> waiting = new ArrayList<>();
+        for (Entry entry : entries.values()) {
+            Retry retry = entry.count.retry().orElse(entry.inherited);
+            if (entry.seen.present && retry != null
+                    && (retry.tries() > 0 || now - retry.lastMillis() >= LISTED_AFTER_MILLIS)) {
+                waiting.add(retry);
+            }
+        }
+        return waiting;
+    }
+
+    /** Returns whether a message that {@link #waiting} has listed is still known. */
+    public synchronized boolean isRetrying(MessageKey message) {
+        Entry entry = entries.get(message.text());
+        return entry != null && (entry.count.retry().isPresent() || entry.inherited != null);
     }
 
     /**
-     * Counts the waiting messages that have failed for that long, without those that only an outage has held up. One
-     * that has failed twice, on whichever servers, may count sooner.
+     * Counts the waiting messages that have failed here for that long, without those that only an outage has held up.
+     * One that has failed twice, on whichever servers, may count sooner.
      */
     public synchronized int failingFor(Duration time, Instant now) {
-        return (int) waiting().stream().filter(retry -> {
-            boolean retried = retry.tries() > 1 || retry.last().providerCount() > 1;
-            Duration least = retried ? FailingMessages.afterRetry(time) : time;
-            return retry.failedFor().compareTo(least) >= 0
-                    || (retry.period() == period && !retry.since().isAfter(now.minus(least)));
-        }).count();
+        return (int) entries.values().stream().filter(entry -> entry.seen.present
+                && entry.count.retry().filter(retry -> hasFailedFor(retry, entry.seen, time, now)).isPresent()).count();
+    }
+
+    private boolean hasFailedFor(Retry retry, Sightings seen, Duration time, Instant now) {
+        boolean retried = retry.tries() > 1 || retry.last().providerCount() > 1;
+        Duration least = retried ? FailingMessages.afterRetry(time) : time;
+        // Another server may have processed it since it was last seen.
+        Instant until = now.minusMillis(Math.max(0, seen.unseenMillis(millis.getAsLong()) - FRESH_MILLIS));
+        return retry.failedFor().compareTo(least) >= 0
+                || (retry.period() == period && !retry.since().isAfter(until.minus(least)));
     }
 
     /** An operator wants the message to be delivered without its delay. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Counts decide, but only of the failures that no outage explains. */
 final class OutagePolicy extends PoisonPolicy {
 
-    /** Failures of one message after which others are tried, however far off its limits are. */
+    /** After so many failures of one message, others are tried, even if no limit is near. */
     private static final int MAX_RETRIES_WITHOUT_EVIDENCE = 5;
 
     OutagePolicy(PortSettings settings, int threshold, boolean chooses, Waiting waiting) {
@@ -60,7 +60,10 @@ final class OutagePolicy extends PoisonPolicy {
         return counted(failure);
     }
 
-    /** Once, before its last permitted delivery; or later, if it has had that failure elsewhere. */
+    /**
+     * A message is put back once, so that others are tried before its last permitted delivery. That happens later if
+     * another server has had the failure before that delivery.
+     */
     private boolean givesWay(Failure failure) {
         int due = Math.min(rule().threshold() - 1, MAX_RETRIES_WITHOUT_EVIDENCE);
         return rule().threshold() > 0 && (failure.count() == due || (failure.count() > due && !failure.putBack()));

@@ -25,7 +25,7 @@ public record Outcome(DeliveryOutcome end, Optional<FailedDelivery> failure, Bla
         return WITHOUT_FAILURE.get(end);
     }
 
-    /** A message that is moved at once, or may be good, says nothing about the port. */
+    /** Returns whether the port's limits ignore the failure, because the message is moved at once or may be good. */
     public boolean isExcused() {
         return blame != Blame.MESSAGE;
     }

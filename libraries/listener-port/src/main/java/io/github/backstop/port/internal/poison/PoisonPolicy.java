@@ -69,7 +69,7 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
                 : new TimedPolicy.Flowing(settings, threshold, chooses);
     }
 
-    /** For whoever moves messages and has no port to stop. */
+    /** Returns a policy that only applies the threshold, for callers without a port. */
     public static PoisonPolicy moving(RequeueRule rule) {
         return new PoisonPolicy(new RetryPolicy(-1, RetryCounting.DELIVERIES), rule, false, Waiting.NOBODY,
                 Duration.ZERO);
@@ -93,7 +93,10 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
         return retryFor;
     }
 
-    /** Returns whether the port fetches chosen messages as evidence of an outage. Otherwise it has only causes. */
+    /**
+     * Returns whether the port fetches chosen messages as evidence of an outage. Otherwise it judges by the exceptions
+     * alone.
+     */
     public boolean choosesMessages() {
         return chooses;
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Pays a port's {@link PutBacks} on the queues of one consumer, by moving each message to the end of its own queue.
+ * Carries out a port's {@link PutBacks} on the queues of one consumer, by moving each message to the end of its own queue.
  *
  * <p>A session or another server can get a message first, until IBM's client moves it at BOTHRESH. It is then fetched
  * from the backout queue, but only with evidence that it went there: that queue may hold a copy of a message that has
@@ -24,7 +24,7 @@ public final class PutBackWorker implements AutoCloseable {
     private static final long FORGET_OTHERS_AFTER_MILLIS = 10_000;
     private static final long SHORTEST_WAIT_MILLIS = 1_000;
     private static final long LONGEST_WAIT_MILLIS = 30_000;
-    /** Within the time that a shutdown leaves for put-backs. */
+    /** How long a close waits for a message that is between two queues. A shutdown allows for that. */
     private static final long TRANSIT_MILLIS = 2_000;
     private static final long TRANSIT_LOOK_MILLIS = 100;
 
@@ -87,7 +87,7 @@ public final class PutBackWorker implements AutoCloseable {
 
     private final PutBacks owed;
     private final Connection connection;
-    /** Its own, because a message that one member of a group lacks may lie on another. */
+    /** Kept for each worker, because a message that one member of a group lacks may lie on another. */
     private final Map<MessageKey, Look> nextLooks = new ConcurrentHashMap<>();
     private final AtomicInteger running = new AtomicInteger();
 
@@ -115,7 +115,7 @@ public final class PutBackWorker implements AutoCloseable {
                 .toList();
     }
 
-    /** Pays the debts that are new, and those whose next look is due. */
+    /** Makes the put-backs that are new, and those that are due for another try. */
     public void runDue() {
         running.incrementAndGet();
         try {

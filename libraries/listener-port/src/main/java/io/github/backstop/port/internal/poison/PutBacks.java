@@ -19,11 +19,11 @@ public final class PutBacks {
 
     /** Why a message is to get a fresh backout count. */
     public enum Reason {
-        /** Other messages are to be tried first. A refusal ends it. */
+        /** Other messages are to be tried first. A refused put-back is not repeated. */
         GIVES_WAY,
-        /** Its failures do not count, or not yet. It is tried until it succeeds. */
+        /** Its failures do not count, or not yet. The put-back is repeated until it succeeds. */
         OUTAGE,
-        /** Without outage detection the port's user may lack the authority, so a refusal ends it. */
+        /** A shutdown took it to the threshold. It is not repeated, as the port's user may lack the authority. */
         SHUTDOWN
     }
 

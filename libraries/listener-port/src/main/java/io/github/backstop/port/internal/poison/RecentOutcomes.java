@@ -14,16 +14,22 @@ import java.util.stream.Stream;
 public final class RecentOutcomes {
 
     private final MessageStates states;
-    /** Failed, and no delivery that began later has succeeded. */
+    /** The failures after which no delivery has begun and succeeded. */
     private final Map<MessageKey, Suspect> open = new LinkedHashMap<>();
-    /** Those of them that have not failed alone before, with the time at which each joined since any success. */
+    /**
+     * Those of them that suggest an outage, each with the time of its first failure since the last success. A message
+     * does not if it has failed in the same way before while others succeeded.
+     */
     private final Map<MessageKey, Instant> unexplained = new LinkedHashMap<>();
     private Run run = Run.NONE;
     private long lastSuccess;
     private int moved;
     private boolean overruled;
 
-    /** So many more messages may fail before one succeeds: like one that was proved to be poison, or unexplained. */
+    /**
+     * A trial has found a good message behind {@code length} others. These may fail without suggesting an outage,
+     * either with the {@code cause} of the proven poison or with one that is no known sign of an outage.
+     */
     private record Run(int length, String cause) {
         static final Run NONE = new Run(0, "");
     }
@@ -97,7 +103,7 @@ public final class RecentOutcomes {
      * An outage begins. Returns the failures that belong to it, and forgets all. Those that the port has blamed on
      * their messages belong to it only if they are like the last one.
      *
-     * @param aloneSince a message that had failed alone before must also have failed after this
+     * @param aloneSince a message that has failed while others succeeded is included only if it failed after this
      */
     public List<Suspect> excuse(Suspect last, Instant aloneSince) {
         List<Suspect> excused = open.values().stream().filter(suspect -> failsAlone(suspect)

@@ -49,11 +49,12 @@ public final class RedeliveryTimes<M> {
     private final Map<String, Set<String>> tokensById = new ConcurrentHashMap<>();
     private final NavigableSet<Waiting<M>> byTime = new TreeSet<>(
             Comparator.<Waiting<M>>comparingLong(Waiting::rank).thenComparingLong(Waiting::serial));
-    /** Those whose delay is over, and that wait for the budget, each with the time since when. */
-    private final NavigableMap<Waiting<M>, Long> ready = new TreeMap<>(byTime.comparator());
+    /** Those whose delay is over, and that wait for the budget, each with the time at which that wait began. */
+    private final NavigableMap<Waiting<M>, Long> readyQuick = new TreeMap<>(byTime.comparator());
+    private final NavigableMap<Waiting<M>, Long> readySlow = new TreeMap<>(byTime.comparator());
     private long serial;
 
-    /** @param clock of milliseconds, from wherever */
+    /** @param clock in milliseconds, with any origin */
     public RedeliveryTimes(Function<M, Found> reader, RedeliveryDelay delay, RetryBudget budget, LongSupplier clock,
             DoubleSupplier random) {
         this.reader = reader;
@@ -91,7 +92,7 @@ public final class RedeliveryTimes<M> {
     /** The message is due right after another one that is waiting. */
     public synchronized void holdBehind(M message, M first) {
         Waiting<M> ahead = byToken.get(reader.apply(first).token());
-        if (ready.containsKey(ahead)) {
+        if (!byTime.contains(ahead)) {
             add(ahead.message, ahead.due, true); // so that both are ranked alike
         }
         add(message, ahead.due + 1, ahead.budgeted);
@@ -127,7 +128,8 @@ public final class RedeliveryTimes<M> {
         Waiting<M> waiting = byToken.remove(found.token());
         if (waiting != null) {
             byTime.remove(waiting);
-            Optional.ofNullable(ready.remove(waiting)).ifPresent(since -> budget.waitEnded(found.id(), since));
+            Optional.ofNullable(readyQuick.remove(waiting)).or(() -> Optional.ofNullable(readySlow.remove(waiting)))
+                    .ifPresent(since -> budget.waitEnded(found.id(), since));
             tokensById.computeIfPresent(waiting.found.id(),
                     (id, same) -> same.remove(found.token()) && same.isEmpty() ? null : same);
         }
@@ -149,14 +151,24 @@ public final class RedeliveryTimes<M> {
             Waiting<M> ranked = new Waiting<>(first.message, first.found, first.due, true,
                     first.due + budget.handicapMillis(first.found.id()), first.serial);
             byToken.put(first.found.token(), ranked);
-            ready.put(ranked, clock.getAsLong());
+            ready(budget.isQuick(first.found.id())).put(ranked, clock.getAsLong());
         }
         return null;
     }
 
     /** When {@link #due} has nothing, returns the next retry that the budget allows, and forgets it; or null. */
     public synchronized M retry() {
-        return !ready.isEmpty() && budget.allowsRetry() ? take(ready.firstKey()) : null;
+        boolean quickFirst = budget.prefersQuick();
+        M preferred = retry(quickFirst);
+        return preferred == null ? retry(!quickFirst) : preferred;
+    }
+
+    private M retry(boolean quick) {
+        return !ready(quick).isEmpty() && budget.allowsRetry(quick) ? take(ready(quick).firstKey()) : null;
+    }
+
+    private NavigableMap<Waiting<M>, Long> ready(boolean quick) {
+        return quick ? readyQuick : readySlow;
     }
 
     private M take(Waiting<M> waiting) {
@@ -168,6 +180,6 @@ public final class RedeliveryTimes<M> {
     public synchronized Duration untilDue(Duration longest) {
         long wait = byTime.isEmpty() ? Long.MAX_VALUE : Math.max(0, byTime.first().due - clock.getAsLong());
         return Duration.ofMillis(Math.min(longest.toMillis(),
-                ready.isEmpty() ? wait : Math.min(wait, budget.waitMillis())));
+                byTime.size() == byToken.size() ? wait : Math.min(wait, budget.waitMillis(!readyQuick.isEmpty()))));
     }
 }

@@ -10,13 +10,20 @@ import java.time.Instant;
  * @param since      its first failure on this port
  * @param last       its latest failure
  * @param cause      of that failure
- * @param tries      all its failures, whether they count or not
+ * @param tries      all its failures here, whether they count or not; 0 if it is inherited
  * @param failedFor  the time of its failures that counts towards {@code retryFor}
  * @param lastMillis the time of its latest failure on a clock that is never set
- * @param period     of uninterrupted work in which that failure lay
+ * @param period     how often the clocks had been stopped before that failure
  */
 public record Retry(Instant since, Suspect last, String cause, int tries, Duration failedFor, long lastMillis,
         long period) {
+
+    /** Describes a message that the port has just found backed out, and has not seen fail. */
+    static Retry inherited(MessageKey message, int backoutCount, Instant now, long millis) {
+        return new Retry(now, new Suspect(message, Blame.UNKNOWN, "inherited", backoutCount, 0, now),
+                "inherited: it was backed out before this start, on another server or by a lost connection", 0,
+                Duration.ZERO, millis, -1);
+    }
 
     public MessageKey message() {
         return last.message();

@@ -9,25 +9,30 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Shares one consumer's sessions between new messages and retries. While retries fail, they hold at most half of the
- * sessions, and get at most a fifth of the sessions' time while new messages wait. The budget is in time, because one
- * timeout costs as much as hundreds of successes. Thread safe.
+ * Shares one consumer's sessions between new messages and retries. Retries get a fifth of the sessions' time while new
+ * messages wait, and hold at most half of the sessions. Messages that fail quickly and those that fail slowly get
+ * equal parts of that time. The budget measures time, because one timeout costs as much as hundreds of successes.
+ * Thread safe.
  */
 public final class RetryBudget {
 
-    /** How much longer than a failed retry the new messages may use a session. */
+    /** For each second of retries, new messages may use the sessions for so many. */
     private static final int NEW_PER_RETRY = 4;
-    /** A message yields to other retries for so many times as long as it takes to fail. */
-    private static final int HANDICAP = 30;
-    /** Its wait for the budget counts for at most so many times as long as it takes to fail. */
+    /** A message is quick if all its failures here took less. */
+    private static final long QUICK_MILLIS = 1_000;
+    /** A session may receive new messages for this long before it asks again. Successful retries make up for that. */
+    private static final long CATCH_UP_MILLIS = 1_000;
+    /** The rank of the messages that are retried last. They let others go first for all of retryFor. */
+    private static final int LAST_RANK = 3;
+    /** A wait for the budget counts towards retryFor up to this multiple of the message's slowest failure. */
     private static final int COUNTED = 100;
     private static final long LEAST_COUNTED_MILLIS = 60_000;
-    /** After which a retry counts as hung, even if the port is set never to say so. */
+    /** A retry that takes this long leaves the budget, even if hungDeliveryThreshold is off. */
     private static final long HUNG_MILLIS = 600_000;
     private static final long SHORTEST_WAIT_MILLIS = 5;
 
     /** @param plannedEnd present if nobody will report its end */
-    private record Turn(String id, long start, OptionalLong plannedEnd) { }
+    private record Turn(String id, boolean quick, long start, OptionalLong plannedEnd) { }
 
     private final FailureRecord record;
     private final int sessions;
@@ -37,6 +42,8 @@ public final class RetryBudget {
     private final Map<Object, Turn> turns = new LinkedHashMap<>();
     /** Until then new messages go first. It has fractions, since many sessions earn a quick retry in under 1 ms. */
     private double owedUntil = Double.NEGATIVE_INFINITY;
+    /** The time that quick retries may use before the next slow one. */
+    private long quickCredit;
     private long refusedAt = Long.MIN_VALUE;
 
     /** @param hangs whether the delivery of a message with that id hangs */
@@ -52,19 +59,34 @@ public final class RetryBudget {
         return record.policy().isTimed();
     }
 
-    /**
-     * Returns for how long a message lets other retries go first. One that fails quickly must not lose its many cheap
-     * tries to slow ones. One that has not failed here comes last, as this server has no clock that could move it.
-     */
-    long handicapMillis(String id) {
-        long retryFor = record.policy().retryFor().toMillis();
-        OptionalLong slowest = record.states().slowestMillis(id);
-        return slowest.isPresent() ? Math.min(retryFor, HANDICAP * slowest.getAsLong()) : 2 * retryFor;
+    /** An inherited message may be slow. */
+    boolean isQuick(String id) {
+        return record.states().slowestMillis(id).orElse(QUICK_MILLIS) < QUICK_MILLIS;
     }
 
-    synchronized boolean allowsRetry() {
+    synchronized boolean prefersQuick() {
+        return quickCredit > 0;
+    }
+
+    /**
+     * Returns for how long a message lets other retries go first. A first retry is the most likely to succeed, so it
+     * goes before a second one, and that before all later ones. An inherited message ranks as a second retry. If
+     * another server is retrying it, it comes last, because only that server has a clock that can move it.
+     */
+    long handicapMillis(String id) {
+        MessageStates states = record.states();
+        int rank;
+        if (states.tries(id) > 0) {
+            rank = Math.min(LAST_RANK, Math.max(states.tries(id), states.backoutCount(id))) - 1;
+        } else {
+            rank = states.isRetriedElsewhere(id) ? LAST_RANK : 1;
+        }
+        return record.policy().retryFor().toMillis() * rank / LAST_RANK;
+    }
+
+    synchronized boolean allowsRetry(boolean quick) {
         long now = millis.getAsLong();
-        boolean allowed = hasSession() && (!record.retriesFail || now >= owedUntil);
+        boolean allowed = hasSession(quick) && now >= owedUntil;
         refusedAt = allowed ? refusedAt : now;
         return allowed;
     }
@@ -80,7 +102,7 @@ public final class RetryBudget {
         }
     }
 
-    private boolean hasSession() {
+    private boolean hasSession(boolean quick) {
         long now = millis.getAsLong();
         for (Iterator<Turn> running = turns.values().iterator(); running.hasNext();) {
             Turn turn = running.next();
@@ -91,15 +113,21 @@ public final class RetryBudget {
                 running.remove();
             }
         }
-        return !record.retriesFail || turns.size() < Math.max(1, sessions / 2);
+        // A success suggests that a fault has ended. That guess is cheap only for messages that fail quickly.
+        return record.retriesFail ? turns.size() < cap()
+                : quick || turns.values().stream().filter(turn -> !turn.quick()).count() < cap();
+    }
+
+    private int cap() {
+        return Math.max(1, sessions / 2);
     }
 
     /**
      * Returns for how long the consumer may wait for a new message while a retry is due. The end of a running retry
      * cannot cut that wait short, so the consumer looks more often at first.
      */
-    synchronized long waitMillis() {
-        return hasSession() ? 0 : Math.max(SHORTEST_WAIT_MILLIS,
+    synchronized long waitMillis(boolean quick) {
+        return hasSession(quick) ? 0 : Math.max(SHORTEST_WAIT_MILLIS,
                 millis.getAsLong() - turns.values().stream().mapToLong(Turn::start).max().orElseThrow());
     }
 
@@ -110,7 +138,7 @@ public final class RetryBudget {
 
     /** A session takes a retry. {@link #ended} must follow. */
     public synchronized void begun(Object delivery, String id) {
-        turns.put(delivery, new Turn(id, millis.getAsLong(), OptionalLong.empty()));
+        turns.put(delivery, new Turn(id, isQuick(id), millis.getAsLong(), OptionalLong.empty()));
     }
 
     /** Call it when the port has judged the delivery. One that was no retry is ignored. */
@@ -121,16 +149,20 @@ public final class RetryBudget {
         }
     }
 
-    /** Any session will get the message as a new one, so it is taken to fail as slowly as before. */
+    /** A session will get the message as a new one, unseen by the budget. So charge what its slowest failure took. */
     public synchronized void putBack(String id) {
         long now = millis.getAsLong();
-        turns.put(new Object(), new Turn(id, now,
+        turns.put(new Object(), new Turn(id, isQuick(id), now,
                 OptionalLong.of(now + record.states().slowestMillis(id).orElse(record.lastFailureMillis))));
     }
 
     private void charge(Turn turn, long end) {
-        if (record.retriesFail && end - turn.start() < HUNG_MILLIS) {
-            owedUntil = Math.max(owedUntil, (double) end) + (double) (end - turn.start()) * NEW_PER_RETRY / sessions;
+        long took = end - turn.start();
+        if (took < HUNG_MILLIS) {
+            long from = record.retriesFail ? end : end - CATCH_UP_MILLIS;
+            owedUntil = Math.max(owedUntil, (double) from) + (double) took * NEW_PER_RETRY / sessions;
+            long cost = Math.max(1, took);
+            quickCredit = turn.quick() ? Math.max(0, quickCredit - cost) : Math.min(quickCredit + cost, cap() * cost);
         }
     }
 }

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 
 /**
  * The ids of a stretch of a queue, from which one {@link Trial} picks messages that are likely to be good. Each attempt
- * reads one stretch of a fixed length, and the next goes on behind it. So an attempt costs the same at any depth, and
- * still reaches the good messages behind a long run of bad ones. Not thread safe.
+ * reads one stretch of a fixed length, and the next goes on behind it. So a sample costs the same at any depth, and
+ * the attempts reach every part of the queue in the end. Not thread safe.
  */
 public final class Sample {
 

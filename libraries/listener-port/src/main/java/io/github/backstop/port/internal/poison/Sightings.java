@@ -13,7 +13,12 @@ final class Sightings {
     private static final int MISSES = 5;
     private static final long SHORTEST_INTERVAL_MILLIS = 2_000;
     /** A consumer looks for a message that it holds back anyway, when the delay is over. */
-    private static final long HELD_INTERVAL_MILLIS = 120_000;
+    private static final long HELD_INTERVAL_MILLIS = 30_000;
+    /** Stretches the interval for many messages, so that looks for those that are there leave room for the others. */
+    private static final long MILLIS_PER_MESSAGE = 100;
+    /** An inherited message has no clock that must end soon, so it gets fewer looks. */
+    private static final int INHERITED_MISSES = 2;
+    private static final long INHERITED_INTERVAL_MILLIS = 120_000;
 
     /** Whether it was last seen on the queue. Another server may have processed any other. */
     boolean present;
@@ -21,6 +26,10 @@ final class Sightings {
     boolean inDelivery;
     /** Whether the entry before this one has ended because the count fell. */
     boolean restarted;
+    /** Whether this port has only browsed it. Its key then lacks the traits that a delivery gives. */
+    boolean onlyBrowsed;
+    /** Whether its count has risen although this port has only browsed it. */
+    boolean retriedElsewhere;
     long slowestMillis;
     private String queue = ""; // empty until a consumer has seen it
     private int backoutCount;
@@ -54,17 +63,33 @@ final class Sightings {
         seen(now);
     }
 
-    /** The looks span ten times the message's slowest delivery. */
-    boolean needsLook(String name, boolean held, long now) {
-        long least = held && misses == 0 ? HELD_INTERVAL_MILLIS : SHORTEST_INTERVAL_MILLIS;
-        return !inDelivery && (queue.isEmpty() || queue.equals(name))
-                && now - lookedMillis >= Math.max(least, 10 * slowestMillis / (MISSES - 1));
+    /** Returns for how long nothing has shown that a listed message is still there. */
+    long unseenMillis(long now) {
+        return inDelivery ? 0 : now - lookedMillis;
+    }
+
+    /**
+     * A listed message is looked for soon, to keep the list true. The looks for a missing one span ten times its
+     * slowest delivery, because another server may be delivering it.
+     *
+     * @param known how many messages the port knows
+     */
+    boolean needsLook(String name, int known, long now) {
+        long interval = present ? known * MILLIS_PER_MESSAGE
+                : onlyBrowsed ? INHERITED_INTERVAL_MILLIS : 10 * slowestMillis / (MISSES - 1);
+        return unseenMillis(now) >= Math.max(SHORTEST_INTERVAL_MILLIS, interval)
+                && (queue.isEmpty() || queue.equals(name));
+    }
+
+    /** Returns whether a look is needless if the consumer holds the message back for a retry. */
+    boolean canWaitForRetry(long now) {
+        return misses == 0 && unseenMillis(now) < HELD_INTERVAL_MILLIS;
     }
 
     /** Returns whether the message has now been away for long enough. */
     boolean notFound(long now) {
         present = false;
         lookedMillis = now;
-        return ++misses >= MISSES;
+        return ++misses >= (onlyBrowsed ? INHERITED_MISSES : MISSES);
     }
 }

@@ -59,7 +59,10 @@ abstract sealed class TimedPolicy extends PoisonPolicy {
         }
     }
 
-    /** A port that waits as a whole first tries the next message. If it cannot, it gives up only a few in a row. */
+    /**
+     * The whole port waits, and tries the next message before it moves one. A port that cannot choose a message moves
+     * at most four in a row, because an outage would otherwise empty the queue.
+     */
     static final class Ordered extends TimedPolicy {
 
         Ordered(PortSettings settings, int threshold, boolean chooses) {

@@ -33,7 +33,7 @@ final class Counted extends FailureStrategy {
         return judge(failed, Evidence.NONE, Duration.ZERO, failed.failure().deliveryCount());
     }
 
-    /** A message loses its place only if a shutdown has taken it to the threshold. */
+    /** A put-back changes the order, so it is made only if a shutdown has taken the message to the threshold. */
     @Override
     public void interrupted(MessageKey message, DeliveryOutcome end, int providerCount, int number) {
         if (end == DeliveryOutcome.REFUSED_BY_GATE && chooses() && policy.rule().isPoison(providerCount)) {

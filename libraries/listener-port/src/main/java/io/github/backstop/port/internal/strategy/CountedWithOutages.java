@@ -27,7 +27,7 @@ final class CountedWithOutages extends PausingStrategy {
         super(parts);
     }
 
-    /** The provider also counts the failures of an outage, and forgets all others at a put-back. */
+    /** Prefers the port's own count: the provider's includes the failures of an outage, and a put-back resets it. */
     @Override
     public int number(String id, Map<String, String> traits, int counted) {
         // Where nothing resets the provider's count, it may stem from an outage before the server's start.
@@ -83,7 +83,7 @@ final class CountedWithOutages extends PausingStrategy {
     public void excuse(Suspect suspect) {
         states.record(suspect.message(), count -> count.recounted(0));
         super.excuse(suspect);
-        states.cancelMove(suspect.message().text()); // last, because the put-back takes it as evidence
+        states.cancelMove(suspect.message().text()); // last: it tells the put-back that the message may have left
     }
 
     @Override

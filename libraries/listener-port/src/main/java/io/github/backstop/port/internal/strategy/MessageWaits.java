@@ -7,6 +7,7 @@ import io.github.backstop.port.internal.poison.Outcome;
 import io.github.backstop.port.internal.poison.SamplingTrial;
 import io.github.backstop.port.internal.poison.Suspect;
 import io.github.backstop.port.internal.poison.Trial;
+import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.FailedDelivery;
 import java.util.function.Supplier;
 
@@ -22,10 +23,14 @@ final class MessageWaits extends Timed {
         Suspect suspect = failed.suspect();
         record.deliveryFailed(suspect.providerCount() > 1 || states.of(suspect.message()).retry().isPresent(),
                 failed.tookMillis());
-        return super.failed(failed);
+        Outcome outcome = super.failed(failed);
+        // After a trial has found a good message, the port works through the bad ones that lie ahead of it.
+        boolean inBatch = outcome.verdict() instanceof Verdict.Pause
+                && record.batches().hasFoundWithin(settings.outagePauseLimit());
+        return inBatch ? new Outcome(outcome.end(), outcome.failure(), outcome.blame(), Verdict.WAIT) : outcome;
     }
 
-    /** No limit stops this port, so one message would else take one session after the other. */
+    /** Otherwise the retries of one hanging message would fill all sessions, since no limit stops this port. */
     @Override
     public boolean awaitsEndOf(FailedDelivery timedOut) {
         return states.of(MessageKey.of(timedOut)).retry().filter(retry -> !retry.since().isAfter(timedOut.at()))

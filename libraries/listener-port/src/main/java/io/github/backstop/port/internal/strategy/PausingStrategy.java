@@ -46,7 +46,7 @@ public abstract sealed class PausingStrategy extends FailureStrategy permits Cou
 
     /** The failure belongs to an outage. */
     public void excuse(Suspect suspect) {
-        if (policy.putsBack()) { // also after an earlier put-back, which another server may have foiled
+        if (policy.putsBack()) { // even a second time: another server may have got the message before the first
             owePutBack(suspect.message(), suspect.providerCount(), PutBacks.Reason.OUTAGE);
         }
     }

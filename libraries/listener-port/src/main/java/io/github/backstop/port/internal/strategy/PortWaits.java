@@ -13,7 +13,7 @@ final class PortWaits extends Timed {
         super(parts);
     }
 
-    /** Nothing can succeed while the whole port waits, so time always counts, and the move needs evidence instead. */
+    /** Time always counts, because no other message runs that could show an outage. A trial precedes the move. */
     @Override
     boolean countsTime(Blame blame) {
         return true;

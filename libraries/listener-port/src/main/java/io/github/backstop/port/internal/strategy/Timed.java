@@ -36,7 +36,7 @@ abstract sealed class Timed extends PausingStrategy permits MessageWaits, PortWa
 
     @Override
     public boolean mayHaveCrashed(String id, int providerCount) {
-        return (providerCount > 1 && !states.hasId(id)) || record.crashes().suspects(id);
+        return (providerCount > 1 && !states.wasDeliveredHere(id)) || record.crashes().suspects(id);
     }
 
     /** Returns whether the time since the message's previous failure counts. */

@@ -18,12 +18,12 @@ class BudgetTimesTest {
 
     private void assertNextRetryAfter(long millis) {
         now += millis - 1;
-        assertThat(budget.allowsRetry()).isFalse();
+        assertThat(budget.allowsRetry(true)).isFalse();
         now++;
-        assertThat(budget.allowsRetry()).isTrue();
+        assertThat(budget.allowsRetry(true)).isTrue();
     }
 
-    private void retryFails(long after) {
+    private void retryTakes(long after) {
         budget.begun("delivery", "a");
         now += after;
         budget.ended("delivery");
@@ -31,7 +31,7 @@ class BudgetTimesTest {
 
     @Test
     void twoSessionsEarnARetryInTwiceItsTime() {
-        retryFails(100);
+        retryTakes(100);
         assertNextRetryAfter(200);
     }
 
@@ -39,8 +39,8 @@ class BudgetTimesTest {
     void aRetryOfTenMinutesFreesItsSessionAndCostsNothing() {
         budget.begun("hung", "a");
         assertNextRetryAfter(600_000);
-        retryFails(600_000);
-        assertThat(budget.allowsRetry()).isTrue();
+        retryTakes(600_000);
+        assertThat(budget.allowsRetry(true)).isTrue();
     }
 
     @Test
@@ -49,7 +49,7 @@ class BudgetTimesTest {
         record.deliveryFailed(false, 10);
         budget.putBack("known");
         now += 100;
-        assertThat(budget.waitMillis()).isZero();
+        assertThat(budget.waitMillis(true)).isZero();
         assertNextRetryAfter(200);
         budget.putBack("unknown");
         assertNextRetryAfter(30);
@@ -60,33 +60,66 @@ class BudgetTimesTest {
         budget.begun("delivery", "a");
         record.retrySucceeded();
         record.deliveryFailed(false, 1);
-        assertThat(budget.allowsRetry()).isTrue();
+        assertThat(budget.allowsRetry(true)).isTrue();
         record.deliveryFailed(true, 1);
-        assertThat(budget.allowsRetry()).isFalse();
+        assertThat(budget.allowsRetry(true)).isFalse();
     }
 
     @Test
     void theConsumerLooksLessOftenTheLongerARetryRuns() {
         budget.begun("delivery", "a");
-        assertThat(budget.waitMillis()).isEqualTo(5);
+        assertThat(budget.waitMillis(true)).isEqualTo(5);
         now += 70;
-        assertThat(budget.waitMillis()).isEqualTo(70);
+        assertThat(budget.waitMillis(true)).isEqualTo(70);
     }
 
     @Test
-    void slowAndUnknownMessagesLetOthersGoFirst() {
-        fail(record, "quick", 1, 10);
-        fail(record, "slow", 1, 30_000);
-        assertThat(List.of("quick", "slow", "unknown")).map(budget::handicapMillis)
-                .containsExactly(300L, 300_000L, 600_000L);
+    void aSuccessLiftsTheCapOnlyForQuickMessages() {
+        fail(record, "quick", 1, 999);
+        fail(record, "slow", 1, 1000);
+        record.retrySucceeded();
+        budget.begun("first", "quick");
+        assertThat(budget.allowsRetry(false)).isTrue();
+        budget.begun("second", "slow");
+        assertThat(budget.allowsRetry(false)).isFalse();
+        assertThat(budget.allowsRetry(true)).isTrue();
+    }
+
+    @Test
+    void successfulRetriesAreChargedTooButMayCatchUpASecond() {
+        record.retrySucceeded();
+        retryTakes(700);
+        assertNextRetryAfter(400);
+    }
+
+    @Test
+    void quickRetriesGetAsMuchTimeAsTheLastSlowOne() {
+        retryTakes(5000);
+        retryTakes(1000);
+        fail(record, "a", 1, 0);
+        retryTakes(999);
+        assertThat(budget.prefersQuick()).isTrue();
+        retryTakes(0);
+        assertThat(budget.prefersQuick()).isFalse();
+    }
+
+    @Test
+    void fewerFailuresGoFirstAndAnotherServersRetriesLast() {
+        List.of(1, 2, 3, 9).forEach(count -> fail(record, "failed " + count, count, 10));
+        List.of(9, 9).forEach(count -> record.states().inherit(Examples.key("inherited"), count));
+        List.of(1, 2).forEach(count -> record.states().inherit(Examples.key("elsewhere"), count));
+
+        assertThat(List.of("failed 1", "failed 2", "inherited", "failed 3", "failed 9", "elsewhere"))
+                .map(budget::handicapMillis).containsExactly(0L, 100_000L, 100_000L, 200_000L, 200_000L, 300_000L);
+        assertThat(budget.isQuick("inherited")).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"10, 60", "1000, 100", "5000, 200"})
     void aWaitCountsForAMinuteOrAHundredFailures(long failureMillis, int countedSeconds) {
         fail(record, "waiting", 1, failureMillis);
-        retryFails(200_000);
-        assertThat(budget.allowsRetry()).isFalse();
+        retryTakes(200_000);
+        assertThat(budget.allowsRetry(true)).isFalse();
         budget.waitEnded("waiting", now - 200_000);
         assertThat(fail(record, "waiting", 2, failureMillis).failedFor()).hasSeconds(countedSeconds);
     }

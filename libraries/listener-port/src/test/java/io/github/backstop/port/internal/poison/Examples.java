@@ -29,7 +29,7 @@ final class Examples {
 
     /** Of a port whose messages wait alone for five minutes. */
     static FailureRecord timedRecord(LongSupplier millis) {
-        FailureRecord record = new FailureRecord(millis, () -> { }, new FailureRecord().crashes());
+        FailureRecord record = new FailureRecord(millis, () -> NOON, () -> { }, new FailureRecord().crashes());
         record.judgeBy(timing(0));
         return record;
     }

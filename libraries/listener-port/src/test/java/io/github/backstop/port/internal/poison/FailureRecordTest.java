@@ -23,7 +23,7 @@ class FailureRecordTest {
 
     private long now;
     private int debts;
-    private final FailureRecord record = new FailureRecord(() -> now, () -> debts++,
+    private final FailureRecord record = new FailureRecord(() -> now, () -> Examples.NOON, () -> debts++,
             new CrashNotes(Optional.empty(), new AtomicLong(), () -> now, (file, cause) -> { }));
 
     private void failed(String id, int delivery) {

@@ -38,7 +38,7 @@ class MessageStatesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false, 2, 10", "4000, false, 10, 50", "0, true, 120, 128"})
+    @CsvSource({"0, false, 2, 10", "4000, false, 2, 42", "0, true, 30, 38"})
     void fiveMissesEndIt(long slowestMillis, boolean held, int first, int last) {
         fail(record, "a", 1, slowestMillis);
         assertThat(looks(200, held, false)).hasSize(5).startsWith(first).endsWith(last);
@@ -67,7 +67,7 @@ class MessageStatesTest {
     @Test
     void atMostTwentyAreLookedForInASecond() {
         IntStream.range(0, 30).forEach(number -> fail(record, "m" + number, 1, 0));
-        assertThat(looks(2, false, false)).hasSize(20);
+        assertThat(looks(3, false, false)).hasSize(20).containsOnly(3);
         now--;
         assertThat(looks(1, false, false)).isEmpty();
     }
@@ -133,9 +133,37 @@ class MessageStatesTest {
         assertThat(states.failingFor(minute, Examples.NOON.plusSeconds(59))).isZero();
         now += minute.toMillis();
         fail(record, "twice", 2, 0);
+        presence.seen(key("once"), 1);
         assertThat(states.failingFor(minute, Examples.NOON.plus(minute))).isEqualTo(2);
         states.stopClocks();
         assertThat(states.failingFor(minute, Examples.NOON.plus(minute))).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"49, 0", "50, 1"})
+    void aMessageKeepsFailingOnlyIfItWasStillSeenShortlyBeforeItsTime(int lastSeen, int failing) {
+        fail(record, "a", 1, 0);
+        now += lastSeen * 1000L;
+        presence.seen(key("a"), 1);
+        now += (200 - lastSeen) * 1000L;
+        assertThat(states.failingFor(Duration.ofMinutes(1), Examples.NOON.plusSeconds(200))).isEqualTo(failing);
+    }
+
+    @Test
+    void listedAndMissingMessagesShareTheLooks() {
+        IntStream.range(0, 4).forEach(number -> fail(record, "missing" + number, 1, 0));
+        states.missedAll();
+        IntStream.range(0, 4).forEach(number -> fail(record, "listed" + number, 1, 0));
+        now += 2000;
+        assertThat(states.unseen("Q1", id -> false, 4)).containsExactly("listed0", "listed1", "missing0", "missing1");
+    }
+
+    @Test
+    void twoMissesEndAnInheritedMessage() {
+        states.inherit(key("a"), 1);
+        presence.seen(key("a"), 1);
+        assertThat(looks(300, false, false)).containsExactly(2, 122);
+        assertThat(states.hasId("a")).isFalse();
     }
 
     @Test

@@ -26,7 +26,7 @@ class PutBackWorkerTest {
     private boolean reachable = true;
     private Runnable meanwhile = () -> { };
     private final List<String> refusals = new ArrayList<>();
-    private final PutBacks owed = new PutBacks(new MessageStates(() -> 0), () -> now, () -> { });
+    private final PutBacks owed = new PutBacks(new MessageStates(() -> 0, () -> Examples.NOON), () -> now, () -> { });
     private final PutBackWorker worker = new PutBackWorker(owed, new PutBackWorker.Connection() {
         @Override
         public void use(PutBackWorker.Round round) throws PutBackWorker.Unreachable {

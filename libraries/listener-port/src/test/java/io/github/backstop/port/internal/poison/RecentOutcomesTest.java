@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RecentOutcomesTest {
 
-    private final MessageStates states = new MessageStates(() -> 0);
+    private final MessageStates states = new MessageStates(() -> 0, () -> Examples.NOON);
     private final RecentOutcomes recent = new RecentOutcomes(states);
 
     private Evidence failed(Suspect suspect) {

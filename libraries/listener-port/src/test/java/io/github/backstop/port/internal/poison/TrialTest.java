@@ -151,9 +151,19 @@ class TrialTest {
     }
 
     @Test
+    void aPortWithFlowBeginsWithTheNewestMessageThatHasNotFailed() {
+        queue = IntStream.range(0, 200).mapToObj(number -> "m" + number).toList();
+        Examples.fail(record, "m199", 1, 0);
+        Trial trial = trial(0, false, timing(0));
+        assertThat(failNext(trial)).isEqualTo("m198");
+        assertThat(failNext(trial)).isIn(queue.subList(0, 100));
+    }
+
+    @Test
     void theNextAttemptReadsOnAndBeginsAgainAtTheEnd() {
         queue = IntStream.range(0, 200).mapToObj(number -> "m" + number).toList();
-        assertThat(Stream.generate(() -> failNext(trial(0, false, timing(0)))).limit(2)).containsExactly("m98", "m198");
+        queue.subList(170, 200).forEach(newest -> Examples.fail(record, newest, 1, 0));
+        assertThat(Stream.generate(() -> failNext(trial(0, false, timing(0)))).limit(2)).containsExactly("m98", "m169");
         assertThat(record.places.get("Q").ahead()).isEqualTo(200);
         assertThat(failNext(trial(0, false, timing(0)))).isEqualTo("m98");
     }

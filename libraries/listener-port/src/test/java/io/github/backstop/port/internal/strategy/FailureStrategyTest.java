@@ -43,7 +43,8 @@ class FailureStrategyTest {
     private static final MessageKey MESSAGE = new MessageKey(ID, Fingerprint.NONE);
 
     private final VirtualTime time = new VirtualTime();
-    private final FailureRecord record = new FailureRecord(time::millis, () -> { }, new FailureRecord().crashes());
+    private final FailureRecord record = new FailureRecord(time::millis, time, () -> { },
+            new FailureRecord().crashes());
     private final RecentOutcomes recent = new RecentOutcomes(record.states());
     private FailureStrategy strategy;
 
@@ -236,7 +237,7 @@ class FailureStrategyTest {
 
     @ParameterizedTest
     @CsvSource({"1, false, true", "2, false, false", "1, true, false"})
-    void retriesMayTakeEverySessionUntilOneOfThemFails(int providerCount, boolean putBack, boolean mayTakeLast) {
+    void quickRetriesMayTakeEverySessionUntilOneFails(int providerCount, boolean putBack, boolean mayTakeLast) {
         start(TIMED, 3, true);
         if (putBack) {
             fail(1);
@@ -246,12 +247,12 @@ class FailureStrategyTest {
         budget.begun(new Object(), "running");
         RedeliveryTimes<String> times = new RedeliveryTimes<>(id -> new RedeliveryTimes.Found(id, id, 1),
                 RedeliveryDelay.of(strategy.settings), budget, time::millis, () -> 0);
-        times.holds("waiting", 1);
+        times.holds(MESSAGE.id(), 1);
         time.advance(Duration.ofSeconds(1));
 
         fail(providerCount);
 
         assertThat(times.due()).isNull();
-        assertThat(times.retry()).isEqualTo(mayTakeLast ? "waiting" : null);
+        assertThat(times.retry()).isEqualTo(mayTakeLast ? MESSAGE.id() : null);
     }
 }

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.poison;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Tells a batch of bad messages from an outage by looking behind it. MQ browses only forwards, so each attempt of a
+ * pause reads on towards the end of the queue from where the last one stopped. Thread safe.
+ */
+public final class BatchSearch {
+
+    /** For each attempt. It is well below the time after which a port gives an attempt up. */
+    private static final long BROWSE_MILLIS = 6_000;
+    private static final int SHORTEST_READ = 100;
+    /** Each read costs a connection. The next is at most so many times as long, in case the network slows down. */
+    private static final int GROWTH = 5;
+    /** The next attempt reads so many ids again, because the message that marks its place must not be tried. */
+    private static final int NEWEST = 30;
+
+    private final LongSupplier millis;
+    /** For each of the port's queues, the id behind which the next attempt reads on. */
+    private final Map<String, String> places = new ConcurrentHashMap<>();
+    private volatile long foundMillis = Long.MIN_VALUE;
+
+    BatchSearch(LongSupplier millis) {
+        this.millis = millis;
+    }
+
+    /** Returns the last ids that it has reached in its time, the newest first. */
+    <E extends Exception> List<String> newest(String queue, Sample.Browser<E> browser) throws E {
+        long deadline = millis.getAsLong() + BROWSE_MILLIS;
+        int length = SHORTEST_READ;
+        List<String> ids;
+        do {
+            long began = millis.getAsLong();
+            ids = read(queue, browser, length);
+            long now = millis.getAsLong();
+            long fits = length * (deadline - now) / Math.max(1, now - began);
+            length = ids.size() < length ? 0 : (int) Math.min((long) GROWTH * length, fits);
+        } while (length >= SHORTEST_READ);
+        List<String> newest = new ArrayList<>(ids.subList(Math.max(0, ids.size() - NEWEST), ids.size()));
+        Collections.reverse(newest);
+        return newest;
+    }
+
+    private <E extends Exception> List<String> read(String queue, Sample.Browser<E> browser, int length) throws E {
+        List<String> ids = browser.ids(Optional.ofNullable(places.get(queue)), length);
+        if (ids.isEmpty() && places.remove(queue) != null) {
+            return read(queue, browser, length); // the message that marked the place has gone
+        } else if (ids.size() > NEWEST) {
+            places.put(queue, ids.get(ids.size() - NEWEST - 1));
+        }
+        return ids;
+    }
+
+    void foundGoodMessage() {
+        foundMillis = millis.getAsLong();
+    }
+
+    /** Returns whether a trial has found a good message behind failing ones within that time. */
+    public boolean hasFoundWithin(Duration time) {
+        return foundMillis > millis.getAsLong() - time.toMillis();
+    }
+}
