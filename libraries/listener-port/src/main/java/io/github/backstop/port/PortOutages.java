@@ -127,7 +127,7 @@ public final class PortOutages {
                 strategy.forget(message);
                 record.left(message.text());
             }
-            if (pause != null && strategy.waitsAtMessage() && pause.suspect.message().id().equals(messageId)) {
+            if (pause != null && strategy.isOrdered() && pause.suspect.message().id().equals(messageId)) {
                 resume();
             } else {
                 attemptNow();
@@ -151,7 +151,7 @@ public final class PortOutages {
         if (pause == null || pause.attempt == 0) {
             return Condition.RECOVERING;
         }
-        return strategy.waitsAtMessage() ? Condition.RETRYING : Condition.PAUSED;
+        return strategy.isOrdered() ? Condition.RETRYING : Condition.PAUSED;
     }
 
     Optional<Pause> pause() {
@@ -222,7 +222,7 @@ public final class PortOutages {
         pause.problem = problem;
         String trouble = problem.isEmpty() ? "" : "; the last attempt failed: " + problem;
         PortSettings settings = guarded.settings();
-        boolean atMessage = strategy.waitsAtMessage();
+        boolean atMessage = strategy.isOrdered();
         Duration wait;
         if (atMessage && trouble.isEmpty()) {
             int tries = record.states().of(pause.suspect.message()).retry().map(Retry::tries).orElse(0);
@@ -338,7 +338,7 @@ public final class PortOutages {
 
     private void stillFailing(Activation attempt) {
         MessageKey before = pause.suspect.message();
-        if (strategy.waitsAtMessage()) {
+        if (strategy.isOrdered()) {
             pause.followHead(attempt.trials);
         }
         if (!consumer.choosesMessages() && guarded.settings().maximumSessions() == 1

@@ -58,7 +58,7 @@ record Verdicts(GuardedState guarded, Consumer consumer, PortOutages outages, Fa
             List<Suspect> excused = strategy.outageBegins(suspect);
             outages.begin(failure, suspect, pause.suspected(), took);
             excused.forEach(one -> excuse(strategy, one));
-        } else if (outcome.verdict() instanceof Verdict.Wait && strategy.waitsAtMessage()) {
+        } else if (outcome.verdict() instanceof Verdict.Wait && strategy.isOrdered()) {
             outages.begin(failure, suspect, false, took);
         }
     }
@@ -151,7 +151,7 @@ record Verdicts(GuardedState guarded, Consumer consumer, PortOutages outages, Fa
             record.states().record(message, count -> count.failed(1, providerCount).recounted(1));
             record.moveNext(message, Verdict.Move.because("the server has crashed in several of its deliveries"));
             guarded.deliveries.withheld(failure);
-        } else if (record.policy().waiting() == PoisonPolicy.Waiting.THE_PORT && !outages.isPaused()) {
+        } else if (record.policy().mode() == PoisonPolicy.Mode.ORDERED && !outages.isPaused()) {
             outages.begin(failure, suspect, false, 0);
         } else if (outages.isPaused() && consumer.current() != null) {
             consumer.current().trials.forEach(trial -> trial.giveUp(Trial.Result.STILL_FAILING));

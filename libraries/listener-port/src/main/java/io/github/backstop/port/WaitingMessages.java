@@ -159,7 +159,7 @@ public final class WaitingMessages {
     private Message describe(Retry retry, PortSettings settings, Optional<Instant> attempt) {
         Instant last = retry.last().at();
         Instant next = attempt.orElse(last.plus(RedeliveryDelay.of(settings).after(retry.tries(), () -> 0.5)));
-        boolean stands = attempt.isPresent() && record.policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE;
+        boolean stands = attempt.isPresent() && record.policy().mode() == PoisonPolicy.Mode.FLOW;
         Instant due = (stands ? next : last).plus(settings.retryFor()).minus(retry.failedFor());
         return new Message(retry.message().id(), retry.cause(), retry.tries(), retry.since(), retry.failedFor(), next,
                 due.isAfter(next) ? due : next);

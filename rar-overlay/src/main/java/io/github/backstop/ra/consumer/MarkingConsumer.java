@@ -51,7 +51,7 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
         } else if (access.exclusive()) {
             return new NonAsfConsumer(RECEIVE_TIMEOUT, true, false, false);
         }
-        boolean ordered = loop.failures().policy().waiting() == PoisonPolicy.Waiting.THE_PORT;
+        boolean ordered = loop.failures().policy().mode() == PoisonPolicy.Mode.ORDERED;
         return ordered && xa && settings.engine() == RequeueEngine.AUTO ? new AsfConsumer(receivesDirectly) : this;
     }
 

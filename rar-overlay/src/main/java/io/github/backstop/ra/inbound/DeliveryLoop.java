@@ -214,7 +214,7 @@ public final class DeliveryLoop {
 
     /** Returns whether a failed message waits while others pass, so that not even one session keeps the order. */
     public boolean delaysMessages() {
-        return failures().policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE;
+        return failures().policy().mode() == PoisonPolicy.Mode.FLOW;
     }
 
     /** Returns the queue that holds the messages. A topic has one only with retryFor. */

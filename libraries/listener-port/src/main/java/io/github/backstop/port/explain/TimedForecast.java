@@ -84,7 +84,7 @@ final class TimedForecast extends Outlook {
         steps.add("The message fails, and waits on its queue for a retry: " + delays() + ". It is delivered "
                 + (round.deliveries() == 1 ? "once" : round.deliveries() + " times")
                 + (round.ending().kind() == Ending.Kind.STOPS ? "." : ", or less often if deliveries are slow."));
-        if (policy.waiting() == PoisonPolicy.Waiting.THE_MESSAGE) {
+        if (policy.mode() == PoisonPolicy.Mode.FLOW) {
             steps.add("The message waits alone, and those behind it are delivered meanwhile.");
         } else {
             steps.add("The whole port waits at the message " + (situation.isWrapped() ? "behind a wrapped adapter"
@@ -115,7 +115,7 @@ final class TimedForecast extends Outlook {
     }
 
     private String whenOthersFail() {
-        if (policy.waiting() == PoisonPolicy.Waiting.THE_MESSAGE) {
+        if (policy.mode() == PoisonPolicy.Mode.FLOW) {
             return "If several different messages fail and none succeeds, the port pauses. It tries again after "
                     + settings.outagePause().toSeconds() + " s, doubles the wait up to "
                     + settings.outagePauseLimit().toSeconds() + " s, and resumes by itself. Time in a pause does not "

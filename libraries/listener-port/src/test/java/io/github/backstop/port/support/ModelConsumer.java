@@ -92,7 +92,7 @@ public final class ModelConsumer implements Delegate {
             putBacks.runDue();
             trial = life.isTrial() ? life.beginTrial().orElse(null) : null;
         }
-        if (!life.isTrial() && life.failures().policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE) {
+        if (!life.isTrial() && life.failures().policy().mode() == PoisonPolicy.Mode.FLOW) {
             browser = new ModelBrowser(queue, clock, this::putBack);
             chooser = new MessageChooser<>(browser, new MessageChooser.Parts(String.valueOf(queue.hashCode()),
                     life.failures(), life.retryBudget(clock::millis), RedeliveryDelay.of(life.settings()),

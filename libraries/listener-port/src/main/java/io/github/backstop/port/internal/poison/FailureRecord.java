@@ -82,7 +82,7 @@ public final class FailureRecord {
 
     /** Returns the failures by which a waiting message's delay grows. A put-back hides some from its count. */
     public int failuresForDelay(String id, int backoutCount) {
-        if (policy.waiting() != PoisonPolicy.Waiting.THE_MESSAGE) {
+        if (policy.mode() != PoisonPolicy.Mode.FLOW) {
             return 0;
         } else if (backoutCount > 0 && states.ranOutElsewhere(id, backoutCount, policy)) {
             return 1; // the shortest delay, so that this server, which can move it, gets it before the others

@@ -118,7 +118,7 @@ public final class MessageChooser<M, E extends Exception> {
                 return afterWait(waited, due == null);
             }
         }
-        if (times.size() > 0 && record.policy().waiting() == PoisonPolicy.Waiting.THE_PORT) {
+        if (times.size() > 0 && record.policy().mode() == PoisonPolicy.Mode.ORDERED) {
             retriedAt = -1;
             return new Nothing<>(times.untilDue(LONGEST_WAIT)); // a message that got no thread keeps its turn
         }
@@ -203,7 +203,7 @@ public final class MessageChooser<M, E extends Exception> {
             return false;
         }
         int count = queue.describe(found).backoutCount();
-        if (count > 0 && record.policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE) {
+        if (count > 0 && record.policy().mode() == PoisonPolicy.Mode.FLOW) {
             waits(found);
         } else {
             presence.seen(queue.key(found), count);
@@ -219,7 +219,7 @@ public final class MessageChooser<M, E extends Exception> {
         Found found = queue.describe(message);
         if (found.backoutCount() > 0) {
             MessageKey key = queue.key(message);
-            if (record.policy().isTimed() && record.policy().waiting() == PoisonPolicy.Waiting.THE_MESSAGE) {
+            if (record.policy().isTimed() && record.policy().mode() == PoisonPolicy.Mode.FLOW) {
                 record.states().inherit(key, found.backoutCount());
             }
             presence.seen(key, found.backoutCount());

@@ -10,8 +10,8 @@ final class OutagePolicy extends PoisonPolicy {
     /** After so many failures of one message, others are tried, even if no limit is near. */
     private static final int MAX_RETRIES_WITHOUT_EVIDENCE = 5;
 
-    OutagePolicy(PortSettings settings, int threshold, boolean chooses, Waiting waiting) {
-        super(settings, threshold, chooses, waiting);
+    OutagePolicy(PortSettings settings, int threshold, boolean chooses, Mode mode) {
+        super(settings, threshold, chooses, mode);
     }
 
     @Override
@@ -54,7 +54,7 @@ final class OutagePolicy extends PoisonPolicy {
         if (lastChance || severalFail(evidence) || stops(failure)
                 || (rule().threshold() == 0 && count >= MAX_RETRIES_WITHOUT_EVIDENCE)) {
             return new Verdict.Pause(true);
-        } else if (waiting() == Waiting.NOBODY && givesWay(failure)) {
+        } else if (mode() == Mode.IMMEDIATE && givesWay(failure)) {
             return Verdict.PUT_BACK;
         }
         return counted(failure);

@@ -22,7 +22,14 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
     static final int SEVERAL = 5;
 
     /** Who waits before a failed message is delivered again. */
-    public enum Waiting { NOBODY, THE_MESSAGE, THE_PORT }
+    public enum Mode {
+        /** Nobody. */
+        IMMEDIATE,
+        /** The message, while others pass it. */
+        FLOW,
+        /** The whole port. */
+        ORDERED
+    }
 
     /**
      * One failed delivery.
@@ -37,18 +44,18 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
     private final RetryPolicy retries;
     private final RequeueRule rule;
     private final boolean chooses;
-    private final Waiting waiting;
+    private final Mode mode;
     private final Duration retryFor;
 
-    PoisonPolicy(PortSettings settings, int threshold, boolean chooses, Waiting waiting) {
-        this(RetryPolicy.of(settings), new RequeueRule(threshold, ""), chooses, waiting, settings.retryFor());
+    PoisonPolicy(PortSettings settings, int threshold, boolean chooses, Mode mode) {
+        this(RetryPolicy.of(settings), new RequeueRule(threshold, ""), chooses, mode, settings.retryFor());
     }
 
-    private PoisonPolicy(RetryPolicy retries, RequeueRule rule, boolean chooses, Waiting waiting, Duration retryFor) {
+    private PoisonPolicy(RetryPolicy retries, RequeueRule rule, boolean chooses, Mode mode, Duration retryFor) {
         this.retries = retries;
         this.rule = rule;
         this.chooses = chooses;
-        this.waiting = waiting;
+        this.mode = mode;
         this.retryFor = retryFor;
     }
 
@@ -59,19 +66,19 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
      */
     public static PoisonPolicy of(PortSettings settings, int threshold, boolean chooses, boolean passes) {
         if (settings.retryFor().isZero()) {
-            Waiting waiting = settings.redeliveryDelay().isZero() ? Waiting.NOBODY : Waiting.THE_MESSAGE;
-            return settings.outageDetection() ? new OutagePolicy(settings, threshold, chooses, waiting)
-                    : new PoisonPolicy(settings, threshold, false, waiting);
+            Mode mode = settings.redeliveryDelay().isZero() ? Mode.IMMEDIATE : Mode.FLOW;
+            return settings.outageDetection() ? new OutagePolicy(settings, threshold, chooses, mode)
+                    : new PoisonPolicy(settings, threshold, false, mode);
         }
         // A threshold calls for put-backs, with which the order cannot be kept.
         return !passes || (settings.keepOrder() && threshold == 0)
                 ? new TimedPolicy.Ordered(settings, threshold, chooses)
-                : new TimedPolicy.Flowing(settings, threshold, chooses);
+                : new TimedPolicy.Flow(settings, threshold, chooses);
     }
 
     /** Returns a policy that only applies the threshold, for callers without a port. */
     public static PoisonPolicy moving(RequeueRule rule) {
-        return new PoisonPolicy(new RetryPolicy(-1, RetryCounting.DELIVERIES), rule, false, Waiting.NOBODY,
+        return new PoisonPolicy(new RetryPolicy(-1, RetryCounting.DELIVERIES), rule, false, Mode.IMMEDIATE,
                 Duration.ZERO);
     }
 
@@ -84,8 +91,8 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
         return rule;
     }
 
-    public Waiting waiting() {
-        return waiting;
+    public Mode mode() {
+        return mode;
     }
 
     /** Zero if failures are counted instead of timed. */

@@ -7,8 +7,8 @@ import java.time.Duration;
 /** Time decides: a message waits for its retries until it has failed for {@code retryFor}. */
 abstract sealed class TimedPolicy extends PoisonPolicy {
 
-    private TimedPolicy(PortSettings settings, int threshold, boolean chooses, Waiting waiting) {
-        super(settings, threshold, chooses, waiting);
+    private TimedPolicy(PortSettings settings, int threshold, boolean chooses, Mode mode) {
+        super(settings, threshold, chooses, mode);
     }
 
     @Override
@@ -30,7 +30,7 @@ abstract sealed class TimedPolicy extends PoisonPolicy {
     }
 
     /** Others pass a message that waits, so their failures show an outage. */
-    static final class Flowing extends TimedPolicy {
+    static final class Flow extends TimedPolicy {
 
         /** So many failures in a row need no further time to count as an outage. */
         private static final int MANY = 200;
@@ -38,8 +38,8 @@ abstract sealed class TimedPolicy extends PoisonPolicy {
         /** How long several messages must fail before the port pauses. */
         private final Duration outagePause;
 
-        Flowing(PortSettings settings, int threshold, boolean chooses) {
-            super(settings, threshold, chooses, Waiting.THE_MESSAGE);
+        Flow(PortSettings settings, int threshold, boolean chooses) {
+            super(settings, threshold, chooses, Mode.FLOW);
             outagePause = settings.outagePause();
         }
 
@@ -66,7 +66,7 @@ abstract sealed class TimedPolicy extends PoisonPolicy {
     static final class Ordered extends TimedPolicy {
 
         Ordered(PortSettings settings, int threshold, boolean chooses) {
-            super(settings, threshold, chooses, Waiting.THE_PORT);
+            super(settings, threshold, chooses, Mode.ORDERED);
         }
 
         @Override

@@ -12,7 +12,7 @@ public record ImpliedOrder(String cost, String remedy) {
 
     /** @param passes whether the port's consumer could let other messages pass one that waits */
     public static Optional<ImpliedOrder> of(PortSettings settings, PoisonPolicy policy, boolean passes) {
-        if (policy.waiting() != PoisonPolicy.Waiting.THE_PORT
+        if (policy.mode() != PoisonPolicy.Mode.ORDERED
                 || settings.source(PortProperties.KEEP_ORDER) != SettingSource.DEFAULT) {
             return Optional.empty();
         }

@@ -66,7 +66,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
         if (!policy.isTimed()) {
             return parts.settings().outageDetection() ? new CountedWithOutages(parts) : new Counted(parts);
         }
-        return policy.waiting() == PoisonPolicy.Waiting.THE_PORT ? new PortWaits(parts) : new MessageWaits(parts);
+        return policy.mode() == PoisonPolicy.Mode.ORDERED ? new OrderedStrategy(parts) : new FlowStrategy(parts);
     }
 
     /**

@@ -40,7 +40,7 @@ public abstract sealed class PausingStrategy extends FailureStrategy permits Cou
     public abstract boolean blame(Trial trial, Optional<FailedDelivery> checked, Collection<Suspect> excused);
 
     /** Returns whether the whole port waits when a message has to. */
-    public boolean waitsAtMessage() {
+    public boolean isOrdered() {
         return false;
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** {@code retryFor}: a message is moved when it has failed for long enough. */
-abstract sealed class Timed extends PausingStrategy permits MessageWaits, PortWaits {
+abstract sealed class Timed extends PausingStrategy permits FlowStrategy, OrderedStrategy {
 
     Timed(Parts parts) {
         super(parts);

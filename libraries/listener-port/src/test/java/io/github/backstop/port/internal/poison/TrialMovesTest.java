@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TrialMovesTest {
 
     private final FailureRecord record = Examples.timedRecord(() -> 0);
-    private final Trial trial = new SamplingTrial(
+    private final Trial trial = new FlowTrial(
             new Trial.Plan(1, suspect("first", Blame.UNKNOWN), 1, record.policy()), record, Object::new);
 
     private void orderMove(String id) {

@@ -2,9 +2,9 @@
 package io.github.backstop.port.internal.strategy;
 
 import io.github.backstop.port.internal.poison.Blame;
+import io.github.backstop.port.internal.poison.FlowTrial;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.Outcome;
-import io.github.backstop.port.internal.poison.SamplingTrial;
 import io.github.backstop.port.internal.poison.Suspect;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.internal.poison.Verdict;
@@ -12,9 +12,9 @@ import io.github.backstop.port.policy.FailedDelivery;
 import java.util.function.Supplier;
 
 /** A failed message waits alone, and others pass it. The port pauses only when nothing succeeds. */
-final class MessageWaits extends Timed {
+final class FlowStrategy extends Timed {
 
-    MessageWaits(Parts parts) {
+    FlowStrategy(Parts parts) {
         super(parts);
     }
 
@@ -49,6 +49,6 @@ final class MessageWaits extends Timed {
 
     @Override
     public Trial trial(Trial.Plan plan, Supplier<Object> entered) {
-        return new SamplingTrial(plan, record, entered);
+        return new FlowTrial(plan, record, entered);
     }
 }

@@ -7,9 +7,9 @@ import io.github.backstop.port.internal.poison.Trial;
 import java.util.function.Supplier;
 
 /** The whole port waits at a failed message, to keep the order or because its consumer cannot pass one. */
-final class PortWaits extends Timed {
+final class OrderedStrategy extends Timed {
 
-    PortWaits(Parts parts) {
+    OrderedStrategy(Parts parts) {
         super(parts);
     }
 
@@ -20,7 +20,7 @@ final class PortWaits extends Timed {
     }
 
     @Override
-    public boolean waitsAtMessage() {
+    public boolean isOrdered() {
         return true;
     }
 

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The trial of a port whose messages wait alone. Any success ends it, because a wrong guess only delays messages. */
-public final class SamplingTrial extends Trial {
+public final class FlowTrial extends Trial {
 
     private static final int SAMPLE = 100;
     /** More than one, because the port's selector may exclude a message, or another server may take it. */
@@ -15,7 +15,7 @@ public final class SamplingTrial extends Trial {
 
     private volatile List<String> newest; // null until another message is needed
 
-    public SamplingTrial(Plan plan, FailureRecord record, Supplier<Object> entered) {
+    public FlowTrial(Plan plan, FailureRecord record, Supplier<Object> entered) {
         super(plan, record, entered);
     }
 
