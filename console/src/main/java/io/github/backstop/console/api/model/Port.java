@@ -56,7 +56,7 @@ public record Port(
         @Schema(description = "Pauses since the application started.") long outages,
         @Schema(description = "The queue managers of a port with readAllMembers; otherwise empty.")
         List<PortMember> members,
-        @Schema(description = "Messages that have failed on this server and wait for a retry (retryFor).")
+        @Schema(description = "Messages that have failed and wait for a retry (retryFor).")
         long waitingCount,
         @Schema(description = "The same by the class of the exception, or none.") Map<String, Long> waitingCauses,
         @Schema(description = "Whether it is started, and takes over when another consumer closes its exclusive queue.")

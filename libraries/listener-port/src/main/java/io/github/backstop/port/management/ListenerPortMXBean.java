@@ -132,7 +132,7 @@ public interface ListenerPortMXBean {
         throw new IllegalStateException("the port is not paused by an outage");
     }
 
-    /** Returns how many messages have failed on this server and wait for a retry. It is 0 without retryFor. */
+    /** Returns how many messages have failed and wait for a retry. It is 0 without retryFor. */
     default int getWaitingCount() {
         return 0;
     }

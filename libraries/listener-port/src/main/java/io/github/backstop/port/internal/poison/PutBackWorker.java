@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Carries out a port's {@link PutBacks} on the queues of one consumer, by moving each message to the end of its own queue.
+ * Makes a port's {@link PutBacks} on the queues of one consumer, by moving each message to the end of its own queue.
  *
  * <p>A session or another server can get a message first, until IBM's client moves it at BOTHRESH. It is then fetched
  * from the backout queue, but only with evidence that it went there: that queue may hold a copy of a message that has
