@@ -84,6 +84,8 @@
               <excludedTestClasses>
                 <class>*.SimulationTest</class>
                 <class>*.FlowTest</class>
+                <class>*.GeneratedFlowTest</class>
+                <class>*.StarvationTest</class>
                 <class>*.OutageMixTest</class>
               </excludedTestClasses>
               <mutationThreshold>90</mutationThreshold>

@@ -158,9 +158,12 @@ public final class WaitingMessages {
 
     private Message describe(Retry retry, PortSettings settings, Optional<Instant> attempt) {
         Instant last = retry.last().at();
-        Instant next = attempt.orElse(last.plus(RedeliveryDelay.of(settings).after(retry.tries(), () -> 0.5)));
+        boolean inherited = retry.tries() == 0;
+        Instant next = attempt.orElse(last.plus(RedeliveryDelay.of(settings)
+                .after(inherited ? retry.last().providerCount() : retry.tries(), () -> 0.5)));
         boolean stands = attempt.isPresent() && record.policy().mode() == PoisonPolicy.Mode.FLOW;
-        Instant due = (stands ? next : last).plus(settings.retryFor()).minus(retry.failedFor());
+        Instant counted = inherited ? guarded.now() : last; // the clock of an inherited message has yet to start
+        Instant due = (stands ? next : counted).plus(settings.retryFor()).minus(retry.failedFor());
         return new Message(retry.message().id(), retry.cause(), retry.tries(), retry.since(), retry.failedFor(), next,
                 due.isAfter(next) ? due : next);
     }

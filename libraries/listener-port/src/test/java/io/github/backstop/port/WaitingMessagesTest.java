@@ -17,6 +17,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WaitingMessagesTest extends RetryForFixture {
 
     @Test
+    void anInheritedMessageHasAllItsTimeAheadAndCanBeMoved() {
+        SimulatedQueue queue = unordered("redeliveryDelay", "60000");
+        queue.model.putBackedOut("good");
+        queue.runFor(20);
+
+        WaitingMessages.Message listed = queue.port().waiting().first(1).get(0);
+        assertThat(listed.nextRetry()).isEqualTo(queue.time.instant().plusSeconds(40));
+        assertThat(listed.movesAt()).isEqualTo(queue.time.instant().plusSeconds(300));
+
+        queue.port().waiting().moveNow("good");
+        queue.settle();
+        assertThat(queue.backedOut).containsExactly("good");
+    }
+
+    @Test
     void operatorsSeeWhatWaitsAndWhenItIsMoved() {
         SimulatedQueue queue = unordered();
         Instant start = queue.time.instant();
