@@ -59,6 +59,8 @@ final class DataSourceFindings {
             return Optional.empty();
         } else if (server == Product.PAYARA) {
             return Optional.of(needsWrapper(subject, "Payara does not repeat a commit that fails"));
+        } else if (server == Product.WILDFLY && className.startsWith("org.apache.derby.")) {
+            return Optional.of(needsWrapper(subject, "Derby rolls back even a prepared branch at WildFly's timeout"));
         }
         return Optional.of(className.equals(JdbcPool.MARIADB)
                 ? needsWrapper(subject, "its driver does not report a lost connection as XAER_RMFAIL")
@@ -66,7 +68,7 @@ final class DataSourceFindings {
     }
 
     private static Finding needsWrapper(String subject, String reason) {
-        return Rule.PLAIN_XA_DATA_SOURCE.of(subject, reason + ", so a database stop during a commit can lose a row "
+        return Rule.PLAIN_XA_DATA_SOURCE.of(subject, reason + ", so an interrupted commit can lose a row "
                 + "whose message is consumed", "name " + JdbcPool.WRAPPER + " instead, with a uniqueName and the "
                 + "driver's class as xaDataSourceClass; see libraries/jdbc/README.md");
     }

@@ -45,6 +45,8 @@ class DataSourceFindingsTest {
     @ParameterizedTest
     @CsvSource({"PAYARA, com.ibm.db2.jcc.DB2XADataSource, WARNING PLAIN_XA_DATA_SOURCE",
         "LIBERTY, org.mariadb.jdbc.MariaDbDataSource, WARNING PLAIN_XA_DATA_SOURCE",
+        "WILDFLY, org.apache.derby.jdbc.ClientXADataSource, WARNING PLAIN_XA_DATA_SOURCE",
+        "LIBERTY, org.apache.derby.jdbc.ClientXADataSource, NOTE DATA_SOURCE_NOT_VERIFIED",
         "WILDFLY, com.ibm.db2.jcc.DB2XADataSource, NOTE DATA_SOURCE_NOT_VERIFIED",
         "PAYARA, io.github.backstop.jdbc.CompletingXADataSource, ''"})
     void aDriversOwnClassFailsTheCheckWhereItLosesRows(Product server, String className, String expected) {
