@@ -169,6 +169,9 @@ class ClusterIT {
         deliverOnceMore(two, before + first + 2);
         awaitBackoutCountOf(first + 2);
         awaitSharedHistory(first + 2, "one", "two");
+        // Both have begun a transaction by now, and Payara names it after the host that they share.
+        await().untilAsserted(() -> assertThat(one.console().attempt("check --fleet").out())
+                .contains("ERROR SHARED_NODE_ID, server (on one, two)", "xa-servername"));
 
         queues.take(QUEUE, POISON);
         await().untilAsserted(() -> {
