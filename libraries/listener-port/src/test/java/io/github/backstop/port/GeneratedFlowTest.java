@@ -24,7 +24,7 @@ class GeneratedFlowTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2})
+    @ValueSource(longs = {56, 64, 66})
     void everyMessageIsTriedInTimeListedAndMovedOnlyAsPromised(long seed) {
         GeneratedWorkload plain = GeneratedWorkload.withThreshold(seed);
         plain.play(plain.traffic::runFor);
