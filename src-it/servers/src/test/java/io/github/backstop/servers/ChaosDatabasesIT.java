@@ -25,10 +25,11 @@ class ChaosDatabasesIT {
                 ChaosFault.ofDatabase(), 1);
     }
 
+    /** One fault would not do: Payara still has a failed commit in its log until later transactions have run. */
     @Test
     void payaraLosesARowWithTheDriversOwnDataSource() {
         assertThatThrownBy(() -> ChaosIT.run("payara", "own-data-source", new ChaosPool(DatabaseProduct.MARIADB, false),
-                ChaosPorts.TIMED, ChaosFault.named("DATABASE_RESTART_AND_SERVER_KILL"), 1))
+                ChaosPorts.TIMED, ChaosFault.ofDatabase(), 1))
                 .hasMessageContaining(": 0 rows, 1 replies");
     }
 }

@@ -49,7 +49,7 @@ class ChaosIT {
     void eachInputIsBookedAndAnsweredOnceOrMovedOnce(String name, int faults, ChaosPorts ports) throws Exception {
         String named = System.getProperty("chaos.faults");
         List<ChaosFault> plan = named == null ? ChaosFault.plan(ports, faults, SEED) : ChaosFault.named(named);
-        DatabaseProduct database = DatabaseProduct.valueOf(System.getProperty("chaos.database", "postgresql")
+        DatabaseProduct database = DatabaseProduct.valueOf(System.getProperty("chaos.database", "derby")
                 .toUpperCase(Locale.ROOT));
         run(name, name, ChaosPool.of(database), ports,
                 named == null && database == DatabaseProduct.DERBY ? ChaosFault.endingAtDatabase(plan) : plan, SEED);
