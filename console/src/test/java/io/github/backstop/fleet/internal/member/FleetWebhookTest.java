@@ -210,6 +210,16 @@ class FleetWebhookTest {
     }
 
     @Test
+    void checksForAnOutageDoNotHideFailingMessages() {
+        for (int i = 0; i < 9; i++) {
+            onOne.with("State", i % 3 == 1 ? "RECOVERING" : "STARTED").with("FailingCount", i % 3 == 0 ? 9 : 0);
+            look();
+        }
+
+        assertThat(chat.events()).containsExactly("failing firing orders");
+    }
+
+    @Test
     void aRestartThatEndsInTimeIsNotReported() {
         one.send("POST /ports/orders/stop-everywhere");
         look();

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 final class Alerts {
     /** After a restart or a takeover, a message waits for its delay and fails for a while before it counts again. */
     private static final Duration RECOUNT = Duration.ofMinutes(3);
-    /** For so many times afterSeconds, a further pause continues the last. That outlasts a delay and a report. */
-    private static final int PAUSE_MEMORY = 4;
+    /** For so many times afterSeconds, a trouble that returns continues the last. That outlasts a retry's delay. */
+    private static final int GAP_FACTOR = 4;
 
     /** This server has seen the change since then, and ignores its absence until the second time. */
     private record Observation(Change change, Instant since, Instant heldUntil) {
@@ -40,7 +40,7 @@ final class Alerts {
     private final SharedDatabase database;
     private final Outbox outbox;
     private final WatchSettings settings;
-    private Map<Trouble.Key, Observation> observed = Map.of();
+    private final Map<Trouble.Key, Observation> observed = new HashMap<>();
     private Map<Trouble.Key, Alert> recorded = Map.of();
     /** What this server has reported without the database. */
     private final Map<Trouble.Key, Trouble> unrecorded = new HashMap<>();
@@ -92,7 +92,9 @@ final class Alerts {
         Map<Trouble.Key, Trouble> troubles = new LinkedHashMap<>();
         Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), queuesOfMissing(view), retired)
                 .flatMap(some -> some).forEach(trouble -> troubles.putIfAbsent(trouble.key(), trouble));
-        observed = troubles.values().stream().collect(Collectors.toMap(Trouble::key, one -> observe(one, now)));
+        observed.entrySet().removeIf(seen -> !troubles.containsKey(seen.getKey())
+                && !now.isBefore(seen.getValue().heldUntil()));
+        troubles.forEach((key, trouble) -> observed.put(key, observe(trouble, now)));
         return troubles.values().stream().filter(trouble -> change(trouble) != Change.NONE
                 && !now.isBefore(observed.get(trouble.key()).since().plus(mustLast(trouble)))).toList();
     }
@@ -108,12 +110,13 @@ final class Alerts {
         if (!trouble.present() && !isReported(trouble) && now.isBefore(before.heldUntil())) {
             return before;
         }
-        // In an outage that spares a few messages, each of them ends the pause. Each new pause also begins the count
-        // of failing messages anew, so without this neither trouble might ever last long enough.
-        boolean recurs = change == Change.BEGAN && !trouble.key().kind().isOfQueue()
-                && trouble.condition().equals(Optional.of(Condition.PAUSED));
+        // In an outage that spares a few messages, each of them ends the pause. No message counts as failing during
+        // a pause or the check before it, so without this neither trouble might ever last long enough.
+        Trouble.Kind kind = trouble.key().kind();
+        boolean recurs = change == Change.BEGAN && (kind == Trouble.Kind.FAILING
+                || (kind == Trouble.Kind.PAUSED && trouble.condition().equals(Optional.of(Condition.PAUSED))));
         return new Observation(change, change == before.change() ? before.since() : now,
-                recurs ? now.plus(settings.after().multipliedBy(PAUSE_MEMORY)) : now);
+                recurs ? now.plus(settings.after().multipliedBy(GAP_FACTOR)) : now);
     }
 
     private Change change(Trouble trouble) {

@@ -77,7 +77,8 @@ final class Troubles {
             case PAUSED -> " is paused by an outage" + where;
             case RETRYING -> " is retrying: it waits at a failed message" + where
                     + port.figures().failing().moveClause();
-            default -> " is recovering: it cannot read its queue" + where;
+            default -> (share.reason().startsWith("checking") ? " is checking whether its failures are an outage"
+                    : " is recovering: it cannot read its queue") + where;
         } + ".");
     }
 
