@@ -15,9 +15,9 @@ import java.util.Set;
  * consumers and browsers, so that none of them stays open when the connection returns to the pool.
  */
 final class Lease implements AutoCloseable {
-    /** Liberty takes a shareable connection back when any transaction begins on its thread. */
+    /** By default, these servers take a connection back for any transaction that its thread begins. */
     static final String SHARING_ADVICE = "; on Liberty, also set res-sharing-scope to Unshareable in the reference to "
-            + "the connection factory";
+            + "the connection factory, and on WildFly tracking=false on its connection definition";
 
     // by identity: the client's objects compare as maps of their properties
     private final Set<AutoCloseable> resources = Collections.synchronizedSet(
