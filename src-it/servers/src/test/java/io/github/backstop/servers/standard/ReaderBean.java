@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers.standard;
+
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
+/** Has no annotation, so that a descriptor can declare it several times. Fails on "bad", and answers a request. */
+public class ReaderBean implements MessageListener {
+    @Override
+    @SuppressWarnings("BanJNDI") // a constant name
+    public void onMessage(Message message) {
+        try {
+            if (message.getBody(String.class).equals("bad")) {
+                throw new IllegalArgumentException("a bad message");
+            }
+            if (message.getJMSReplyTo() != null) {
+                try (JMSContext context = InitialContext.<ConnectionFactory>doLookup("jms/plain").createContext()) {
+                    context.createProducer().send(message.getJMSReplyTo(), "answer");
+                }
+            }
+        } catch (JMSException | NamingException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
