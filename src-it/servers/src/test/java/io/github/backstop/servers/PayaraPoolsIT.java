@@ -4,6 +4,7 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.jdbc.CompletingXADataSource;
 import io.github.backstop.servers.booking.ConfirmingBean;
 import io.github.backstop.testing.FreePorts;
 import java.nio.file.FileSystem;
@@ -45,11 +46,12 @@ class PayaraPoolsIT {
             DEFINE QLOCAL(REPLIES)""";
 
     private final int httpPort = FreePorts.one();
+    private Site site;
     private ConsoleAccess console;
 
     @ParameterizedTest
-    @ValueSource(ints = {7})
-    void aFailedCommitIsAFailedDelivery(int version) throws Exception {
+    @ValueSource(ints = {6, 7})
+    void failedCommitsAreRetriedAndRisksShow(int version) throws Exception {
         try (ChaosDatabase database = new ChaosDatabase(); ClientQueues queues = new ClientQueues("QM1", QUEUES)) {
             database.execute(FAULTS);
             database.execute("alter system set synchronous_standby_names = 'absent'");
@@ -60,6 +62,8 @@ class PayaraPoolsIT {
                 aRefusedCommitIsMovedAndOthersPass(queues, database);
                 assertThat(server.output()).containsPattern("BSTP5050W port LP.ORDERS, message ID:\\w+: .*may have")
                         .doesNotContain("BSTP5051E");
+                theCheckJudgesThePoolsInForce();
+                aDatabasesDecisionShows();
             }
         }
     }
@@ -88,14 +92,40 @@ class PayaraPoolsIT {
         assertThat(console.run("show LP.ORDERS --json")).contains("refused to commit");
     }
 
+    private void theCheckJudgesThePoolsInForce() throws InterruptedException {
+        String report = console.attempt("check").out();
+
+        assertThat(report.lines()).as(report).filteredOn(line -> line.matches("[A-Z_ ]+, data source .*")).containsOnly(
+                "NOTE DATA_SOURCE_NOT_VERIFIED, data source shop",
+                "WARNING PLAIN_XA_DATA_SOURCE, data source plain",
+                "WARNING PLAIN_XA_DATA_SOURCE, data source noClass",
+                "WARNING DATA_SOURCE_SETTING, data source noClass",
+                "WARNING DATA_SOURCE_SETTING, data source noDriver",
+                "WARNING DATA_SOURCE_SETTING, data source postgresql",
+                "WARNING DATA_SOURCE_SETTING, data source typos");
+        assertThat(report).contains("ignores sslPassword,", "ignores sslMod,", "soketTimeout", "xa.Missing",
+                "jdbc.Missing").doesNotContain("key-secret", "pw7");
+    }
+
+    private void aDatabasesDecisionShows() throws Exception {
+        site.write("damaged", "root/backstop/jdbc/left.commit");
+
+        assertThat(console.get("metrics").body()).contains("backstop_database_pending_branches{outcome=\"commit\"} 1",
+                "backstop_xa_pending_branches{outcome=\"commit\"} 0");
+        assertThat(console.get("health").body()).contains("left.commit");
+        assertThat(console.get("").body()).contains("1 transaction in doubt");
+    }
+
     private void awaitCommitted(int count) {
         await().ignoreExceptions().untilAsserted(() -> assertThat(console.run("show LP.ORDERS --json"))
                 .contains("\"committed\":" + count + ","));
     }
 
     private ServerProcess launch(int version, int mqPort, int databasePort) throws Exception {
-        Site site = Site.prepare("PayaraPoolsIT", "", mqPort, List.of());
+        site = Site.prepare("PayaraPoolsIT", "", mqPort, List.of());
         ChaosDatabase.copyLibraries(site);
+        Files.copy(Path.of(CompletingXADataSource.class.getProtectionDomain().getCodeSource().getLocation().toURI()),
+                site.directory().resolve("backstop-jdbc.jar"));
         try (FileSystem ear = FileSystems.newFileSystem(site.add("backstop-no-rar.ear"))) {
             Files.copy(ear.getPath("backstop-console.war"), site.directory().resolve("backstop-console.war"));
         }
@@ -106,9 +136,10 @@ class PayaraPoolsIT {
         Path user = site.write("create-file-user --passwordfile operator.password --groups backstop-operator operator",
                 "operator.asadmin");
         Path commands = site.guide("payara/pools.asadmin", "pools.asadmin", "DATABASE",
-                "serverName=127.0.0.1:portNumber=" + databasePort + ":databaseName=postgres:user=ledger:password=any");
+                "serverName=127.0.0.1:portNumber=" + databasePort + ":databaseName=postgres:user=ledger:password=pw7");
         return PayaraMicro.launch(version == 7 ? Payara7.java() : Path.of(System.getProperty("java.home"), "bin/java"),
                 version == 7 ? Payara7.jar() : Site.server("payara-micro.jar"), site, commands, httpPort,
-                "--addlibs", "postgresql.jar:backstop-postgresql.jar", "--postdeploycommandfile", user.toString());
+                "--addlibs", "postgresql.jar:backstop-postgresql.jar:backstop-jdbc.jar",
+                "--postdeploycommandfile", user.toString());
     }
 }
