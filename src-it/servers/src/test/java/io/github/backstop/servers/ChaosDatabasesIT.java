@@ -25,11 +25,14 @@ class ChaosDatabasesIT {
                 ChaosFault.ofDatabase(), 1);
     }
 
-    /** One fault would not do: Payara still has a failed commit in its log until later transactions have run. */
+    /**
+     * One fault would not do: Payara still has a failed commit in its log until later transactions have run. The power
+     * loss is left out, because it waits for the wrapper's line in the log.
+     */
     @Test
     void payaraLosesARowWithTheDriversOwnDataSource() {
         assertThatThrownBy(() -> ChaosIT.run("payara", "own-data-source", new ChaosPool(DatabaseProduct.MARIADB, false),
-                ChaosPorts.TIMED, ChaosFault.ofDatabase(), 1))
+                ChaosPorts.TIMED, ChaosFault.named("DATABASE_RESTART,DATABASE_RESTART_AND_SERVER_KILL"), 1))
                 .hasMessageContaining(": 0 rows, 1 replies");
     }
 }
