@@ -123,15 +123,19 @@ final class Installation implements AutoCloseable {
         return new ConsoleAccess(httpPort, "operator", file("password"));
     }
 
-    /** Runs the manual's proof, and compares the data source's jar that each server has open with the new one. */
-    void proveUpgrade(int httpPort, List<ProcessHandle> servers) throws IOException {
+    /** Runs the manual's proof. */
+    void proveUpgrade(int httpPort, int servers) throws IOException {
         set("BACKSTOP_URL", "http://127.0.0.1:" + httpPort + "/backstop");
         List<String> proof = page(UPGRADING, "Prove the upgrade");
         String release = RELEASE + " \\(commit \\S+ +";
-        assertThat(run(proof.get(0)).lines().filter(line -> line.contains("PRESENT"))).hasSameSizeAs(servers)
+        assertThat(run(proof.get(0)).lines().filter(line -> line.contains("PRESENT"))).hasSize(servers)
                 .allMatch(line -> line.matches(".* " + release + release + System.getProperty("servers.client")));
         assertThat(run(proof.get(1))).contains("Passed:", "adapter " + RELEASE, "console " + RELEASE)
                 .doesNotContain("MIXED_RELEASES");
+    }
+
+    /** Compares the data source's jar that each server has open with the new one. */
+    void assertNewDataSource(List<ProcessHandle> servers) {
         for (ProcessHandle server : servers) {
             assertThat(run("lsof -Fn -p " + server.pid()).lines().filter(line -> line.contains("backstop-postgresql")))
                     .isNotEmpty().allSatisfy(line -> assertThat(Path.of(line.substring(1)))

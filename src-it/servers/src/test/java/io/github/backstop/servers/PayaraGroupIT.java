@@ -45,7 +45,8 @@ class PayaraGroupIT extends ManagedDomain {
             }
             assertThat(shop.database().query("select body from invoice where seconds_left not between 1 and 120"))
                     .isEmpty();
-            shop.proveUpgrade(httpPorts.get(0), instances());
+            shop.proveUpgrade(httpPorts.get(0), NAMES.size());
+            shop.assertNewDataSource(instances());
         } finally {
             killInstances();
             Runtime.getRuntime().removeShutdownHook(atExit);

@@ -60,10 +60,13 @@ class UpgradeIT {
             leaveWorkUndone(port);
         }
         try (ServerProcess server = shop.shell(upgrade("Payara Micro") + " --port " + port).start()) {
-            finishTheWork(server.awaitOutput("ready in"), port);
+            server.awaitOutput("ready in");
+            finishTheWork(port);
+            shop.assertNewDataSource(List.of(server.java()));
         }
     }
 
+    /** Liberty reads the data source's jar in deploy itself, and does not keep it open. */
     @Test
     void liberty() throws Exception {
         int port = FreePorts.one();
@@ -76,7 +79,8 @@ class UpgradeIT {
             leaveWorkUndone(port);
         }
         try (ServerProcess server = shop.shell(upgrade("Open Liberty")).start()) {
-            finishTheWork(server.awaitOutput("CWWKF0011I"), port);
+            server.awaitOutput("CWWKF0011I");
+            finishTheWork(port);
         }
     }
 
@@ -93,7 +97,9 @@ class UpgradeIT {
         }
         shop.run(upgrade("WildFly"));
         try (ServerProcess server = shop.shell(start).start()) {
-            finishTheWork(server.awaitOutput("WFLYSRV0025"), 8080 + offset);
+            server.awaitOutput("WFLYSRV0025");
+            finishTheWork(8080 + offset);
+            shop.assertNewDataSource(List.of(server.java()));
         }
     }
 
@@ -114,7 +120,7 @@ class UpgradeIT {
         shop.queues().send("ORDERS", List.of("meanwhile"));
     }
 
-    private void finishTheWork(ServerProcess server, int port) throws Exception {
+    private void finishTheWork(int port) throws Exception {
         ConsoleAccess console = shop.console(port);
         await().untilAsserted(() -> assertThat(console.run("show LP.ORDERS --json"))
                 .contains("\"state\":\"STOPPED\"", "\"stoppedBy\":\"OPERATOR\""));
@@ -127,6 +133,6 @@ class UpgradeIT {
 
         await().until(() -> shop.queues().depth("ORDERS") == 0 && shop.database().inDoubt().isEmpty());
         assertThat(shop.rows()).containsExactlyInAnyOrder("before", "meanwhile", "bad 1", "bad 2");
-        shop.proveUpgrade(port, List.of(server.java()));
+        shop.proveUpgrade(port, 1);
     }
 }

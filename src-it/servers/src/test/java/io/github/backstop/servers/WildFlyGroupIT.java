@@ -26,7 +26,8 @@ class WildFlyGroupIT extends ManagedDomain {
                 passTheCheck();
                 runUnderTraffic(domain);
                 upgradeAndShareANodeId();
-                shop.proveUpgrade(httpPorts.get(0), servers(domain));
+                shop.proveUpgrade(httpPorts.get(0), NAMES.size());
+                shop.assertNewDataSource(servers(domain));
                 assertThat(ListeningSockets.of(domain.process().descendants().toList()))
                         .allMatch(ListeningSockets::isLoopback, "loopback");
             } finally {
