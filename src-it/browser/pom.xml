@@ -13,8 +13,8 @@
   <artifactId>backstop-admin-console-it</artifactId>
   <packaging>jar</packaging>
   <name>Backstop :: Browser tests</name>
-  <description>Backstop's console and the admin console of a full Payara, in Chromium. The main sources are a bean that is
-    deployed there. Only with -Pbrowser: it needs Debian's chromium, chromium-driver, haproxy and postgresql.</description>
+  <description>Backstop's console and the admin console of a full Payara, in Chromium.
+    Only with -Pbrowser: it needs Debian's chromium, chromium-driver, haproxy and postgresql.</description>
 
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>

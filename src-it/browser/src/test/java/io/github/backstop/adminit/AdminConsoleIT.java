@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator who has the server's own tools, asadmin and the admin console, and Backstop's command line. */
 @ExtendWith(Installation.Shared.class)
@@ -34,9 +35,10 @@ class AdminConsoleIT {
     private static FullPayara server;
     private static Browser browser;
     private static Path password;
+    private static List<String> form;
 
     @BeforeAll
-    static void install(Installation shared) throws Exception {
+    static void install(Installation shared, @TempDir Path outside) throws Exception {
         installation = shared;
         browser = shared.browser();
         server = shared.server();
@@ -49,17 +51,30 @@ class AdminConsoleIT {
                 DEFINE SUB(RATES) TOPICSTR('rates') DEST(RATES)
                 """);
         password = Files.writeString(TARGET.resolve("password.txt"), shared.password());
-        server.asadmin("create-admin-object", "--raname", "backstop", "--restype",
-                "io.github.backstop.ra.ListenerPortSettings", "--property", "maximumRetries=1", "lp/orders");
-        server.asadmin("deploy", "--type", "ejb", TARGET.resolve("backstop-admin-console-it.jar").toString());
+        form = new NewAdminObjectScreen(browser, server.adminPort(), TARGET).create("lp/orders",
+                "io.github.backstop.ra.BackstopListenerPort", Map.of("listenerPort", PORT, "queueName", "ORDERS",
+                        "maximumRetries", "3", "otherProperties", "recoveryInterval=5; recoveryRetries=60"));
+        server.asadmin("deploy", buildTheExample(outside).toString());
+    }
+
+    private static Path buildTheExample(Path directory) throws Exception {
+        Path log = directory.resolve("build.log");
+        new Program(log, Map.of(), "cp", "-r", Path.of("../../examples/billing").toAbsolutePath(), ".").awaitSuccess();
+        new Program(log, Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1"), "mvn", "-B", "-f", "billing", "package",
+                "-pl", "ear", "-am", "-Dmaven.repo.local=" + System.getProperty("localRepository")).awaitSuccess();
+        return directory.resolve("billing/ear/target/billing.ear");
     }
 
     @AfterAll
     static void remove() throws Exception {
-        server.asadmin("undeploy", "backstop-admin-console-it");
+        server.asadmin("undeploy", "billing");
     }
 
     private static String backstop(String... words) throws Exception {
+        return backstop(0, words);
+    }
+
+    private static String backstop(int expectedExit, String... words) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> all = new ArrayList<>(List.of("--url", "http://127.0.0.1:" + server.httpPort() + "/backstop",
@@ -67,7 +82,7 @@ class AdminConsoleIT {
         all.addAll(List.of(words));
         int exit = BackstopCommand.run(all.toArray(String[]::new), new PrintStream(out, true),
                 new PrintStream(err, true));
-        assertThat(exit).as(err.toString()).isZero();
+        assertThat(exit).as(err.toString()).isEqualTo(expectedExit);
         return out.toString();
     }
 
@@ -92,21 +107,42 @@ class AdminConsoleIT {
     }
 
     @Test
+    void aPortsFormHasTwelveBlankRows() {
+        assertThat(form).hasSize(12).allMatch(row -> row.endsWith("="));
+    }
+
+    @Test
+    void checkFindsCrashRecoveryInstalledAndNamesWhatPayaraDrops() throws Exception {
+        awaitPort(PORT);
+        assertThat(backstop(1, "check")).doesNotContain("CRASH_RECOVERY_OFF", "NO_RECOVERY_POOL", "PROPERTY_DROPPED");
+
+        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.retryFor=60",
+                "resources.connector-connection-pool.backstopPool.property.chanel=APP");
+
+        assertThat(backstop(1, "check")).contains("PROPERTY_DROPPED, administered object lp/orders",
+                "put retryFor=<value> into otherProperties", "connection pool backstopPool", "rename it to channel");
+        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.retryFor=");
+    }
+
+    @Test
     void whatIsChangedInThePageIsObeyedAtThePortsNextStartWithoutDeployingAgain() throws Exception {
         awaitPort("state: STARTED");
+        send("good");
         send("poison");
         awaitPort("state: STOPPED");
-        assertThat(backoutCounts()).as("maximumRetries=1, as asadmin has set it").containsExactly(1);
+        assertThat(backoutCounts()).as("maximumRetries=3, as in the form").containsExactly(3);
+        assertThat(backstop("show", PORT, "--json")).contains("\"committed\":1");
 
-        setMaximumRetriesInThePage("3");
+        setMaximumRetriesInThePage("5");
         assertThat(server.asadmin("get", "resources.admin-object-resource.lp/orders.property.maximumRetries"))
-                .contains("maximumRetries=3");
+                .contains("maximumRetries=5");
         startInBackstopsConsole();
 
-        await().until(() -> backoutCounts().equals(List.of(3)));
+        await().until(() -> backoutCounts().equals(List.of(5)));
         await().untilAsserted(() -> assertThat(backstop("show", PORT))
-                .contains("state: STOPPED", "3 failed deliveries", "no such customer")
-                .containsPattern("maximumRetries +3 +admin object"));
+                .contains("state: STOPPED", "5 failed deliveries", "no such customer")
+                .containsPattern("maximumRetries +5 +admin object")
+                .containsPattern("recoveryRetries +60 +admin object"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.adminit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -63,10 +65,11 @@ final class Installation implements AutoCloseable {
         createUser(OPERATOR, "backstop-operator");
         createUser(VIEWER, "backstop-viewer");
         server.asadmin("create-system-properties", "backstop.login.recheckSeconds=2");
-        server.asadmin("create-resource-adapter-config", "--property", "hostName=127.0.0.1:queueManager=QM1:port="
-                + network.port(), "backstop");
-        server.asadmin("deploy", ARCHIVES.resolve("backstop.rar").toString());
-        server.asadmin("deploy", ARCHIVES.resolve("backstop-no-rar.ear").toString());
+        String commands = Files.readString(Path.of("../../tools/distribution/src/dist/setup/install.asadmin"))
+                .replace("1414", String.valueOf(network.port()))
+                .replaceAll(" deploy/(.+)", " '" + Matcher.quoteReplacement(ARCHIVES.toString()) + "/$1'");
+        Path file = Files.writeString(TARGET.resolve("install.asadmin"), commands);
+        assertThat(server.asadmin("multimode", "--file", file.toString())).doesNotContain("failed.");
         return this;
     }
 
