@@ -22,6 +22,8 @@ final class PlainApplication {
     /** Its policy is in ejb-jar.xml alone. */
     static final String DESCRIBED = "DESCRIBED";
 
+    /** The descriptor binds the interceptor to these, although they have the annotation. */
+    private static final List<String> TWICE = List.of("PLAIN.NOT.SUPPORTED", "PLAIN.NO.XA");
     private static final String NAMESPACE = "https://jakarta.ee/xml/ns/jakartaee";
     private static final String BEANS = "plain-beans.jar";
 
@@ -87,7 +89,7 @@ final class PlainApplication {
                 <trans-attribute>NotSupported</trans-attribute>
                 </container-transaction>
                 """.formatted(bean.ejbName())),
-                each(beans, bean -> !bean.type().equals("ScriptedBean") ? "" : """
+                each(beans, bean -> !bean.type().equals("ScriptedBean") && !TWICE.contains(bean.queue()) ? "" : """
                 <interceptor-binding>
                 <ejb-name>%s</ejb-name>
                 <interceptor-class>io.github.backstop.ejb.BackoutInterceptor</interceptor-class>
