@@ -20,7 +20,6 @@
     </license>
   </licenses>
 
-  <!-- What the demo needs, and then all others. A profile cannot remove modules, but it can change a property. -->
   <modules>
     <module>src-it/test-support</module>
     <module>libraries/mq-formats</module>
@@ -36,11 +35,28 @@
     <module>ejb-module</module>
     <module>console</module>
     <module>tools/cli</module>
-    <module>${other.modules}</module>
+    <module>libraries/bom</module>
+    <module>src-it/javax-client</module>
+    <module>libraries/jdbc</module>
+    <module>libraries/postgresql</module>
+    <module>spring/spring-boot-starter</module>
+    <module>tools/migration</module>
+    <module>tools/rar-builder</module>
+    <module>spring/spring-boot-fleet</module>
+    <module>ear</module>
+    <module>tools/command</module>
+    <module>examples/sample-bean</module>
+    <module>examples/orders</module>
+    <module>tools/javax-edition</module>
+    <module>tools/distribution</module>
+    <module>examples/demo</module>
+    <module>bench</module>
+    <module>src-it/acceptance</module>
+    <module>src-it/fuzz</module>
+    <module>src-it/arquillian</module>
   </modules>
 
   <properties>
-    <other.modules>.mvn/other-modules.xml</other.modules>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -658,10 +674,9 @@
       </modules>
     </profile>
     <profile>
-      <!-- mvn -Pdemo: builds what the stories need, without tests, and plays them -->
+      <!-- mvn -Pdemo: builds without tests, and plays the stories; -pl examples/demo -am builds only what they need -->
       <id>demo</id>
       <properties>
-        <other.modules>examples/demo</other.modules>
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <build>
