@@ -4,9 +4,11 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.github.backstop.servers.booking.InvoicingBean;
 import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,18 +17,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs the commands of docs/guide/production.md in the distribution, up to a clean check and a processed message. */
 class ProductionPageIT {
-    private static final String PASSWORD = UUID.randomUUID().toString();
+    private static final String PASSWORD = "a&b $c " + UUID.randomUUID();
+    private static final String HOOK = "/hook?key=k&token=$t%20u";
     private static final String BINDING = "examples/sample-bean/src/main/resources/META-INF/jboss-ejb3.xml";
 
     private final int mqPort = FreePorts.one();
     private final int httpPort = FreePorts.one();
     private final Map<String, String> environment = new HashMap<>();
+    private final List<String> posted = new CopyOnWriteArrayList<>();
+    private HttpServer chat;
     private Site site;
     private ChaosDatabase database;
     private ServerProcess queueManager;
@@ -43,12 +50,37 @@ class ProductionPageIT {
         change("settings.sh", "5432", database.port());
         environment.putAll(Map.of("MQSERVER", "SYSTEM.DEF.SVRCONN/TCP/127.0.0.1(" + mqPort + ")",
                 "BACKSTOP_PASSWORD_FILE", site.write(PASSWORD, "password").toString()));
-        queueManager = shell("qmgr", page("sh examples", "BACKSTOP_KEY_STORE")).start().awaitOutput("listening on");
+        change("settings.sh", "(mq|store|db)-secret", Matcher.quoteReplacement(PASSWORD));
+        String keys = "examples/orders/setup/keys.sh";
+        site.write(withOwnPassword(Distribution.read(site, keys)), keys);
+        startChat();
+        queueManager = shell("qmgr", withOwnPassword(page("sh examples", "BACKSTOP_KEY_STORE"))).start()
+                .awaitOutput("listening on");
+    }
+
+    private static String withOwnPassword(String script) {
+        return script.replace("store-secret", "'" + PASSWORD + "'");
+    }
+
+    private void startChat() throws IOException {
+        chat = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        chat.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            posted.add(exchange.getRequestURI().toString());
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        chat.start();
+        String path = "setup/production/settings.sh";
+        String url = "http://127.0.0.1:" + chat.getAddress().getPort() + HOOK;
+        site.write(Distribution.read(site, path).replace("# export BACKSTOP_WEBHOOK", "export BACKSTOP_WEBHOOK")
+                .replace("https://chat.example.com/hook", url), path);
     }
 
     @AfterEach
     void stop() throws Exception {
         try {
+            chat.stop(0);
             queueManager.close();
         } finally {
             database.close();
@@ -146,6 +178,8 @@ class ProductionPageIT {
         run("bin/backstop put ORDERS hello");
         String show = page("export ") + "\nbin/backstop show LP.ORDERS --json";
         await().ignoreExceptions().untilAsserted(() -> assertThat(run(show)).contains("\"committed\":1"));
+        run(page("export ") + "\nbin/backstop test-webhook");
+        assertThat(posted).containsOnly(HOOK);
         return passTheCheck();
     }
 
