@@ -37,6 +37,8 @@ public final class PropertyDocumentation {
             "sslTrustStorePassword",
             "baseQueueName", "targetClient", "baseTopicName");
 
+    private static final int MOST_WORDS_IN_A_CELL = 50;
+
     private static final String CONNECTION_SCOPE = "the resource adapter, a connection factory or an activation "
             + "specification";
 
@@ -124,13 +126,19 @@ public final class PropertyDocumentation {
 
     private static String table(List<? extends PropertyDefinition<?>> properties) {
         StringBuilder text = new StringBuilder("| Property | Default | Values | Description |\n|---|---|---|---|\n");
+        StringBuilder notes = new StringBuilder();
         for (PropertyDefinition<?> property : properties) {
+            String description = property.meaning() + " " + property.interaction();
+            if (description.strip().split(" +").length > MOST_WORDS_IN_A_CELL) {
+                description = property.meaning() + " See below.";
+                notes.append("\n**`" + property.name() + "`.** " + property.interaction() + "\n");
+            }
             text.append("| `" + property.name() + "` |")
                     .append(cell(defaultValue(property)))
                     .append(cell(values(property)))
-                    .append(cell(property.meaning() + " " + property.interaction())).append('\n');
+                    .append(cell(description)).append('\n');
         }
-        return text.toString();
+        return text.append(notes).toString();
     }
 
     private static String defaultValue(PropertyDefinition<?> property) {

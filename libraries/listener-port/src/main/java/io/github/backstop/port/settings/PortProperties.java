@@ -62,7 +62,7 @@ public final class PortProperties {
 
     public static final PropertyDefinition<Integer> RECOVERY_RETRIES = PropertyDefinition
             .of("recoveryRetries", Integer.class, 5, "Number of attempts to reconnect after a lost connection or a "
-                    + "failed start (WebSphere: MAX.RECOVERY.RETRIES).")
+                    + "failed start (WebSphere: MAX.RECOVERY.RETRIES). 2147483647 means no limit.")
             .withAllowed(AllowedValues.range(0, Integer.MAX_VALUE));
 
     public static final PropertyDefinition<Integer> RECOVERY_INTERVAL = PropertyDefinition
@@ -218,11 +218,10 @@ public final class PortProperties {
 
     public static final PropertyDefinition<Integer> REDELIVERY_DELAY = PropertyDefinition
             .of("redeliveryDelay", Integer.class, 0, "Wait before a message is redelivered after its first backout. "
-                    + "Other messages are not held up.")
+                    + "Other messages pass it unless the port keeps the order.")
             .withAllowed(AllowedValues.range(0, MAXIMUM_DELAY)).withUnit("milliseconds")
-            .withInteraction("With keepOrder, they wait too. "
-                    + "Without retryFor, it is refused with engine=IBM, nonASFTimeout or a wrapped adapter. May "
-                    + "exceed MARKINT. The wait starts when this port first sees the message's backout count.");
+            .withInteraction("Without retryFor, it is refused with engine=IBM, nonASFTimeout or a wrapped adapter. "
+                    + "May exceed MARKINT. The wait starts when this port first sees the message's backout count.");
 
     public static final PropertyDefinition<Double> REDELIVERY_DELAY_MULTIPLIER = PropertyDefinition
             .of("redeliveryDelayMultiplier", Double.class, 1.0, "Factor by which the delay grows with each further "
