@@ -37,7 +37,7 @@ public class BackstopMQQueue extends MQQueue implements ClientDestination {
     /** Also equals a destination of another class that has the same properties, such as that of a message. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof DestinationBean bean ? bean.equals(this) : SameDestination.test(this, other);
+        return other instanceof DestinationBean ? other.equals(this) : SameDestination.test(this, other);
     }
 
     @Override

@@ -26,7 +26,8 @@ class FailedMessageApiTest {
         Http http = API.send(ApiRuntime.request("GET /failure-groups").header("Accept", "text/plain"));
 
         assertThat(http.body).hasToString("""
-                id  count  newest                ports   cause                                       variant  firstExpiry
+                id  count  newest                ports   cause                                       variant  \
+                firstExpiry
                 g1  3000   2026-01-02T03:04:05Z  orders  shop.NoStock at shop.Work.on(Work.java:11)  -        \
                 2026-01-02T03:04:05Z
                 """);

@@ -4,7 +4,6 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.servers.booking.InvoicingBean;
 import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
