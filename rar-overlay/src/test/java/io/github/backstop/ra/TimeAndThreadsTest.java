@@ -29,9 +29,10 @@ class TimeAndThreadsTest {
                 // shared by all adapters of a JVM, or in use when there is none
                 "SidePool", "RepeatedWarnings", "ClientLog", "FinderThreads", "WaitingEndpoints", "LeftPort",
                 "Attempts", "BranchGuard", "CompleterStatus", "Completion", "UnpreparedBranches",
-                "BackstopManagedConnectionFactory",
+                "UndecidedBranches", "BackstopManagedConnectionFactory",
                 // compared with the clock of a broker, a transaction manager or a file system
                 "MqQueueProbe", "JmsQueueProbe", "LadderRoute", "JmsMessages", "TransactionTrace", "CrashNotes",
+                "Lifetimes",
                 // what is left of a wait on a lock or in a receive
                 "Drain", "Deliveries", "PutBacks", "ConsumerHandle");
     }
