@@ -57,6 +57,9 @@ class PayaraGroupIT extends ManagedDomain {
         Path home = shop.install("payara");
         shop.change("payara/glassfish/domains/domain1/config/domain.xml", "<jms-service ",
                 "<jms-service start-args='-Dimq.hostname=127.0.0.1' ");
+        // For "localhost", the built-in broker's proxy listens on every address.
+        shop.change("payara/glassfish/domains/domain1/config/domain.xml", "_JMS_host\" host=\"localhost\"",
+                "_JMS_host\" host=\"127.0.0.1\"");
         for (int i = 0; i < NAMES.size(); i++) {
             int base = FreePorts.offset(80, 9, 37, 38, 39, 48, 66, 76, 81, 86);
             httpPorts.add(base + 80);
