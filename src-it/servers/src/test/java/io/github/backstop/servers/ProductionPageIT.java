@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the commands of docs/guide/production.md in the distribution, up to a clean check and a processed message. */
 class ProductionPageIT {
-    private static final String PASSWORD = "a&b $c " + UUID.randomUUID();
+    /** Of the console's user. Payara's file realm refuses a space. */
+    private static final String PASSWORD = "a&b$c" + UUID.randomUUID();
+    private static final String SECRET = "a&b $c d";
     private static final String HOOK = "/hook?key=k&token=$t%20u";
     private static final String BINDING = "examples/sample-bean/src/main/resources/META-INF/jboss-ejb3.xml";
 
@@ -50,7 +52,7 @@ class ProductionPageIT {
         change("settings.sh", "5432", database.port());
         environment.putAll(Map.of("MQSERVER", "SYSTEM.DEF.SVRCONN/TCP/127.0.0.1(" + mqPort + ")",
                 "BACKSTOP_PASSWORD_FILE", site.write(PASSWORD, "password").toString()));
-        change("settings.sh", "(mq|store|db)-secret", Matcher.quoteReplacement(PASSWORD));
+        change("settings.sh", "(mq|store|db)-secret", Matcher.quoteReplacement(SECRET));
         String keys = "examples/orders/setup/keys.sh";
         site.write(withOwnPassword(Distribution.read(site, keys)), keys);
         startChat();
@@ -59,7 +61,7 @@ class ProductionPageIT {
     }
 
     private static String withOwnPassword(String script) {
-        return script.replace("store-secret", "'" + PASSWORD + "'");
+        return script.replace("store-secret", "'" + SECRET + "'");
     }
 
     private void startChat() throws IOException {
