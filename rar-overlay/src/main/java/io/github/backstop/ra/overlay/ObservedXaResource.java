@@ -5,8 +5,6 @@ import io.github.backstop.port.Delivery;
 import io.github.backstop.ra.internal.xa.UndecidedBranches;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.util.ArrayList;
-import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -26,7 +24,7 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     private volatile Xid branch; // null until one starts
     // used by the delivery's thread
     private String port = "";
-    private final List<String> messageIds = new ArrayList<>();
+    private CharSequence messageIds = ""; // a StringBuilder only in a batch, so that one message allocates nothing
 
     private ObservedXaResource(XAResource resource) {
         this.resource = resource;
@@ -60,16 +58,21 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     void reset(String portName) {
         reset();
         port = portName;
-        messageIds.clear();
+        messageIds = "";
     }
 
     /** Notes a message that the branch has got. */
     void holds(String messageId) {
-        messageIds.add(messageId);
+        if (messageIds.isEmpty()) {
+            messageIds = String.valueOf(messageId);
+        } else {
+            StringBuilder ids = messageIds instanceof StringBuilder batch ? batch : new StringBuilder(messageIds);
+            messageIds = ids.append(", ").append(messageId);
+        }
     }
 
     private String owner() {
-        return "port " + port + (messageIds.isEmpty() ? "" : ", message " + String.join(", ", messageIds));
+        return "port " + port + (messageIds.isEmpty() ? "" : ", message " + messageIds);
     }
 
     /** Asks for the transaction's final status, in case the server abandons the branch. The registry may be null. */
