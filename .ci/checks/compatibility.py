@@ -53,7 +53,15 @@ def japicmp(old: Path, new: Path, dependencies: list[str]) -> list[str]:
                         "--error-on-source-incompatibility", "--no-error-on-exclusion-incompatibility")
     # an abstract method that gains a default still links and compiles (JLS 13.5)
     return [change for text in failures for change in incompatibilities(text)
-            if not change.endswith(":METHOD_ABSTRACT_NOW_DEFAULT") and not is_hidden(change, old)]
+            if not change.endswith(":METHOD_ABSTRACT_NOW_DEFAULT") and not is_hidden(change, old)
+            and not is_optional_element(change, new)]
+
+
+def is_optional_element(change: str, new: Path) -> bool:
+    """An annotation's new element is an abstract method, but with a default every use of it still compiles."""
+    added = re.fullmatch(r"([\w.$]+)\.(\w+)\(\):METHOD_ABSTRACT_ADDED_TO_CLASS", change)
+    return bool(added and re.search(rf" {added[2]}\(\);\n(    .*\n)*    AnnotationDefault:",
+                                    output("javap", "-v", "-cp", new, added[1])))
 
 
 def is_hidden(change: str, old: Path) -> bool:
