@@ -34,6 +34,7 @@ final class BackoutGuard {
     private final FailureHistory history = new FailureHistory();
     private final DeliveryLedger ledger = new DeliveryLedger(LEDGER_CAPACITY);
     private final DeliveryLedger ownCountOnly = DeliveryLedger.ofOwnCountOnly(LEDGER_CAPACITY);
+    private final PublicationCounts publications = new PublicationCounts();
 
     BackoutGuard(String bean, BackoutSettings settings) {
         this.bean = bean;
@@ -58,8 +59,8 @@ final class BackoutGuard {
         String id = message.getJMSMessageID();
         DeliveryLedger counting = ProviderNames.overcounts(message) ? ownCountOnly : ledger;
         Fingerprint fingerprint = Fingerprint.of(JmsTraits.ifNeeded(id, message));
-        return new Delivery(id, fingerprint, counting.begun(fingerprint.key(id), deliveryCount(message)), counting,
-                message);
+        int number = publications.limit(message, counting.begun(fingerprint.key(id), deliveryCount(message)));
+        return new Delivery(id, fingerprint, number, counting, message);
     }
 
     /** Whether the bean must not see the message any more (A5); the delivery then does not count. */
