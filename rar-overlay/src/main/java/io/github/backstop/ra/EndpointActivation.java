@@ -169,7 +169,7 @@ final class EndpointActivation implements ActiveBean {
             builder.cluster(new ClusterMember(MemberName.get(), new ControlTopic(identity.name(),
                     new MqConnections(config.connection().withoutClientId()),
                     task -> OwnThreads.start("cluster", identity.name(), task), threads.scheduler(), threads.time()),
-                    threads.time().clock()));
+                    threads.time().clock(), SiblingBeans.of(factory).formerNames(identity.name(), destination())));
         }
         if (group.isPresent()) {
             builder.messages(group.get().messages());

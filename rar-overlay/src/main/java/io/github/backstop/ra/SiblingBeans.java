@@ -61,6 +61,11 @@ final class SiblingBeans {
         return byPort.isEmpty() ? bean.text() : FormerNames.successor(bean.text(), ejbName);
     }
 
+    /** Leaves out the numbered names that would need more beans than the class has. */
+    List<String> formerNames(String port, String destination) {
+        return FormerNames.of(port, ownName(), destination).stream().limit(byPort.size() + 2L).toList();
+    }
+
     /**
      * Returns the port's state file. A file under a former name is first replaced by a copy for each port that may
      * have had that name, so each can then be started for good.

@@ -14,6 +14,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A connection to the control topic: hears what is published, the last that was before included, and publishes. */
@@ -69,6 +70,16 @@ final class ControlConnection implements AutoCloseable {
         connection.stop();
         consumer.setMessageListener(heard::accept);
         connection.start();
+    }
+
+    /** Returns the text that the queue manager keeps for another topic. Called by the thread that publishes. */
+    Optional<String> retained(String other) throws JMSException {
+        return ContextLoader.callAsAdapter(() -> {
+            try (MessageConsumer consumer = saying.createConsumer(MqConnections.topic(other))) {
+                return consumer.receiveNoWait() instanceof TextMessage text ? Optional.ofNullable(text.getText())
+                        : Optional.empty();
+            }
+        });
     }
 
     /** Text that the queue manager keeps for those that come later. Called by one thread at a time. */

@@ -10,6 +10,7 @@ import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Message;
 import jakarta.jms.TextMessage;
 import java.time.Duration;
@@ -175,6 +176,7 @@ public final class ControlTopic implements ClusterChannel {
             if (connection == null) {
                 member.joining();
                 connection = ControlConnection.open(connections, wanted, this::heard, this::broke);
+                inheritStops();
             }
             Optional<String> text = member.toPublish();
             if (text.isPresent()) {
@@ -184,6 +186,20 @@ public final class ControlTopic implements ClusterChannel {
         } catch (JMSException | RuntimeException e) {
             disconnect();
             failed(wanted, MqFailure.of(e));
+        }
+    }
+
+    private void inheritStops() throws JMSException {
+        for (String former : member.formerTopics()) {
+            try {
+                if (connection.retained(former).filter(member::inherit).isPresent()) {
+                    AdapterMessage.CLUSTER_STOP_INHERITED.log(port, former);
+                }
+            } catch (JMSSecurityException refused) {
+                AdapterMessage.FORMER_TOPIC_REFUSED.log(port, former, MqFailure.of(refused).text());
+            } catch (IllegalArgumentException e) {
+                AdapterMessage.CLUSTER_NOT_UNDERSTOOD.log(port, former, e.getMessage());
+            }
         }
     }
 

@@ -82,7 +82,11 @@ public enum AdapterMessage {
     ABANDONED_BRANCH_UNDONE("BSTP5050W", "%s: the transaction has failed, but the server left its branch %s prepared; "
             + "Backstop rolls it back; a database without XA may have committed all the same, so look for a row that "
             + "the retry doubles, and use an XA data source"),
-    ABANDONED_BRANCH_PENDING("BSTP5051E", "%s: transaction branch %s stays prepared, and its messages locked: %s");
+    ABANDONED_BRANCH_PENDING("BSTP5051E", "%s: transaction branch %s stays prepared, and its messages locked: %s"),
+    CLUSTER_STOP_INHERITED("BSTP5158W", "port %s: takes over the cluster's stop on topic %s, whose name did not tell "
+            + "the beans of this class apart; start the port everywhere if the stop was meant for another bean"),
+    FORMER_TOPIC_REFUSED("BSTP5159W", "port %s: cannot look for a stop under its former name, on topic %s: %s; give "
+            + "the port's user +sub on that topic, or set stopTopic");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");
 

@@ -142,6 +142,40 @@ class ClusterStopTest {
     }
 
     @Test
+    void eachBeanOfAClassTakesOverTheStopOfItsFormerNameOnce() throws Exception {
+        Runnable undeployFormer = activateUnnamed("shop.Reader");
+        site.send("poison");
+        awaitPublishedStop();
+        undeployFormer.run();
+        site.receive("Q1");
+
+        Runnable undeployOrders = activateUnnamed("shop.Reader::Orders");
+        awaitStoppedAsMember("shop.Reader::Orders");
+        await().until(() -> log.lines().stream().anyMatch(line -> line.startsWith("BSTP5158W port shop.Reader::Or")));
+        Ports.port("shop.Reader::Orders").startEverywhere("alice");
+        Ports.awaitState("shop.Reader::Orders", "STARTED");
+        await().until(() -> site.calls(Verb.MQPUT).stream().anyMatch(put ->
+                new String(put.data(), StandardCharsets.ISO_8859_1).matches("(?s).*everywhere=[1-9].*")));
+        undeployOrders.run();
+
+        endings.add(activateUnnamed("shop.Reader::Orders"));
+        endings.add(activateUnnamed("shop.Reader::Refunds"));
+        awaitStoppedAsMember("shop.Reader::Refunds");
+        Ports.awaitState("shop.Reader::Orders", "STARTED");
+    }
+
+    /** Returns the deactivation of a bean whose port and topic are named after it. */
+    private Runnable activateUnnamed(String name) throws Exception {
+        TestBean bean = bean(name);
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        spec.setResourceAdapter(other);
+        spec.setQueueName("Q1");
+        spec.setStopScope("CLUSTER");
+        other.endpointActivation(bean, spec);
+        return () -> other.endpointDeactivation(bean, spec);
+    }
+
+    @Test
     void whoHadLostItsConnectionObeysBeforeItGetsAMessage() throws Exception {
         startTwo();
         site.queueManager().mqsc("STOP CHANNEL(OTHER) MODE(FORCE)");

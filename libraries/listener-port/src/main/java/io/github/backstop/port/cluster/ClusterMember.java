@@ -15,6 +15,7 @@ import io.github.backstop.port.state.StoppedBy;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,6 +38,7 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
     private final String name;
     private final ClusterChannel channel;
     private final Clock clock;
+    private final List<String> formerNames;
     private volatile MemberPort port;
     private volatile PortSettings inForce = PortSettings.defaults();
 
@@ -51,6 +53,12 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
 
     /** @param name of this member, as operators of another read it */
     public ClusterMember(String name, ClusterChannel channel, Clock clock) {
+        this(name, channel, clock, List.of());
+    }
+
+    /** @param formerNames that the port may have had in an earlier release, and whose stops it takes over */
+    public ClusterMember(String name, ClusterChannel channel, Clock clock, List<String> formerNames) {
+        this.formerNames = List.copyOf(formerNames);
         this.name = name;
         this.channel = channel;
         this.clock = clock;
@@ -203,6 +211,28 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
     /** The channel is about to hear what was published last. */
     public synchronized void joining() {
         heard = false;
+    }
+
+    /** Returns the topics of the port's former names, until something is known under its own. */
+    public synchronized List<String> formerTopics() {
+        return state.equals(ClusterState.EMPTY) && inForce.stopTopic().isBlank()
+                ? formerNames.stream().map(ClusterMember::topicOf).toList() : List.of();
+    }
+
+    /**
+     * Takes over a stop from a former topic, and has it published on the port's own, where a start can end it for this
+     * port alone.
+     *
+     * @return whether the publication held a stop that is in force
+     * @throws IllegalArgumentException if it cannot be understood
+     */
+    public boolean inherit(String text) {
+        if (StateText.parse(text).inForce().isEmpty()) {
+            return false;
+        }
+        received(text);
+        notPublished();
+        return true;
     }
 
     /** What is to be published, if anything is; it counts as published from now on. */
