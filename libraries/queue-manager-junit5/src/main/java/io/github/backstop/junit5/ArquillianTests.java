@@ -12,13 +12,29 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * JUnit closes the class's store.
  */
 final class ArquillianTests {
+    static final String REMEDY = "for a @Deployment, write \"@RegisterExtension static QueueManagerExtension\" or "
+            + "@QueueManagerTest, without perTest";
+
     private static final String DEPLOYMENT = "org.jboss.arquillian.container.test.api.Deployment";
 
     private ArquillianTests() { }
 
     /** Whether the context is that of a class with a deployment, and not that of one of its tests. */
     static boolean deploys(ExtensionContext context) {
-        return context.getTestMethod().isEmpty() && !ReflectionSupport.findMethods(context.getRequiredTestClass(),
+        return context.getTestMethod().isEmpty() && hasDeployment(context);
+    }
+
+    /** Only a warning, because such a test works if it deploys by itself or waits for the port to reconnect. */
+    static void warnOfLateStart(ExtensionContext context) {
+        if (hasDeployment(context)) {
+            System.getLogger(ArquillianTests.class.getPackageName()).log(System.Logger.Level.WARNING,
+                    context.getRequiredTestClass().getName() + ": the queue manager starts after Arquillian's managed "
+                            + "deployments; " + REMEDY);
+        }
+    }
+
+    private static boolean hasDeployment(ExtensionContext context) {
+        return !ReflectionSupport.findMethods(context.getRequiredTestClass(),
                 method -> Arrays.stream(method.getAnnotations())
                         .anyMatch(annotation -> annotation.annotationType().getName().equals(DEPLOYMENT)),
                 HierarchyTraversalMode.TOP_DOWN).isEmpty();

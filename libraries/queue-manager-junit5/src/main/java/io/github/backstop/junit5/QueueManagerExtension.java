@@ -103,8 +103,8 @@ public final class QueueManagerExtension implements BeforeAllCallback, BeforeEac
         EmbeddedQueueManager running = queueManager;
         if (running == null) {
             throw new IllegalStateException("queue manager " + name + " runs during tests only"
-                    + " (is the field annotated with @RegisterExtension, and static when a class needs it?)",
-                    earlyFailure);
+                    + " (is the field annotated with @RegisterExtension, and static when a class needs it?); "
+                    + ArquillianTests.REMEDY, earlyFailure);
         }
         return running;
     }
@@ -162,6 +162,7 @@ public final class QueueManagerExtension implements BeforeAllCallback, BeforeEac
     @Override
     public void beforeEach(ExtensionContext context) {
         if (queueManager == null) {
+            ArquillianTests.warnOfLateStart(context);
             start(context);
         } else {
             queueManager.discardMessages();

@@ -7,6 +7,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -64,6 +67,24 @@ class ArquillianOrderTest {
         static final QueueManagerExtension MQ = QueueManagerExtension.named("QM1").mqscResource("/missing.mqsc");
     }
 
+    static class PerTest extends Deploying {
+        @RegisterExtension
+        static final QueueManagerExtension MQ = QueueManagerExtension.named("QM1").perTest();
+    }
+
+    static class InAnInstanceField {
+        @RegisterExtension
+        final QueueManagerExtension mq = QueueManagerExtension.named("QM1");
+
+        @Deployment
+        static void archive() { }
+
+        @Test
+        void runs() {
+            assertThat(mq.port()).isPositive();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(classes = {InAField.class, Annotated.class})
     void theQueueManagerRunsFromBeforeTheDeploymentUntilAfterItsRemoval(Class<?> test) {
@@ -74,9 +95,28 @@ class ArquillianOrderTest {
     }
 
     @Test
+    void aQueueManagerThatStartsAfterTheDeploymentSaysWhatToWrite() {
+        List<String> warnings = new ArrayList<>();
+        Logger logger = Logger.getLogger(getClass().getPackageName());
+        logger.setFilter(line -> warnings.add(line.getMessage()));
+        try {
+            Launch.tests(InAnInstanceField.class).assertStatistics(events -> events.succeeded(1));
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(warnings).singleElement().asString().contains("InAnInstanceField", "@RegisterExtension static");
+    }
+
+    @Test
     void aDeploymentThatAsksForTheQueueManagerLearnsWhyItDidNotStart() {
-        assertThat(EngineTestKit.engine("junit-jupiter").selectors(selectClass(Mistaken.class)).execute().allEvents()
+        assertFails(Mistaken.class, "/missing.mqsc");
+        assertFails(PerTest.class, "without perTest");
+    }
+
+    private static void assertFails(Class<?> test, String reason) {
+        assertThat(EngineTestKit.engine("junit-jupiter").selectors(selectClass(test)).execute().allEvents()
                 .failed().map(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().get()))
-                .singleElement().satisfies(failure -> assertThat(failure).hasStackTraceContaining("/missing.mqsc"));
+                .singleElement().satisfies(failure -> assertThat(failure).hasStackTraceContaining(reason));
     }
 }
