@@ -93,6 +93,7 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <h2.version>2.5.252</h2.version>
     <json.version>20261213</json.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>

@@ -15,7 +15,6 @@
   <description>One page and a small REST API over the listener ports of this server. It reads them by JMX alone.</description>
 
   <properties>
-    <h2.version>2.5.252</h2.version>
     <jte.version>3.2.5</jte.version>
   </properties>
 
@@ -107,6 +106,13 @@
     <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-rar-overlay</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-fleet</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

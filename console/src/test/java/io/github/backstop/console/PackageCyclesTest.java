@@ -15,6 +15,7 @@ class PackageCyclesTest {
         slices().matching("io.github.backstop.[console|fleet.internal].(*)..").should().beFreeOfCycles()
                 .check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
                         .withImportOption(location -> !location.contains("/pages/templates/"))
+                        .withImportOption(location -> !location.contains("-tests.jar"))
                         .importPackages("io.github.backstop.console", "io.github.backstop.fleet"));
     }
 }

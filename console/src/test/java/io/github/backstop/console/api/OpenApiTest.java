@@ -7,7 +7,7 @@ import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.FakeMembers;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.console.testing.JournalEntries;
+import io.github.backstop.fleet.internal.journal.JournalEntries;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.journal.OperatorAction;
 import jakarta.json.Json;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.console.testing.JournalEntries;
 import io.github.backstop.console.testing.PrivacyRules;
+import io.github.backstop.fleet.internal.journal.JournalEntries;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;

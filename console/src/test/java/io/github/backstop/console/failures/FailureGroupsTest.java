@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.console.testing.JournalEntries;
+import io.github.backstop.fleet.internal.journal.JournalEntries;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.port.policy.FailureCause;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.deadletters.DeadLetters;
-import io.github.backstop.console.testing.JournalEntries;
 import io.github.backstop.fleet.internal.journal.Failure;
 import io.github.backstop.fleet.internal.journal.HistoryQuery;
+import io.github.backstop.fleet.internal.journal.JournalEntries;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.ports.DeliveryFigures;

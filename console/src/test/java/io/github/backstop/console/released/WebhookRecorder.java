@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.PortMXBean;
-import io.github.backstop.console.testing.WebhookReceiver;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.member.TestServer;
 import io.github.backstop.fleet.internal.watch.Watch;
+import io.github.backstop.fleet.internal.watch.WebhookReceiver;
 import io.github.backstop.port.internal.fleet.RefusedPorts;
 import io.github.backstop.testing.Waits;
 import jakarta.json.JsonObject;

@@ -4,11 +4,11 @@ package io.github.backstop.fleet.internal.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.console.testing.WebhookReceiver;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.SharedPostgres;
 import io.github.backstop.fleet.internal.journal.Sql;
 import io.github.backstop.fleet.internal.watch.Watch;
+import io.github.backstop.fleet.internal.watch.WebhookReceiver;
 import io.github.backstop.port.internal.status.Condition;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -8,20 +8,27 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** What the data source logs during a test. */
+/** What a logger writes during a test; by default, the data source's. */
 public final class LoggedLines implements BeforeEachCallback, AfterEachCallback {
-    private static final Logger LOG = Logger.getLogger("io.github.backstop.jdbc");
-
+    private final Logger logger;
     private final List<String> lines = new CopyOnWriteArrayList<>();
+
+    public LoggedLines() {
+        this("io.github.backstop.jdbc");
+    }
+
+    public LoggedLines(String loggerName) {
+        logger = Logger.getLogger(loggerName);
+    }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        LOG.setFilter(line -> lines.add(line.getMessage()));
+        logger.setFilter(line -> lines.add(line.getMessage()));
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        LOG.setFilter(null);
+        logger.setFilter(null);
     }
 
     public List<String> lines() {

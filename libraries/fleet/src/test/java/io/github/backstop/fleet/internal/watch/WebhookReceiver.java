@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.testing;
+package io.github.backstop.fleet.internal.watch;
 
 import com.sun.net.httpserver.HttpServer;
-import io.github.backstop.fleet.internal.watch.WatchSettings;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;

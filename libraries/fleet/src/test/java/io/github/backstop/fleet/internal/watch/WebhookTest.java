@@ -4,7 +4,6 @@ package io.github.backstop.fleet.internal.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.console.testing.WebhookReceiver;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.Sql;
 import jakarta.json.Json;

@@ -4,7 +4,6 @@ package io.github.backstop.fleet.internal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.console.testing.JournalEntries;
 import io.github.backstop.port.policy.Fingerprint;
 import java.nio.file.Path;
 import java.sql.Connection;

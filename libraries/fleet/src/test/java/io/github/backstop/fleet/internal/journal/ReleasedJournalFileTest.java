@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * was killed. Each has twenty failures, an event and an action, committed one by one. Never change these files.
  */
 class ReleasedJournalFileTest {
-    private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released/d5d2f5ad");
+    private static final Path FILES = Path.of("src/test/resources/released/d5d2f5ad");
     private static final int FAILURES = 20;
 
     @ParameterizedTest

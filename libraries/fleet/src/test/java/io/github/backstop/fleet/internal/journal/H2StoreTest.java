@@ -4,7 +4,7 @@ package io.github.backstop.fleet.internal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.testing.database.LoggedLines;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +17,14 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class H2StoreTest {
-    private final AdapterLog log = new AdapterLog("io.github.backstop.console");
+    @RegisterExtension
+    final LoggedLines log = new LoggedLines("io.github.backstop.console");
     @TempDir
     private Path directory;
     private H2Store store;
@@ -37,7 +39,6 @@ class H2StoreTest {
 
     @AfterEach
     void release() {
-        log.close();
         store.release();
     }
 

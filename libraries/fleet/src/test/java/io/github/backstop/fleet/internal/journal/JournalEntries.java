@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.testing;
+package io.github.backstop.fleet.internal.journal;
 
-import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.policy.FailedDelivery;
