@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +30,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** An operator works through the {@link Incident} after a restart of the server. The tests are one story, in order. */
+@Tag("console")
 @ExtendWith(Installation.Shared.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IncidentIT {
