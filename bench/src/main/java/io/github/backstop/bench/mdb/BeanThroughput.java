@@ -15,6 +15,10 @@ public final class BeanThroughput implements Benchmark {
     @Override
     public Section run(Setting setting) throws IOException {
         List<String> parts = List.of(System.getProperty("bench.parts", PARTS).split(","));
+        if (parts.size() > 1 && parts.stream().anyMatch(List.of("retries", "flow", "flow-mixed")::contains)) {
+            throw new IllegalArgumentException("bench.parts: run retries, flow and flow-mixed alone, because they "
+                    + "leave failing messages behind");
+        }
         List<Experiment> experiments = parts.stream().filter(part -> !part.equals("idle") && !part.equals("earlier"))
                 .map(BeanThroughput::experiment).toList();
         Section section = new Section("0. Messages through a bean").say("Payara Micro, container-managed XA, "
