@@ -9,6 +9,7 @@ import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
+import io.github.backstop.testing.Waits;
 import jakarta.resource.ResourceException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -59,6 +60,7 @@ final class SmallHeap implements AutoCloseable {
         private final AtomicInteger processed = new AtomicInteger();
 
         public static void main(String[] arguments) throws Exception {
+            Waits.setDefaults();
             Child child = new Child();
             BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
