@@ -42,6 +42,18 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The simulations use one core each, and most modules wait for this one. -->
+          <forkCount>2</forkCount>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- Mutation tests of the code that decides about failed messages; see CONTRIBUTING.md. -->
     <profile>
@@ -90,6 +102,10 @@
               </excludedTestClasses>
               <mutationThreshold>90</mutationThreshold>
               <threads>2</threads>
+              <!-- Each simulated failure would spend most of its time on JUnit's stack frames. -->
+              <jvmArgs>
+                <arg>-XX:MaxJavaStackTraceDepth=12</arg>
+              </jvmArgs>
               <outputFormats>HTML,CSV</outputFormats>
             </configuration>
           </plugin>
