@@ -109,12 +109,13 @@ final class Deliveries {
     Delivery stillRunning(String messageId, int providerCount, Delivery next) {
         for (int i = 0; messageId != null && i < inFlight.size(); i++) { // every delivery would allocate an iterator
             Delivery earlier = inFlight.get(i);
-            if (!messageId.equals(earlier.messageId) || !earlier.traits.equals(next.traits)) {
+            // Checked first, because MQ's ids differ only at their end and this loop holds the port's lock.
+            boolean holdsItsMessage = earlier.outcome == null && earlier.activation == next.activation;
+            if (holdsItsMessage || !messageId.equals(earlier.messageId) || !earlier.traits.equals(next.traits)) {
                 continue;
             }
             if (earlier.outcome != null ? earlier.outcome.failure().filter(strategy::awaitsEndOf).isPresent()
-                    : earlier.activation != next.activation
-                            && strategy.awaitsEndOf(earlier.key(), providerCount > earlier.providerCount)) {
+                    : strategy.awaitsEndOf(earlier.key(), providerCount > earlier.providerCount)) {
                 return earlier;
             }
         }

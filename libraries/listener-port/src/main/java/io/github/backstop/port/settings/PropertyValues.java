@@ -9,7 +9,8 @@ import java.util.Map;
 /** Checked values for a {@link PropertyTable}, each with its {@link SettingSource}. Immutable. */
 public final class PropertyValues {
     private final PropertyTable table;
-    private final Map<PropertyDefinition<?>, Value> values;
+    /** By name, because each delivery reads settings and a definition is slow to hash. */
+    private final Map<String, Value> values;
 
     private record Value(Object value, SettingSource source) { }
 
@@ -18,7 +19,7 @@ public final class PropertyValues {
         values = Map.copyOf(builder.values);
     }
 
-    private PropertyValues(PropertyTable table, Map<PropertyDefinition<?>, Value> values) {
+    private PropertyValues(PropertyTable table, Map<String, Value> values) {
         this.table = table;
         this.values = Map.copyOf(values);
     }
@@ -29,12 +30,12 @@ public final class PropertyValues {
 
     /** The value in force; null only where the property has no default and nobody set it. */
     public <T> T get(PropertyDefinition<T> property) {
-        Value value = values.get(known(table, property));
+        Value value = values.get(known(table, property).name());
         return value == null ? property.defaultValue() : property.type().cast(value.value());
     }
 
     public SettingSource source(PropertyDefinition<?> property) {
-        Value value = values.get(known(table, property));
+        Value value = values.get(known(table, property).name());
         return value == null ? SettingSource.DEFAULT : value.source();
     }
 
@@ -52,7 +53,7 @@ public final class PropertyValues {
 
     /** The same with another default for one property. It replaces no default that was given in this way before. */
     <T> PropertyValues withDefault(PropertyDefinition<T> property, T value, SettingSource source) {
-        return values.containsKey(property) ? this : with(property, value, source);
+        return values.containsKey(property.name()) ? this : with(property, value, source);
     }
 
     /** The same but for one value, whose source stays. */
@@ -61,14 +62,14 @@ public final class PropertyValues {
     }
 
     PropertyValues without(PropertyDefinition<?> property) {
-        Map<PropertyDefinition<?>, Value> changed = new LinkedHashMap<>(values);
-        changed.remove(property);
+        Map<String, Value> changed = new LinkedHashMap<>(values);
+        changed.remove(property.name());
         return new PropertyValues(table, changed);
     }
 
     private <T> PropertyValues with(PropertyDefinition<T> property, T value, SettingSource source) {
-        Map<PropertyDefinition<?>, Value> changed = new LinkedHashMap<>(values);
-        changed.put(property, new Value(property.check(value), source));
+        Map<String, Value> changed = new LinkedHashMap<>(values);
+        changed.put(property.name(), new Value(property.check(value), source));
         return new PropertyValues(table, changed);
     }
 
@@ -96,7 +97,7 @@ public final class PropertyValues {
     /** Collects values; each is checked when it is set. Not thread safe. */
     public static final class Builder {
         private final PropertyTable table;
-        private final Map<PropertyDefinition<?>, Value> values = new LinkedHashMap<>();
+        private final Map<String, Value> values = new LinkedHashMap<>();
 
         private Builder(PropertyTable table) {
             this.table = table;
@@ -125,7 +126,7 @@ public final class PropertyValues {
         }
 
         private void put(PropertyDefinition<?> property, Object value, SettingSource source) {
-            values.merge(property, new Value(value, source),
+            values.merge(property.name(), new Value(value, source),
                     (old, fresh) -> old.source().compareTo(fresh.source()) > 0 ? old : fresh);
         }
 
