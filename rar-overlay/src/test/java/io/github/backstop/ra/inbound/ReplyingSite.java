@@ -45,7 +45,7 @@ abstract class ReplyingSite {
     final Wire wire;
     final BackstopManagedConnectionFactory managed = new BackstopManagedConnectionFactory();
     final List<String> rows = new CopyOnWriteArrayList<>();
-    private final EnlistingPool pool = new EnlistingPool();
+    final EnlistingPool pool = new EnlistingPool();
     /** The proxy's count at each call of a bean. */
     private final List<Long> answersAtDelivery = new CopyOnWriteArrayList<>();
     final ConnectionFactory factory;

@@ -22,6 +22,7 @@ import jakarta.jms.TransactionRolledBackException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,6 +161,25 @@ class SharedUnitOfWorkTest extends ReplyingSite {
 
         assertThat(calls(Verb.MQOPEN)).filteredOn(call -> call.object().equals("OUT")).hasSize(1);
         assertThat(calls(Verb.MQPUT)).filteredOn(call -> call.object().equals("OUT")).hasSize(3);
+    }
+
+    /** Payara does that to busy connections too when it removes a pool, as for a restart of the adapter. */
+    @ParameterizedTest
+    @EnumSource(names = {"ASF", "MARKING", "NON_ASF"})
+    void anotherThreadCanCleanUpTheConnectionDuringADelivery(Consumers consumer) throws Exception {
+        deliver(bean((message, transaction) -> {
+            Session session = factory.createConnection().createSession();
+            session.createProducer(null).send(session.createQueue("OUT"), message);
+            FutureTask<Void> cleanup = new FutureTask<>(() -> {
+                pool.newest().cleanup();
+                return null;
+            });
+            new Thread(cleanup).start();
+            await().until(cleanup::isDone);
+            assertThat(catchThrowable(cleanup::get)).isNull();
+        }), consumer.with(spec -> { }), "request");
+
+        assertThat(site.bodies("OUT")).containsExactly("request");
     }
 
     @Test

@@ -41,6 +41,10 @@ public final class EnlistingPool implements ConnectionManager, AutoCloseable {
         return enlisted.get(use).getConnection(null, request);
     }
 
+    public synchronized ManagedConnection newest() {
+        return all.get(all.size() - 1);
+    }
+
     private synchronized void release(Use use) {
         ManagedConnection connection = enlisted.remove(use);
         try {

@@ -137,7 +137,7 @@ public final class Loan implements AutoCloseable {
         CURRENT.set(null);
         lender.exclusively(() -> {
             active = false;
-            List.copyOf(senders).forEach(Sender::close);
+            List.copyOf(senders).forEach(Sender::release);
             lender.returned();
             return null;
         });
@@ -161,8 +161,18 @@ public final class Loan implements AutoCloseable {
             });
         }
 
+        /**
+         * Another thread leaves the producer to the end of the loan. IBM's client would make it wait for the delivery,
+         * which needs the locks that it holds.
+         */
         @Override
         public void close() {
+            if (Loan.this.equals(CURRENT.get())) {
+                release();
+            }
+        }
+
+        private void release() {
             lender.exclusively(() -> {
                 if (senders.remove(this)) {
                     ProducerCache.closeQuietly(producer);
