@@ -263,14 +263,18 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         restart.join();
     }
 
-    private void feedUntil(int fault, Callable<Boolean> done) {
-        assertThat(eventually(() -> {
+    private void feedUntil(int fault, Callable<Boolean> done) throws Exception {
+        boolean tookPlace = eventually(() -> {
             if (done.call()) {
                 return true;
             }
             ledger.feed(fault);
             return false;
-        })).as("fault %d takes place", fault).isTrue();
+        });
+        if (!tookPlace && !server.process.hasEnded()) {
+            server.dumpThreads(server.process.java());
+        }
+        assertThat(tookPlace).as("fault %d takes place", fault).isTrue();
     }
 
     private void awaitPorts(String after) throws Exception {
