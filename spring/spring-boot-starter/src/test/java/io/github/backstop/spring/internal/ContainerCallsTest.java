@@ -8,7 +8,6 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.mq.jakarta.jms.MQQueueConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.Wire;
 import jakarta.jms.Connection;
@@ -261,7 +260,7 @@ class ContainerCallsTest {
 
     @Test
     void aRotatedPasswordIsUsedAfterTheQueueManagersRestart() throws JMSException {
-        try (Site before = secured("old"); Site after = secured("new");
+        try (Site before = StaysOnSpringTest.secured("old"); Site after = StaysOnSpringTest.secured("new");
                 Wire wire = new Wire(before.queueManager.port())) {
             MQConnectionFactory factory = Site.factory(wire.port());
             factory.setChannel("APP");
@@ -281,10 +280,6 @@ class ContainerCallsTest {
             await().until(() -> after.queue("ORDERS.OUT").isSettledAt(1));
             site.application.close();
         }
-    }
-
-    private static Site secured(String password) {
-        return new Site(EmbeddedQueueManager.named("QM1").user("app", password).mqsc(StaysOnSpringTest.SECURED));
     }
 
     @Test

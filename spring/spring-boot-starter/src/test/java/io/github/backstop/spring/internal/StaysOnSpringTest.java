@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.server.Ports;
+import io.github.backstop.testing.QuickUsers;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -183,9 +184,14 @@ class StaysOnSpringTest {
         }
     }
 
+    static Site secured(String password) {
+        return new Site(QuickUsers.add(EmbeddedQueueManager.named("QM1")::users, QuickUsers.line("app", "", password))
+                .mqsc(SECURED));
+    }
+
     @Test
     void knownWrappersAreLookedThroughAndTheirLoginIsUsed() throws JMSException {
-        try (Site site = new Site(EmbeddedQueueManager.named("QM1").user("app", "sesame").mqsc(SECURED))) {
+        try (Site site = secured("sesame")) {
             MQConnectionFactory factory = Site.factory(site.queueManager.port());
             factory.setChannel("APP");
             UserCredentialsConnectionFactoryAdapter login = new UserCredentialsConnectionFactoryAdapter();
