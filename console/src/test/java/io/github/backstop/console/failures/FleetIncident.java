@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An incident on the server "one", whose journal is in a PostgreSQL database. Needs PostgreSQL's programs. */
-@Tag("external")
+@Tag("console")
 abstract class FleetIncident extends Incident {
     @RegisterExtension
     static final SharedPostgres POSTGRES = new SharedPostgres();
