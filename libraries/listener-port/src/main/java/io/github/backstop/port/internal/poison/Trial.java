@@ -163,7 +163,8 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
         if (chosen.isEmpty()) {
             return List.of(any);
         } else if (chosen.get().equals(id)) {
-            return List.of(Choice.fresh(Set.of()));
+            // If no choice gave a message, each attempt would end here, before it reached the other places.
+            return List.of(Choice.fresh(Set.of()), any);
         }
         Choice named = Choice.withId(chosen.get(), below);
         Choice fresh = Choice.fresh(Set.of(id));

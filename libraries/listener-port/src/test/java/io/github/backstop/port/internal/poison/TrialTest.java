@@ -58,7 +58,15 @@ class TrialTest {
         queue = List.of("s");
         assertThat(next(trial(0, false, counting(3, -1)))).containsExactly(Choice.except(Set.of("s"), 3));
         queue = List.of("s", "s");
-        assertThat(next(trial(0, false, counting(3, -1)))).containsExactly(Choice.fresh(Set.of()));
+        assertThat(next(trial(0, false, counting(3, -1)))).startsWith(Choice.fresh(Set.of()))
+                .noneMatch(choice -> choice.matches("s", 1));
+    }
+
+    @Test
+    void aLastMessageWithTheSuspectsIdHidesNoOtherThatWasBackedOut() {
+        queue = List.of("s", "a", "s");
+        record.states().record(key("a"), count -> count);
+        assertThat(next(trial(0, false, counting(0, -1)))).anyMatch(choice -> choice.matches("a", 1));
     }
 
     @Test
