@@ -20,13 +20,13 @@ final class PublicationCounts {
     private record Calls(WeakReference<Message> message, int count) { }
 
     /** Returns the number of this delivery, which is {@code countById} for a message from a queue. */
-    int limit(Message message, int countById) throws JMSException {
-        if (!(message.getJMSDestination() instanceof Topic)) {
-            return countById;
-        }
+    int limit(Message message, int countById) {
         try {
+            if (!(message.getJMSDestination() instanceof Topic)) {
+                return countById;
+            }
             return Math.min(countById, Math.max(message.getIntProperty("JMSXDeliveryCount"), callsInARow(message)));
-        } catch (NumberFormatException providerDoesNotCount) {
+        } catch (JMSException | RuntimeException unreadable) {
             return countById;
         }
     }
