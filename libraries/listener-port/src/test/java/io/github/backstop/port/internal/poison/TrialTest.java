@@ -58,8 +58,8 @@ class TrialTest {
         queue = List.of("s");
         assertThat(next(trial(0, false, counting(3, -1)))).containsExactly(Choice.except(Set.of("s"), 3));
         queue = List.of("s", "s");
-        assertThat(next(trial(0, false, counting(3, -1)))).startsWith(Choice.fresh(Set.of()))
-                .noneMatch(choice -> choice.matches("s", 1));
+        assertThat(next(trial(0, false, counting(3, -1))))
+                .containsExactly(Choice.fresh(Set.of()), Choice.except(Set.of("s"), 3));
     }
 
     @Test
