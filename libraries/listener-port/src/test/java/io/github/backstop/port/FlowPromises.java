@@ -143,13 +143,14 @@ final class FlowPromises {
                 .forEach(retry -> listed.add(retry.message().id())));
         double bound = 2 * MINUTE + 2 * timeout + open.size() / 20.0;
         for (Wait wait : open) {
-            boolean missing = !listed.remove(wait.sent.id) && wait.sent.rollbacks > 0 && !wait.behindNew
+            boolean missing = !listed.contains(wait.sent.messageId()) && wait.sent.rollbacks > 0 && !wait.behindNew
                     && !wait.sent.queue.isTaken(wait.sent.id);
             wait.unlisted = missing && !restarted ? wait.unlisted + step : 0;
             if (wait.unlisted > bound) {
                 breach("not listed", wait.sent, wait.unlisted, bound);
             }
         }
+        open.forEach(wait -> listed.remove(wait.sent.messageId()));
         Map<String, Integer> stale = new HashMap<>();
         listed.forEach(id -> stale.put(id, listedAfterLeaving.getOrDefault(id, 0) + step));
         listedAfterLeaving = stale;

@@ -49,8 +49,9 @@ final class GeneratedWorkload {
         traffic.mix.put(slow(1 + random.nextInt(2)), heavy * oneOf(List.of(0.0, 0.2)));
         traffic.mix.put(Fault.BAD, oneOf(List.of(0.0, 0.01)));
         traffic.mix.put(Fault.LOCK, oneOf(List.of(0.0, 0.01, 0.05)));
+        traffic.sharedIds = seed % 4 == 3 ? 0.2 : 0;
         story.add(servers + " servers of " + sessions + " sessions, " + traffic.perSecond + " a second, "
-                + traffic.mix);
+                + traffic.mix + ", " + traffic.sharedIds + " with a shared id");
     }
 
     private <T> T oneOf(List<T> values) {

@@ -51,6 +51,11 @@ final class Traffic {
             this.at = at;
         }
 
+        /** Senders may repeat a MsgId, so {@link #id} can have a suffix. */
+        String messageId() {
+            return id.split("#")[0];
+        }
+
         boolean hasLeft() {
             return processed != null || moved != null || expired;
         }
@@ -68,6 +73,8 @@ final class Traffic {
     Duration lifetime = Duration.ZERO;
     /** The shares of the arrivals that fail in other ways. */
     final Map<Fault, Double> mix = new LinkedHashMap<>();
+    /** The share of the messages that repeat the MsgId of the latest failing one. */
+    double sharedIds;
     /** How every delivery fails. */
     Fault outage = Fault.NONE;
     long deliveries;
@@ -76,6 +83,8 @@ final class Traffic {
 
     private final Random arrivals;
     private final Random turns;
+    private final Random ids;
+    private String latestFailingId;
     private final Map<String, Sent> sent = new LinkedHashMap<>();
     private final Deque<Sent> expiring = new ArrayDeque<>();
     private Instant nextArrival = time.instant();
@@ -88,6 +97,7 @@ final class Traffic {
     Traffic(long seed, int serverCount, int queueCount, int threshold, String settings) {
         arrivals = new Random(seed);
         turns = new Random(arrivals.nextLong());
+        ids = new Random(seed);
         PortSettings.Builder values = PortSettings.builder();
         Stream.of(("drainTimeout=0 " + settings).split(" ")).map(pair -> pair.split("="))
                 .forEach(pair -> values.set(pair[0], pair[1], SettingSource.ADMIN_OBJECT));
@@ -158,7 +168,11 @@ final class Traffic {
 
     /** Failing messages all go to the first queue. */
     private Sent send(Fault kind) {
-        return send("m" + sent.size(), queues.get(kind.times() == 0 ? sent.size() % queues.size() : 0), kind);
+        String id = (latestFailingId != null && ids.nextDouble() < sharedIds ? latestFailingId + "#" : "m")
+                + sent.size();
+        Sent message = send(id, queues.get(kind.times() == 0 ? sent.size() % queues.size() : 0), kind);
+        latestFailingId = kind.times() == 0 ? latestFailingId : message.messageId();
+        return message;
     }
 
     private Sent send(String id, QueueModel queue, Fault kind) {

@@ -145,7 +145,7 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
 
     @Override
     public RedeliveryTimes.Found describe(MessageReference message) {
-        return new RedeliveryTimes.Found(message.token(), message.messageId(), message.backoutCount());
+        return DescriptorBrowser.describe(message);
     }
 
     @Override

@@ -8,6 +8,7 @@ import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -95,9 +96,13 @@ public final class DescriptorBrowser implements AutoCloseable {
 
     /** Returns that very message as it is now, or null if it is gone or being delivered. */
     public MessageReference find(MessageReference message, int options) throws MQException {
+        return withToken(message.token(), options);
+    }
+
+    private MessageReference withToken(String token, int options) throws MQException {
         MQGetMessageOptions get = options(CMQC.MQGMO_BROWSE_FIRST | options);
         get.matchOptions = CMQC.MQMO_MATCH_MSG_TOKEN;
-        get.msgToken = HexFormat.of().parseHex(message.token());
+        get.msgToken = HexFormat.of().parseHex(token);
         return browse(get, null);
     }
 
@@ -122,26 +127,23 @@ public final class DescriptorBrowser implements AutoCloseable {
         return found;
     }
 
-    /** Returns the ids behind the first message with that id, or from the start; none if no message has the id. */
-    List<String> idsAfter(Optional<String> after, int most) throws MQException {
-        List<String> ids = new ArrayList<>();
-        MessageReference message = browse(options(CMQC.MQGMO_BROWSE_FIRST), after.orElse(null));
-        if (message != null && after.isPresent()) {
-            message = browse(options(CMQC.MQGMO_BROWSE_NEXT), null);
+    /** Reads from that message on, or from the head, on a connection of its own; nothing if the message has gone. */
+    static List<Found> read(String port, MqConnections connections, PortQueue queue, Optional<Found> first, int most)
+            throws MQException {
+        try (DescriptorBrowser browser = open(port, connections, new SearchedQueue(queue, Requeue.NONE, null), 0)) {
+            List<Found> read = new ArrayList<>();
+            MessageReference message = first.isPresent() ? browser.withToken(first.get().token(), CMQC.MQGMO_NONE)
+                    : browser.first(CMQC.MQGMO_NONE, Duration.ZERO);
+            while (message != null) {
+                read.add(describe(message));
+                message = read.size() < most ? browser.browse(options(CMQC.MQGMO_BROWSE_NEXT), null) : null;
+            }
+            return read;
         }
-        while (message != null) {
-            ids.add(message.messageId());
-            message = ids.size() < most ? browse(options(CMQC.MQGMO_BROWSE_NEXT), null) : null;
-        }
-        return ids;
     }
 
-    /** As {@link #idsAfter(Optional, int)}, on a connection of its own. */
-    public static List<String> idsAfter(String port, MqConnections connections, PortQueue queue, Optional<String> after,
-                                        int most) throws MQException {
-        try (DescriptorBrowser browser = open(port, connections, new SearchedQueue(queue, Requeue.NONE, null), 0)) {
-            return browser.idsAfter(after, most);
-        }
+    public static Found describe(MessageReference message) {
+        return new Found(message.token(), message.messageId(), message.backoutCount());
     }
 
     public List<MessageReference> withId(String messageId) throws MQException {

@@ -2,12 +2,12 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.internal.poison.Choice;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.PresenceCheck;
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.ra.loader.ContextLoader;
@@ -54,7 +54,7 @@ public final class TrialQueue {
 
     /** Goes on to the next step. If there is none, it tells the port and returns false. */
     public boolean nextStep() throws MQException {
-        choices = trial.next(name(), this::ids).orElse(List.of());
+        choices = trial.next(name(), this::read).orElse(List.of());
         if (choices.isEmpty()) {
             if (byId && trial.result() == Trial.Result.STILL_FAILING) {
                 lookForDeparted();
@@ -135,16 +135,10 @@ public final class TrialQueue {
         return found != null;
     }
 
-    private List<String> ids(Optional<String> after, int most) throws MQException {
-        try {
-            return !byId ? List.of() : ContextLoader.callAsAdapter(() ->
-                    DescriptorBrowser.idsAfter(check.port(), check.connections(), queue, after, most));
-        } catch (MQException e) {
-            if (e.getReason() != CMQC.MQRC_MSG_ID_ERROR) {
-                throw e;
-            }
-            return List.of(); // a z/OS shared queue without an index
-        }
+    /** Without gets by id, as on a z/OS shared queue that has no index, a sample would be of no use. */
+    private List<Found> read(Optional<Found> first, int most) throws MQException {
+        return !byId ? List.of() : ContextLoader.callAsAdapter(() ->
+                DescriptorBrowser.read(check.port(), check.connections(), queue, first, most));
     }
 
     private <T> T descriptors(SideConnections.Call<DescriptorBrowser, T, MQException> call) throws MQException {

@@ -12,6 +12,7 @@ import io.github.backstop.port.internal.poison.MessageChooser;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.PutBackWorker;
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
@@ -181,7 +182,7 @@ public final class ModelConsumer implements Delegate {
             return false;
         }
         Instant began = clock.instant();
-        Optional<List<Choice>> choices = trial.next(String.valueOf(queue.hashCode()), this::ids);
+        Optional<List<Choice>> choices = trial.next(String.valueOf(queue.hashCode()), this::read);
         browsingUntil = clock.instant();
         clock.shift(Duration.between(browsingUntil, began));
         if (choices.isEmpty()) {
@@ -203,10 +204,10 @@ public final class ModelConsumer implements Delegate {
         return true;
     }
 
-    private List<String> ids(Optional<String> after, int most) {
-        List<String> ids = queue.ids(after, most);
-        clock.shift(queue.roundTrip.multipliedBy(ids.size()));
-        return ids;
+    private List<Found> read(Optional<Found> first, int most) {
+        List<Found> read = queue.read(first, most);
+        clock.shift(queue.roundTrip.multipliedBy(read.size()));
+        return read;
     }
 
     private void browsed(long roundTrips) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.port.internal.poison.Choice;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.PutBackWorker;
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import io.github.backstop.port.internal.poison.PutBackWorker.Result;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.MessagePlace;
@@ -107,13 +108,18 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     /** Another consumer gets the message and rolls it back. */
-    public void rollBackElsewhere(String id) {
-        rollBack(withId(id).orElseThrow());
+    public void rollBackElsewhere(String name) {
+        rollBack(called(name).orElseThrow());
     }
 
-    /** Returns whether a message with that id is being delivered. */
-    public boolean isTaken(String id) {
-        return byId.containsKey(id) && byId.get(id).get(0).taken;
+    /** Returns whether the message is being delivered. */
+    public boolean isTaken(String name) {
+        return called(name).filter(message -> message.taken).isPresent();
+    }
+
+    private Optional<Queued> called(String name) {
+        return byId.getOrDefault(new Queued(name).id, List.of()).stream().filter(message -> message.name.equals(name))
+                .findFirst();
     }
 
     /** Another consumer takes all messages. */
@@ -203,10 +209,10 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
         }
     }
 
-    List<String> ids(Optional<String> after, int most) {
-        Stream<String> ids = available().map(message -> message.id);
-        List<String> read = after.map(id -> ids.dropWhile(other -> !other.equals(id)).skip(1)).orElse(ids).limit(most)
-                .toList();
+    List<Found> read(Optional<Found> first, int most) {
+        List<Found> read = available()
+                .dropWhile(message -> first.isPresent() && !message.token.equals(first.get().token())).limit(most)
+                .map(message -> new Found(message.token, message.id, message.backoutCount)).toList();
         browsed += read.size();
         return read;
     }

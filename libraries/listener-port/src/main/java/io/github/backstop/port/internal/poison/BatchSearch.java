@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,8 +26,8 @@ public final class BatchSearch {
     private static final int NEWEST = 30;
 
     private final LongSupplier millis;
-    /** For each of the port's queues, the id behind which the next attempt reads on. */
-    private final Map<String, String> places = new ConcurrentHashMap<>();
+    /** For each of the port's queues, the message at which the next attempt continues. */
+    private final Map<String, Found> places = new ConcurrentHashMap<>();
     private volatile long foundMillis = Long.MIN_VALUE;
 
     BatchSearch(LongSupplier millis) {
@@ -37,27 +38,28 @@ public final class BatchSearch {
     <E extends Exception> List<String> newest(String queue, Sample.Browser<E> browser) throws E {
         long deadline = millis.getAsLong() + BROWSE_MILLIS;
         int length = SHORTEST_READ;
-        List<String> ids;
+        List<Found> read;
         do {
             long began = millis.getAsLong();
-            ids = read(queue, browser, length);
+            read = read(queue, browser, length);
             long now = millis.getAsLong();
             long fits = length * (deadline - now) / Math.max(1, now - began);
-            length = ids.size() < length ? 0 : (int) Math.min((long) GROWTH * length, fits);
+            length = read.size() < length ? 0 : (int) Math.min((long) GROWTH * length, fits);
         } while (length >= SHORTEST_READ);
-        List<String> newest = new ArrayList<>(ids.subList(Math.max(0, ids.size() - NEWEST), ids.size()));
+        List<String> newest = new ArrayList<>(read.stream().skip(Math.max(0, read.size() - NEWEST)).map(Found::id)
+                .toList());
         Collections.reverse(newest);
         return newest;
     }
 
-    private <E extends Exception> List<String> read(String queue, Sample.Browser<E> browser, int length) throws E {
-        List<String> ids = browser.ids(Optional.ofNullable(places.get(queue)), length);
-        if (ids.isEmpty() && places.remove(queue) != null) {
+    private <E extends Exception> List<Found> read(String queue, Sample.Browser<E> browser, int length) throws E {
+        List<Found> read = browser.read(Optional.ofNullable(places.get(queue)), length);
+        if (read.isEmpty() && places.remove(queue) != null) {
             return read(queue, browser, length); // the message that marked the place has gone
-        } else if (ids.size() > NEWEST) {
-            places.put(queue, ids.get(ids.size() - NEWEST - 1));
+        } else if (read.size() > NEWEST) {
+            places.put(queue, read.get(read.size() - NEWEST - 1));
         }
-        return ids;
+        return read;
     }
 
     void foundGoodMessage() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,64 +9,76 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The ids of a stretch of a queue, from which one {@link Trial} picks messages that are likely to be good. Each attempt
- * reads one stretch of a fixed length, and the next goes on behind it. So a sample costs the same at any depth, and
- * the attempts reach every part of the queue in the end. Not thread safe.
+ * A stretch of a queue, from which one {@link Trial} picks messages that are likely to be good. Each attempt reads a
+ * fixed number of messages, and the next attempt continues from there. So a sample costs the same at any depth, and the
+ * attempts eventually cover the whole queue. Not thread safe.
  */
 public final class Sample {
 
-    /** Reads ids in the order of the queue. */
+    /** Reads messages in the order of the queue. */
     public interface Browser<E extends Exception> {
-        /** @param after empty for the start of the queue; if no message has that id, the result is empty */
-        List<String> ids(Optional<String> after, int most) throws E;
+        /** @param first the message to begin with, or empty for the head; if it has gone, the result is empty */
+        List<Found> read(Optional<Found> first, int most) throws E;
     }
 
-    /** Where a stretch begins: behind the message with that id, with so many ahead of it. */
-    record Place(Optional<String> after, int ahead) {
+    /** Where a stretch begins, and how many messages lie ahead of it. */
+    record Place(Optional<Found> first, int ahead) {
         static final Place START = new Place(Optional.empty(), 0);
     }
 
+    /** Its multiples spread evenly over a stretch, even if only every second or third attempt reads that stretch. */
+    private static final double GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
     final Place start;
-    /** Where the next attempt goes on. */
+    /** Where the next attempt continues. */
     final Place end;
-    private final List<String> ids;
+    private final List<Found> messages;
     private int picked;
 
-    private Sample(Place start, List<String> read, int length) {
+    private Sample(Place start, List<Found> read, int length) {
         this.start = start;
         boolean full = read.size() == length;
-        end = full ? new Place(Optional.of(read.get(length - 1)), start.ahead() + length) : Place.START;
-        // The message that marks the end must not be tried, as a put-back would move the mark.
-        ids = new ArrayList<>(full ? read.subList(0, length - 1) : read);
+        end = full ? new Place(Optional.of(read.get(length - 1)), start.ahead() + length - 1) : Place.START;
+        // The last message is left to the next attempt, because a put-back would remove it from its place.
+        messages = new ArrayList<>(full ? read.subList(0, length - 1) : read);
     }
 
     static <E extends Exception> Sample read(Browser<E> browser, Place place, int length) throws E {
-        List<String> ids = browser.ids(place.after(), length);
-        return ids.isEmpty() && place.after().isPresent() ? read(browser, Place.START, length)
-                : new Sample(place, ids, length);
+        List<Found> read = browser.read(place.first(), length);
+        return read.isEmpty() && place.first().isPresent() ? read(browser, Place.START, length)
+                : new Sample(place, read, length);
     }
 
-    /** Leaves out one message with that id. */
-    void without(String id) {
-        ids.remove(id);
+    /** Removes the first message that has the id and at least that backout count. */
+    void without(String id, int backoutCount) {
+        messages.stream().filter(message -> message.id().equals(id) && message.backoutCount() >= backoutCount)
+                .findFirst().ifPresent(messages::remove);
+    }
+
+    boolean hasOtherThan(String id) {
+        return messages.stream().anyMatch(message -> !message.id().equals(id));
+    }
+
+    /** Returns the different counts of the messages that have been backed out, the lowest first. */
+    IntStream backoutCounts() {
+        return messages.stream().mapToInt(Found::backoutCount).filter(count -> count > 0).distinct().sorted();
     }
 
     /**
-     * Takes the last message that has not been tried, else one of those spread over the stretch.
+     * Takes a message that has not been tried, or any if all have.
      *
-     * @param turn 0 for the last; each further number names another place
+     * @param turn 0 for the last such message; higher numbers spread the choice over the stretch
      */
-    Optional<String> take(Predicate<String> tried, int turn) {
-        List<Integer> all = IntStream.range(0, ids.size()).boxed().toList();
-        List<Integer> untried = all.stream().filter(index -> !tried.test(ids.get(index))).toList();
+    Optional<Found> take(Predicate<String> tried, int turn) {
+        List<Integer> all = IntStream.range(0, messages.size()).boxed().toList();
+        List<Integer> untried = all.stream().filter(index -> !tried.test(messages.get(index).id())).toList();
         List<Integer> choice = untried.isEmpty() ? all : untried;
         if (choice.isEmpty()) {
             return Optional.empty();
         }
-        // The reversed bits of 0, 1, 2, 3... are 0, 1/2, 1/4, 3/4...
-        int back = (int) ((Integer.toUnsignedLong(Integer.reverse(turn)) * choice.size()) >>> Integer.SIZE);
+        int back = (int) (turn * GOLDEN_RATIO % 1 * choice.size());
         picked = choice.get(choice.size() - 1 - back);
-        return Optional.of(ids.remove(picked));
+        return Optional.of(messages.remove(picked));
     }
 
     /** Returns how many messages lie ahead of the one taken last, at most. */

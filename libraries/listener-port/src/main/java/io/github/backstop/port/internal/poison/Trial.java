@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -88,7 +91,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
     private synchronized void sampled(String name, Sample read) {
         queue = name;
         sample = read;
-        sample.without(suspect.message().id());
+        sample.without(suspect.message().id(), plan.policy().putsBack() ? 0 : suspectsCount());
         record.places.put(name, read.end);
     }
 
@@ -155,21 +158,40 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
         return Result.STILL_FAILING;
     }
 
-    /** Returns several choices, because the sampled message may not match the port's selector, or may have gone. */
+    /**
+     * Returns several choices, because the sampled message may not match the port's selector, or may have gone.
+     *
+     * <p>A get takes the first message that matches, which could be the same poison at every attempt. So the choices
+     * limit the backout count: each failure raises the poison's count, until the limit excludes it.
+     */
     List<Choice> others(String id, int below) {
         int turn = failedOthers == 0 ? 0 : plan.attempt() * (MAX_FAILED_OTHERS - 1) + failedOthers;
-        Optional<String> chosen = sample.take(record.states()::hasId, turn);
-        Choice any = Choice.except(Set.of(id), below);
-        if (chosen.isEmpty()) {
-            return List.of(any);
-        } else if (chosen.get().equals(id)) {
-            // If no choice gave a message, each attempt would end here, before it reached the other places.
-            return List.of(Choice.fresh(Set.of()), any);
+        List<Choice> choices = new ArrayList<>();
+        sample.take(record.states()::hasId, turn).ifPresent(chosen -> {
+            boolean tried = record.states().hasId(chosen.id());
+            boolean sameId = chosen.id().equals(id);
+            int limit = sameId ? Math.min(chosen.backoutCount() + 1, suspectsCount()) : chosen.backoutCount() + 1;
+            Choice named = Choice.withId(chosen.id(), tried || sameId ? lower(below, limit) : below);
+            Choice fresh = Choice.fresh(sameId ? Set.of() : Set.of(id));
+            choices.addAll(sameId || (tried && !plan.policy().putsBack()) ? List.of(fresh, named)
+                    : List.of(named, fresh));
+        });
+        if (!plan.policy().putsBack()) { // otherwise a failed message goes to the end, and the next has its turn
+            sample.backoutCounts().forEach(count -> choices.add(
+                    new Choice(Optional.empty(), Map.of(id, suspectsCount()), lower(below, count + 1))));
         }
-        Choice named = Choice.withId(chosen.get(), below);
-        Choice fresh = Choice.fresh(Set.of(id));
-        return record.states().hasId(chosen.get()) && !plan.policy().putsBack() ? List.of(fresh, named, any)
-                : List.of(named, fresh, any);
+        choices.add(Choice.except(Set.of(id), below));
+        return choices;
+    }
+
+    /** Returns the backout count that the suspect has at least, unless it was put back. */
+    private int suspectsCount() {
+        return Math.max(1, Math.min(suspect.providerCount(), Sightings.HIGHEST_COUNT));
+    }
+
+    /** @param below 0 for no limit */
+    private static int lower(int below, int limit) {
+        return below == 0 ? limit : Math.min(below, limit);
     }
 
     /** The outcome of the delivery on this thread is that of the current step. */
@@ -203,8 +225,9 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
 
     /** The delivery failed, and the message stays. */
     public synchronized void failed(Suspect failed) {
-        if (step == Step.OTHER && failed.message().equals(suspect.message())) {
-            // An identical message is as good as none. But if the choices excluded it, the selector has not worked.
+        if (step == Step.OTHER && failed.message().equals(suspect.message())
+                && (sample == null || !sample.hasOtherThan(failed.message().id()))) {
+            // A copy of the suspect is no other message. But if the choices excluded it, the selector has not worked.
             end(asked.stream().anyMatch(choice -> choice.matches(failed.message().id(), failed.providerCount() - 1))
                     ? withoutOther() : Result.STILL_FAILING);
         } else if (step == Step.OTHER) {

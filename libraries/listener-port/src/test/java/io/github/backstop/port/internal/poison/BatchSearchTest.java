@@ -3,6 +3,7 @@ package io.github.backstop.port.internal.poison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +21,11 @@ class BatchSearchTest {
     private int millisPerId = 1;
     private final BatchSearch search = new BatchSearch(() -> now);
 
-    private List<String> ids(Optional<String> after, int most) {
-        int start = after.map(Integer::valueOf).map(id -> id < first ? last + 1 : id + 1).orElse(first);
-        List<String> ids = IntStream.rangeClosed(start, last).limit(most).mapToObj(String::valueOf).toList();
+    private List<Found> ids(Optional<Found> from, int most) {
+        int start = from.map(found -> Integer.valueOf(found.token())).map(id -> id < first ? last + 1 : id)
+                .orElse(first);
+        List<Found> ids = IntStream.rangeClosed(start, last).limit(most).mapToObj(String::valueOf)
+                .map(id -> new Found(id, id, 0)).toList();
         now += (long) ids.size() * millisPerId;
         return ids;
     }
@@ -33,7 +36,7 @@ class BatchSearchTest {
         millisPerId = roundTrip;
         int reached = Integer.parseInt(search.newest("Q1", this::ids).get(0));
         assertThat(now).isBetween(5990L, 6000L);
-        assertThat(Integer.parseInt(search.newest("Q1", this::ids).get(0))).isEqualTo(2 * reached - 29);
+        assertThat(Integer.parseInt(search.newest("Q1", this::ids).get(0))).isEqualTo(2 * reached - 30);
     }
 
     @Test
@@ -42,7 +45,7 @@ class BatchSearchTest {
         search.newest("Q1", this::ids);
         now = 0;
         assertThat(search.newest("Q1", this::ids)).hasSize(30).startsWith("1000").endsWith("971");
-        assertThat(now).isEqualTo(30);
+        assertThat(now).isEqualTo(31);
 
         first = 999;
         assertThat(search.newest("Q1", this::ids)).containsExactly("1000", "999");

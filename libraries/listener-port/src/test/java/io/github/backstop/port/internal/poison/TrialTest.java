@@ -7,6 +7,7 @@ import static io.github.backstop.port.internal.poison.Examples.suspect;
 import static io.github.backstop.port.internal.poison.Examples.timing;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,8 +34,14 @@ class TrialTest {
     }
 
     private List<Choice> next(Trial trial) {
-        return trial.<RuntimeException>next("Q", (after, most) -> queue.stream()
-                .skip(after.map(id -> queue.indexOf(id) + 1).orElse(0)).limit(most).toList()).orElseThrow();
+        return trial.next("Q", this::browse).orElseThrow();
+    }
+
+    /** Each message that the port knows has been backed out once. */
+    private List<Found> browse(Optional<Found> from, int most) {
+        return IntStream.range(from.map(found -> Integer.parseInt(found.token())).orElse(0), queue.size()).limit(most)
+                .mapToObj(place -> new Found(String.valueOf(place), queue.get(place),
+                        record.states().hasId(queue.get(place)) ? 1 : 0)).toList();
     }
 
     private String failNext(Trial trial) {
@@ -44,7 +51,7 @@ class TrialTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, h b g", "2, h c e", "3, h a g"})
+    @CsvSource({"1, h b e", "2, h g b", "3, h e a"})
     void eachAttemptTriesTheLastMessageAndTwoAtOtherPlaces(int attempt, String ids) {
         Trial trial = trial(attempt, false, counting(0, -1));
         assertThat(failNext(trial)).isEqualTo("s");
@@ -59,7 +66,7 @@ class TrialTest {
         assertThat(next(trial(0, false, counting(3, -1)))).containsExactly(Choice.except(Set.of("s"), 3));
         queue = List.of("s", "s");
         assertThat(next(trial(0, false, counting(3, -1))))
-                .containsExactly(Choice.fresh(Set.of()), Choice.except(Set.of("s"), 3));
+                .containsExactly(Choice.fresh(Set.of()), Choice.withId("s", 1), Choice.except(Set.of("s"), 3));
     }
 
     @Test
@@ -73,8 +80,8 @@ class TrialTest {
     void aFreshMessageComesBeforeOneThatHasFailedUnlessPutBacksHideTheDifference() {
         queue = List.of("s", "a");
         record.states().record(key("a"), count -> count);
-        assertThat(next(trial(0, false, counting(0, -1)))).startsWith(FRESH, Choice.withId("a", 0));
-        assertThat(next(trial(0, false, counting(3, -1)))).startsWith(Choice.withId("a", 3), FRESH);
+        assertThat(next(trial(0, false, counting(0, -1)))).startsWith(FRESH, Choice.withId("a", 2));
+        assertThat(next(trial(0, false, counting(3, -1)))).startsWith(Choice.withId("a", 2), FRESH);
     }
 
     @ParameterizedTest
@@ -89,7 +96,7 @@ class TrialTest {
     @Test
     void stepsThatEndUndecidedAreRepeatedOnlySoOften() {
         Trial trial = trial(1, false, counting(0, -1));
-        assertThat(Stream.generate(() -> trial.<RuntimeException>next("Q", (after, most) -> queue)).limit(100)
+        assertThat(Stream.generate(() -> trial.next("Q", this::browse)).limit(100)
                 .takeWhile(Optional::isPresent)).hasSize(16);
     }
 
@@ -172,7 +179,8 @@ class TrialTest {
         queue = IntStream.range(0, 200).mapToObj(number -> "m" + number).toList();
         queue.subList(170, 200).forEach(newest -> Examples.fail(record, newest, 1, 0));
         assertThat(Stream.generate(() -> failNext(trial(0, false, timing(0)))).limit(2)).containsExactly("m98", "m169");
-        assertThat(record.places.get("Q").ahead()).isEqualTo(200);
+        assertThat(record.places.get("Q").ahead()).isEqualTo(198);
+        assertThat(next(trial(0, false, timing(0)))).startsWith(FRESH, Choice.withId("m199", 2));
         assertThat(failNext(trial(0, false, timing(0)))).isEqualTo("m98");
     }
 }
