@@ -13,16 +13,16 @@ import java.util.function.LongSupplier;
 
 /**
  * Tells a batch of bad messages from an outage by looking behind it. MQ browses only forwards, so each attempt of a
- * pause reads on towards the end of the queue from where the last one stopped. Thread safe.
+ * pause continues towards the end of the queue from where the last one stopped. Thread safe.
  */
 public final class BatchSearch {
 
-    /** For each attempt. It is well below the time after which a port gives an attempt up. */
+    /** The browse time of one attempt. It is well below the timeout of an attempt. */
     private static final long BROWSE_MILLIS = 6_000;
     private static final int SHORTEST_READ = 100;
-    /** Each read costs a connection. The next is at most so many times as long, in case the network slows down. */
+    /** Reads grow because each opens a connection, but only by this factor, in case the network slows down. */
     private static final int GROWTH = 5;
-    /** The next attempt reads so many ids again, because the message that marks its place must not be tried. */
+    /** How many ids are returned. The next attempt continues just ahead of them, at a message that is not tried. */
     private static final int NEWEST = 30;
 
     private final LongSupplier millis;
@@ -34,7 +34,7 @@ public final class BatchSearch {
         this.millis = millis;
     }
 
-    /** Returns the last ids that it has reached in its time, the newest first. */
+    /** Browses until the queue ends or the time is up, and returns the last ids read, the newest first. */
     <E extends Exception> List<String> newest(String queue, Sample.Browser<E> browser) throws E {
         long deadline = millis.getAsLong() + BROWSE_MILLIS;
         int length = SHORTEST_READ;

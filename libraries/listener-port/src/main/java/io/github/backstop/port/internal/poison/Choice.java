@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
  * Selects the message for one step of a {@link Trial}: the first on the queue that meets all three conditions.
  *
  * @param id     empty for any
- * @param except ids that it must not have, each from that backout count on
- * @param below  limit of its backout count; 0 for none
+ * @param except ids to exclude, each with the lowest backout count at which it is excluded
+ * @param below  the backout count must be lower than this; 0 for no limit
  */
 public record Choice(Optional<String> id, Map<String, Integer> except, int below) {
 

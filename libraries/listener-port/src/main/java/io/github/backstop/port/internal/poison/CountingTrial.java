@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** The trial of a port that counts failures. It has to prove poison, because a wrong guess moves a good message. */
 public final class CountingTrial extends Trial {
 
-    /** An exhausted pool or a full queue lets single messages through, so one success proves little. */
+    /** An exhausted pool or a full queue lets some messages through, so one success does not prove poison. */
     private static final int STRIKES_FOR_KNOWN_CAUSE = 3;
     private static final int FIRST_ATTEMPT_THAT_PASSES_THE_HEAD = 4;
     private static final int SAMPLE = 1000;

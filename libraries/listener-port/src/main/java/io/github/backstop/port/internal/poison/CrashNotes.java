@@ -24,9 +24,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the message that kills the JVM. A file is written before each redelivery of a message whose failure the port
- * has not seen, and deleted after it, so one that exists at the start tells of a crash in that delivery. Such messages
- * then take turns, on all ports of the JVM, and only the one that crashes it again and again is moved. Thread safe.
+ * Finds the message that kills the JVM. If a message was backed out without the port seeing it fail, a file is written
+ * before its redelivery and deleted afterwards. A file that exists at start-up therefore means that the JVM crashed in
+ * that delivery. Such messages are then delivered one at a time, across all ports of the JVM, and only the one that
+ * keeps crashing it is moved. Thread safe.
  *
  * <p>A file has four lines: the format's version 1, the number of crashes, the message's id and its fingerprint.
  */
@@ -45,7 +46,7 @@ public final class CrashNotes {
     /** What is to happen to a message that is about to reach the bean. */
     public enum Decision { DELIVER, WAIT, MOVE }
 
-    /** Is told of a file that cannot be read or written. Deliveries go on without it. */
+    /** Receives errors in reading or writing a file. Deliveries continue without the file. */
     public interface Trouble {
         void with(Path file, IOException cause);
     }
@@ -60,7 +61,7 @@ public final class CrashNotes {
     private final Set<String> suspectIds = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Map<Object, Running> running = new ConcurrentHashMap<>();
 
-    /** @param turn shared by the ports of a JVM: when the turn of the running suspect ends, or Long.MIN_VALUE */
+    /** @param turn a lease that the ports of a JVM share: the time at which it expires, or Long.MIN_VALUE if free */
     public CrashNotes(Optional<Path> directory, AtomicLong turn, LongSupplier millis, Trouble trouble) {
         this.directory = directory;
         this.turn = turn;
@@ -96,7 +97,7 @@ public final class CrashNotes {
         }
     }
 
-    /** A put-back is about to hide that this message was backed out by something that the port has not seen. */
+    /** Remembers that a crash may have backed this message out, before a put-back resets its backout count. */
     public void hidden(String id) {
         synchronized (suspectIds) {
             if (suspectIds.add(id) && suspectIds.size() > MAX_PUT_BACK + crashes.size()) {

@@ -10,11 +10,11 @@ import java.time.Duration;
  * @param overruled      an operator has said that this is no outage
  * @param failsAlone     the message has failed for this cause before, and others succeeded after that
  * @param succeededSince another message has succeeded since this one last failed
- * @param run            how many bad messages may yet lie ahead of a good one; 0 if this one is not of their kind
- * @param suspects       different messages, this one included, that have failed unexplained since the last success
- * @param failingFor     since the first of them failed
- * @param moved          messages whose time has run out since the last success
- * @param othersRunning  other deliveries are in progress, and will soon tell more
+ * @param run            how many bad messages may still lie ahead of a good one; 0 if this cause does not fit them
+ * @param suspects       how many messages have failed since the last success, except those that fail alone
+ * @param failingFor     the time since the first of those failed
+ * @param moved          how many messages have exceeded {@code retryFor} since the last success
+ * @param othersRunning  other deliveries are in progress, so more evidence will come soon
  */
 public record Evidence(boolean paused, boolean overruled, boolean failsAlone, boolean succeededSince, int run,
         int suspects, Duration failingFor, int moved, boolean othersRunning) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 /**
  * A message's failures as outage detection counts them.
  *
- * @param failures      those that count towards the limits
+ * @param failures      the failures that count towards the limits
  * @param providerCount the delivery count that the message had at its last failure; 0 after a put-back
- * @param own           whether the provider's count has become wrong, through an outage or a put-back
- * @param failsAlone    the cause for which it failed before others succeeded; null if there is none
+ * @param own           whether {@code failures} replaces the provider's count, after an outage or a put-back
+ * @param failsAlone    the cause of a failure after which other messages succeeded; null if there is none
  * @param strikes       how often it failed in a trial right after another message had succeeded
  * @param retry         present once it has failed on a port with {@code retryFor}
  */

@@ -30,9 +30,9 @@ public final class FailureRecord {
     private final PutBacks putBacks;
     private final CrashNotes crashes;
     private final BatchSearch batches;
-    /** Where the next attempt of a pause goes on reading each of the port's queues. */
+    /** For each of the port's queues, where the next attempt of a pause continues to read. */
     final Map<String, Sample.Place> places = new ConcurrentHashMap<>();
-    /** Whether the latest retry has failed. Until one has succeeded, that is the safer guess. */
+    /** Whether the latest retry has failed. It starts as true, which keeps retries to half of the sessions. */
     volatile boolean retriesFail = true;
     /** How long the latest failed delivery took. */
     volatile long lastFailureMillis;
@@ -48,9 +48,9 @@ public final class FailureRecord {
     }
 
     /**
-     * @param millis a clock that is never set
+     * @param millis a monotonic clock
      * @param clock  gives the times that operators see
-     * @param owed   is told when a put-back is owed
+     * @param owed   runs whenever a put-back becomes due
      */
     public FailureRecord(LongSupplier millis, InstantSource clock, Runnable owed, CrashNotes crashes) {
         states = new MessageStates(millis, clock);
@@ -80,12 +80,12 @@ public final class FailureRecord {
         return crashes;
     }
 
-    /** Returns the failures by which a waiting message's delay grows. A put-back hides some from its count. */
+    /** Returns the number of failures that sets a message's delay. A put-back has removed some from its count. */
     public int failuresForDelay(String id, int backoutCount) {
         if (policy.mode() != PoisonPolicy.Mode.FLOW) {
             return 0;
         } else if (backoutCount > 0 && states.ranOutElsewhere(id, backoutCount, policy)) {
-            return 1; // the shortest delay, so that this server, which can move it, gets it before the others
+            return 1; // only this server can move it, so use the shortest delay to get it first
         }
         return backoutCount == 0 || !policy.putsBack() ? backoutCount : Math.max(backoutCount, states.tries(id));
     }
@@ -95,7 +95,7 @@ public final class FailureRecord {
         return policy.needsPutBack(backoutCount);
     }
 
-    /** As {@link #needsPutBack(int)}, unless it is to be moved: a fresh count would make it look like a resent one. */
+    /** As {@link #needsPutBack(int)}, but false if a move is pending, which a reset count would cancel. */
     public boolean needsPutBack(String id, int backoutCount) {
         if (!needsPutBack(backoutCount)) {
             return false;
@@ -105,7 +105,7 @@ public final class FailureRecord {
                 || pendingMove(known.get(0).text(), backoutCount + 1).isEmpty();
     }
 
-    /** A browsed message {@linkplain #needsPutBack(int) needs a put-back}. Returns the key of that debt. */
+    /** Schedules the {@linkplain #needsPutBack(int) put-back} of a browsed message, and returns its key. */
     public MessageKey owePutBack(MessageKey browsed, int backoutCount) {
         Optional<MessageKey> known = states.matching(browsed);
         if (known.isEmpty()) {
@@ -142,12 +142,12 @@ public final class FailureRecord {
         retriesFail = false;
     }
 
-    /** The bean is about to get a message with that backout count. If it has been sent again, it starts anew. */
+    /** The bean is about to get a message with that backout count. A resent message gets a new entry. */
     public void delivering(MessageKey message, int backoutCount) {
         states.delivering(message, backoutCount, countsOnlyRise());
     }
 
-    /** With a threshold, a count that has fallen more likely means that another server has put the message back. */
+    /** Returns whether a lower count proves a resend. With a threshold, another server's put-back also lowers it. */
     boolean countsOnlyRise() {
         return policy.choosesMessages() && !policy.putsBack();
     }
@@ -197,7 +197,7 @@ public final class FailureRecord {
         return gone.contains(message.text()) || pendingMove(message.text(), Integer.MAX_VALUE).isPresent();
     }
 
-    /** The message has left its queue. Its cause stays for operators, but it starts anew if it is sent again. */
+    /** The message has left its queue. Its cause is kept for operators; its counts and its clock are not. */
     public synchronized void left(String key) {
         states.end(key);
         causes.of(key).ifPresent(message -> {

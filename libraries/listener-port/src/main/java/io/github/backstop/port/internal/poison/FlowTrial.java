@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The trial of a port whose messages wait alone. Any success ends it, because a wrong guess only delays messages. */
+/** The trial of a port with flow. Any success ends it, because a wrong guess only delays messages. */
 public final class FlowTrial extends Trial {
 
     private static final int SAMPLE = 100;
@@ -21,7 +21,7 @@ public final class FlowTrial extends Trial {
 
     @Override
     public <E extends Exception> Optional<List<Choice>> next(String name, Sample.Browser<E> browser) throws E {
-        if (newest == null && needsOther()) { // outside the lock, for which the port would wait
+        if (newest == null && needsOther()) { // browses outside the lock, which would block the port
             newest = record.batches().newest(name, browser);
         }
         return super.next(name, browser);

@@ -20,7 +20,7 @@ public interface MarkedQueue<M, E extends Exception> {
         DONE,
         /** The message stays, and must not be delivered. */
         REFUSED,
-        /** A session must get the message at once, because only its get shows whether the selector matches. */
+        /** Only a get shows whether the message matches the selector, so a session must get it at once. */
         NEEDS_SESSION
     }
 
@@ -53,6 +53,6 @@ public interface MarkedQueue<M, E extends Exception> {
     /** Returns whether a session can receive the first new message without a mark. */
     boolean receivesDirectly();
 
-    /** Returns whether sessions should do so now, because many new messages wait and no other was found lately. */
+    /** Returns whether they should do so now: many new messages wait, and no backed-out one was found lately. */
     boolean hasBacklog();
 }

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * Chooses what a consumer's free session gets next: a retry that is due, or a new message. The adapter and the
  * simulation both run this class. One thread calls it, except that any thread may report on a {@link Picked}.
  *
- * <p>Ask only while a session is free. A message that is marked earlier would overtake one that is rolled back.
+ * <p>Call it only while a session is free. A message marked in advance would overtake one that is rolled back.
  *
  * @param <M> a browsed message
  * @param <E> what the provider throws
@@ -24,9 +24,9 @@ public final class MessageChooser<M, E extends Exception> {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
     /** Renewing a shared mark costs a round trip per MARKINT. Further delayed messages get a private mark. */
     private static final int MOST_RENEWED = 32;
-    /** After passing so many messages that it cannot deliver, the chooser sends a session to look behind them. */
+    /** After skipping this many waiting messages, the chooser lets a session receive a new message directly. */
     private static final int MOST_PASSED = 32;
-    /** The same for a session whose delivery has failed. Unlike the others, it does not go on receiving by itself. */
+    /** The limit after a rollback. It is lower because a rollback ends that session's direct receiving. */
     private static final int MOST_PASSED_AFTER_FAILURE = 3;
     /** The wait of a message that could not be delivered or moved. */
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
@@ -34,7 +34,7 @@ public final class MessageChooser<M, E extends Exception> {
     /** What the consumer does before it asks again. */
     public sealed interface Next<T> { }
 
-    /** It waits for at most that long, which may be no time. */
+    /** It waits for at most that long, which may be zero. */
     public record Nothing<T>(Duration pause) implements Next<T> { }
 
     /** A session receives the first message that was never backed out, if there is one. */
@@ -64,9 +64,9 @@ public final class MessageChooser<M, E extends Exception> {
     }
 
     /**
-     * @param name   tells the queue from the port's others
-     * @param millis a clock that is never set
-     * @param random from 0 to 1, for the spread of the delays
+     * @param name   identifies the queue among the port's queues
+     * @param millis a monotonic clock
+     * @param random from 0 to 1, for the jitter of the delays
      */
     public record Parts(String name, FailureRecord record, RetryBudget budget, RedeliveryDelay delay,
             LongSupplier millis, DoubleSupplier random) { }
@@ -78,13 +78,13 @@ public final class MessageChooser<M, E extends Exception> {
     private final RedeliveryTimes<M> times;
     private final PresenceCheck presence;
     private final Set<Picked<M>> inFlight = ConcurrentHashMap.newKeySet();
-    /** Since a session was last sent behind them, or the browser last reached the end of the queue. */
+    /** Messages skipped since a session last received directly, or the browser reached the end of the queue. */
     private int passed;
-    /** The consumer's backouts that need no session to be sent on any more. */
+    /** How many of the consumer's rollbacks a direct receive, or the end of the queue, has made up for. */
     private long backoutsServed;
-    /** Marks of delayed messages in a row. With a short MARKINT, the first can end before the last is renewed. */
+    /** Shared marks renewed in a row. With a short MARKINT, the first expires before the last is renewed. */
     private int renewed;
-    /** The consumer's backouts when a retry was last sent, or -1 once a new message has had its turn. */
+    /** The consumer's rollback count when the last retry began, or -1 once a new message has had its turn. */
     private long retriedAt = -1;
 
     public MessageChooser(MarkedQueue<M, E> queue, Parts parts) {
@@ -110,7 +110,7 @@ public final class MessageChooser<M, E extends Exception> {
                 record.states().served(id);
             }
         }
-        // After a retry that failed, a new message comes first. Thousands of retries would else take all sessions.
+        // After a failed retry, a new message comes first. Otherwise thousands of retries would take all sessions.
         if (retriedAt < 0 || retriedAt == queue.backouts()) {
             M due = times.due();
             M waited = due == null ? times.retry() : due;
@@ -135,7 +135,7 @@ public final class MessageChooser<M, E extends Exception> {
     }
 
     private Next<M> firstUnmarked() throws E {
-        // Only a browse that does not wait shows whether the renewals leave time for other messages.
+        // After many renewals, do not wait. An empty result then shows that they leave time for other messages.
         M found = queue.markNext(renewed >= MOST_RENEWED ? Duration.ZERO : times.untilDue(LONGEST_WAIT));
         if (found == null && queue.isAtEnd()) {
             budget.nothingNew();
@@ -193,7 +193,7 @@ public final class MessageChooser<M, E extends Exception> {
         return nothing;
     }
 
-    /** Another server's mark may hide the message from this consumer, which then times its delay all the same. */
+    /** Looks for the message by id and starts its delay, because another server's mark may hide it from browsing. */
     private boolean finds(String id) throws E {
         if (isInFlight(id)) {
             return true; // its count could rise between the browse and the report, and would seem to have fallen
@@ -247,8 +247,8 @@ public final class MessageChooser<M, E extends Exception> {
     }
 
     /**
-     * A get of the picked message would take that other one. Returns whether the other must still wait, in which case
-     * the picked one now waits behind it, and must not be {@linkplain #begun begun}.
+     * Call it if a get for the picked message would return the other one, which has the same id. Returns whether the
+     * other must still wait. If so, the picked one now waits behind it, and must not be {@linkplain #begun begun}.
      */
     public boolean waitsBehind(Picked<M> picked, M other) {
         boolean waits = inFlight.stream().noneMatch(running -> running.message.equals(other)) && waits(other);

@@ -23,26 +23,26 @@ import java.util.stream.Stream;
 
 /**
  * What a port knows of each message that has failed and has not left its queue: counts, clock and a move that is still
- * to be made. {@link #end} is the only way out of the table, also for the message that failed least recently when it is
- * full. A restart starts the clocks again, which can only lengthen a wait. Thread safe.
+ * to be made. Only {@link #end} removes entries. A full table drops the message that failed least recently. A restart
+ * starts the clocks again, which can only lengthen a wait. Thread safe.
  */
 public final class MessageStates {
 
-    /** Large, because a message that is forgotten before its next failure starts anew, and is never moved. */
+    /** Large, because a message whose entry is dropped before each of its failures is never moved. */
     static final int MAX_MESSAGES = 100_000;
-    /** A browser can see a rollback before the port has recorded the failure. So it counts as inherited only later. */
+    /** Delays listing a message as inherited, since a browser can see a rollback before its failure is recorded. */
     private static final long LISTED_AFTER_MILLIS = 1_000;
-    /** A message raises an alert only if it was seen at most this long before the alert became due, or since. */
+    /** For alerts, a message is assumed to be still on its queue for this long after it was last seen. */
     private static final long FRESH_MILLIS = 10_000;
 
     private static final class Entry {
-        MessageKey message; // null while nothing but a move is known
+        MessageKey message; // null if the entry only holds a pending move
         FailureCount count = FailureCount.NONE;
         Retry inherited; // what operators see until it fails here; null unless it was found backed out
         Verdict.Move move; // null unless one is pending
         int movesAfterDelivery;
-        long uncountedMillis; // of the time since its last failure
-        /** For the first message of an ordered port: how many trials of later ones have failed, and the next. */
+        long uncountedMillis; // the part of the time since its last failure that does not count
+        /** For the first message of an ordered port: the failed trials of later ones, and when the next is due. */
         int failedTrials;
         long nextTrialMillis = Long.MIN_VALUE;
         final Sightings seen = new Sightings();
@@ -59,7 +59,7 @@ public final class MessageStates {
     private int pendingMoves;
     private long period;
 
-    /** @param millis a clock that is never set */
+    /** @param millis a monotonic clock */
     MessageStates(LongSupplier millis, InstantSource clock) {
         this.clock = clock;
         this.millis = millis;
@@ -179,7 +179,7 @@ public final class MessageStates {
 
     // ---- moves
 
-    /** The move is tied to the count that the message has now, so that it spares one that has been sent again. */
+    /** Schedules a move that applies only from the present backout count on, so that a resent message stays. */
     synchronized void moveAtPresentCount(String key, Verdict.Move move) {
         Entry entry = touch(key);
         int count = entry.seen.backoutCount();
@@ -213,7 +213,7 @@ public final class MessageStates {
 
     // ---- clocks
 
-    /** @param countsTime whether the time since its previous failure counts, unless the clocks were stopped in it */
+    /** @param countsTime whether the time since its previous failure counts, if the clocks ran all that time */
     public synchronized Retry failed(Suspect failure, String cause, long tookMillis, boolean countsTime) {
         long now = millis.getAsLong();
         Retry before = of(failure.message()).retry()
@@ -232,7 +232,7 @@ public final class MessageStates {
         return retry;
     }
 
-    /** Keeps that many milliseconds off the clock of each message with this id, at its next failure. */
+    /** At the next failure of each message with this id, that many milliseconds do not count towards retryFor. */
     synchronized void leaveUncounted(String id, long uncounted) {
         entriesWith(id).forEach(entry -> entry.uncountedMillis = Math.max(entry.uncountedMillis, uncounted));
     }
@@ -248,7 +248,7 @@ public final class MessageStates {
                 .orElse(0);
     }
 
-    /** Returns whether its time is up here, while other servers have had its last two or more deliveries. */
+    /** Returns whether its retryFor has passed on this server, and others have made its last two deliveries. */
     synchronized boolean ranOutElsewhere(String id, int backoutCount, PoisonPolicy policy) {
         long now = millis.getAsLong();
         return entriesWith(id).size() == 1 && entriesWith(id).iterator().next().count.retry().filter(retry ->
@@ -262,7 +262,7 @@ public final class MessageStates {
                 .mapToLong(entry -> entry.seen.slowestMillis).max();
     }
 
-    /** A message behind this one has failed its trial. The wait depends on how many have done so before. */
+    /** Delays the next trial of a message behind this one. The function gets the number of earlier trials. */
     synchronized void postponeTrial(MessageKey first, IntFunction<Duration> wait) {
         Optional.ofNullable(entries.get(first.text())).ifPresent(entry ->
                 entry.nextTrialMillis = millis.getAsLong() + wait.apply(entry.failedTrials++).toMillis());
@@ -299,7 +299,7 @@ public final class MessageStates {
         }
     }
 
-    /** A count that has fallen ends the entry, so that an operator's move spares a message that was sent again. */
+    /** A lower count means a resend. That ends the entry, so that an operator's earlier move does not apply. */
     private void recount(Entry onlyBrowsed, int backoutCount) {
         if (onlyBrowsed.seen.hasFallenTo(backoutCount)) {
             end(onlyBrowsed.message.text());
@@ -351,7 +351,7 @@ public final class MessageStates {
         return seen;
     }
 
-    /** Returns the first ids that the consumer of that queue is to look for, as nobody has seen them lately. */
+    /** Returns ids that nobody has seen lately, and that the consumer of that queue should look for. */
     synchronized List<String> unseen(String queue, Predicate<String> held, int most) {
         long now = millis.getAsLong();
         List<String> listed = new ArrayList<>();
@@ -363,7 +363,7 @@ public final class MessageStates {
                 ids.add(entry.message.id());
             }
         }
-        // Each kind gets half, or a message that has gone would stay listed while hundreds of others are missing.
+        // Each list gets half of the lookups. Otherwise hundreds of missing messages would keep a gone one listed.
         return Stream.concat(listed.stream().limit(Math.max(most / 2, most - missing.size())), missing.stream())
                 .distinct().limit(most).toList();
     }
@@ -390,7 +390,7 @@ public final class MessageStates {
     public synchronized void missedAll() {
         for (Entry entry : entries.values()) {
             entry.seen.present = false;
-            entry.seen.inDelivery = false; // a delivery that the stop has refused reports no end
+            entry.seen.inDelivery = false; // a delivery that a stopping port refuses never reports its end
         }
     }
 
@@ -415,8 +415,8 @@ public final class MessageStates {
     }
 
     /**
-     * Counts the waiting messages that have failed here for that long, without those that only an outage has held up.
-     * One that has failed twice, on whichever servers, may count sooner.
+     * Counts the waiting messages that have failed here for that long. Time in an outage does not count. A shorter
+     * time is enough for a message that has failed twice, on any server.
      */
     public synchronized int failingFor(Duration time, Instant now) {
         return (int) entries.values().stream().filter(entry -> entry.seen.present

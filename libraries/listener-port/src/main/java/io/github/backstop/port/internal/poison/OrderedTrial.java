@@ -16,7 +16,7 @@ public final class OrderedTrial extends Trial {
 
     /** Keeps a selector well below the length that a queue manager accepts. */
     private static final int MAX_NAMED = 70;
-    /** The wait between two tries of a later message doubles so many times, from an eighth of retryFor. */
+    /** The wait between two tries of a later message starts at an eighth of retryFor, and doubles this often. */
     private static final int DOUBLINGS = 3;
 
     public OrderedTrial(Plan plan, FailureRecord record, Supplier<Object> entered) {
@@ -57,7 +57,7 @@ public final class OrderedTrial extends Trial {
                 overdue.size() > MAX_NAMED ? count(overdue.get(MAX_NAMED)) : 0);
     }
 
-    /** Returns the least backout count that the message can have now. */
+    /** Returns the lowest backout count that the message can have now. */
     private int count(Retry retry) {
         return record.countsOnlyRise() ? Math.min(retry.last().providerCount(), Sightings.HIGHEST_COUNT) : 0;
     }

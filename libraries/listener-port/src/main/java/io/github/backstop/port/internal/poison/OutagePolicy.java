@@ -4,7 +4,7 @@ package io.github.backstop.port.internal.poison;
 import io.github.backstop.port.settings.PortSettings;
 import java.util.Optional;
 
-/** Counts decide, but only of the failures that no outage explains. */
+/** Counts failures like {@link PoisonPolicy}, except those that an outage has caused. */
 final class OutagePolicy extends PoisonPolicy {
 
     /** After so many failures of one message, others are tried, even if no limit is near. */
@@ -61,8 +61,8 @@ final class OutagePolicy extends PoisonPolicy {
     }
 
     /**
-     * A message is put back once, so that others are tried before its last permitted delivery. That happens later if
-     * another server has had the failure before that delivery.
+     * A message is put back once, so that others are tried before its last permitted delivery. If another server
+     * had the failure at which that was due, this server makes the put-back at the next failure.
      */
     private boolean givesWay(Failure failure) {
         int due = Math.min(rule().threshold() - 1, MAX_RETRIES_WITHOUT_EVIDENCE);

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
 
-    /** Low enough that an outage costs few calls, and high enough that poison rarely looks like one. */
+    /** This many failing messages suggest an outage. More would waste calls; fewer are often just poison. */
     static final int SEVERAL = 5;
 
     /** Who waits before a failed message is delivered again. */
@@ -36,8 +36,8 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
      *
      * @param count     failures of the message that count, this one included
      * @param cause     what the exception alone says
-     * @param putBack   whether the port has reset the message's backout count, so that only the port knows the true one
-     * @param failedFor the time of its failures that counts
+     * @param putBack   whether the port has reset the backout count, so that only its own count is right
+     * @param failedFor how long it has failed, as counted towards {@code retryFor}
      */
     public record Failure(int count, Blame cause, boolean putBack, Duration failedFor) { }
 
@@ -86,7 +86,7 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
         return retries;
     }
 
-    /** Has the threshold in force; 0 if there is none. */
+    /** Returns the rule with the threshold in force, which is 0 if there is none. */
     public RequeueRule rule() {
         return rule;
     }
@@ -129,8 +129,8 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
     }
 
     /**
-     * Returns {@link Verdict.Deliver} or {@link Verdict.Move}. Whoever moves right after a failure asks about the
-     * delivery that would follow.
+     * Returns {@link Verdict.Deliver} or {@link Verdict.Move}. To move a message right after its failure, pass the
+     * number of its next delivery.
      *
      * @param number  of the delivery; the first is 1
      * @param pending a move that an earlier delivery has left to do

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 public final class PresenceCheck {
 
     private static final long INTERVAL_MILLIS = 1_000;
-    /** Each costs the finder a round trip. */
+    /** Lookups in one run. Each costs a round trip. */
     private static final int MAX_LOOKS = 20;
 
     /** Browses the queue. */
@@ -26,7 +26,7 @@ public final class PresenceCheck {
     private final boolean hasClocks;
     private long lastMillis;
 
-    /** @param queue tells the consumer's queue from the port's others */
+    /** @param queue identifies the consumer's queue among the port's queues */
     public PresenceCheck(FailureRecord record, String queue, LongSupplier millis) {
         this.record = record;
         this.queue = queue;
@@ -48,7 +48,7 @@ public final class PresenceCheck {
         }
     }
 
-    /** Returns whether {@link #run} would look for a message, if none is held. */
+    /** Returns whether {@link #run} has a message to look for, assuming that the consumer holds none back. */
     public boolean hasWork() {
         return hasClocks && !record.states().unseen(queue, id -> false, 1).isEmpty();
     }

@@ -59,7 +59,7 @@ public final class PutBackWorker implements AutoCloseable {
         /** Reports a refusal to the log. */
         void refused(MessageKey message, String why);
 
-        /** Lets so much time pass before another round. Returns false if it cannot. */
+        /** Waits that long before the next round. Returns false if it cannot wait. */
         boolean pause(long millis);
     }
 
@@ -87,7 +87,7 @@ public final class PutBackWorker implements AutoCloseable {
 
     private final PutBacks owed;
     private final Connection connection;
-    /** Kept for each worker, because a message that one member of a group lacks may lie on another. */
+    /** For each worker, because a message that is missing on one queue manager of a group may be on another. */
     private final Map<MessageKey, Look> nextLooks = new ConcurrentHashMap<>();
     private final AtomicInteger running = new AtomicInteger();
 
@@ -145,7 +145,7 @@ public final class PutBackWorker implements AutoCloseable {
     }
 
     private void pay(Queues queues, Debt debt) throws Unreachable {
-        // Counted before the message is seen on its queue, so that it cannot be among them.
+        // Count the copies first: if the message is then found on its input queue, it was not one of them.
         int copies = debt.copies() == PutBacks.UNKNOWN ? queues.copies(debt.message()) : debt.copies();
         OptionalInt count = queues.find(debt.message());
         if (count.isPresent() && count.getAsInt() == 0) {
@@ -219,8 +219,8 @@ public final class PutBackWorker implements AutoCloseable {
     }
 
     /**
-     * Looks at every debt once more, since no session of this consumer can take a message first any more. A message
-     * that another server's client is just moving is on neither queue, and is waited for: the debt ends with the JVM.
+     * Tries each pending put-back once more, now that this consumer's sessions can no longer take the messages. It
+     * waits briefly for a message that another server is moving, because pending put-backs are lost with the JVM.
      */
     @Override
     public void close() {

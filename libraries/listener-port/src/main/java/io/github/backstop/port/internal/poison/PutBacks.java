@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The messages that are owed a fresh backout count. A debt stays until a {@link PutBackWorker} has paid it, the message
- * has been processed, or nobody has seen the message for ten minutes. Thread safe.
+ * The pending put-backs, each of which is a {@link Debt}. It stays until a {@link PutBackWorker} has made the put-back,
+ * the message has been processed, or nobody has seen the message for ten minutes. Thread safe.
  */
 public final class PutBacks {
 
@@ -28,10 +28,10 @@ public final class PutBacks {
     }
 
     /**
-     * @param serial      tells it from an earlier or later debt to the same message
-     * @param atThreshold whether the port saw the message reach the threshold, so that no bean can have had it since
-     * @param copies      of the message that the backout queue held while it was elsewhere; or {@link #UNKNOWN}
-     * @param refusal     why it could not be put back; empty if nothing is known against it
+     * @param serial      distinguishes it from an earlier or later put-back of the same message
+     * @param atThreshold whether the port saw the message reach the threshold, after which no bean can get it
+     * @param copies      how many identical messages the backout queue already held; or {@link #UNKNOWN}
+     * @param refusal     why the put-back was refused; empty if it was not
      * @param seenMillis  when the message was last seen
      */
     record Debt(long serial, MessageKey message, Reason reason, boolean atThreshold, int copies, String refusal,
@@ -54,7 +54,7 @@ public final class PutBacks {
     private final Map<MessageKey, Debt> debts = new LinkedHashMap<>();
     private long serial;
 
-    /** @param owed is told of each debt, outside this object's lock */
+    /** @param owed runs for each new put-back, outside this object's lock */
     PutBacks(MessageStates states, LongSupplier millis, Runnable owed) {
         this.states = states;
         this.millis = millis;

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 public final class RecentOutcomes {
 
     private final MessageStates states;
-    /** The failures after which no delivery has begun and succeeded. */
+    /** The failures that no later successful delivery has followed yet. */
     private final Map<MessageKey, Suspect> open = new LinkedHashMap<>();
     /**
-     * Those of them that suggest an outage, each with the time of its first failure since the last success. A message
-     * does not if it has failed in the same way before while others succeeded.
+     * The messages that suggest an outage, each with the time of its first failure since the last success. A message
+     * is left out if it has failed in the same way before, while others succeeded.
      */
     private final Map<MessageKey, Instant> unexplained = new LinkedHashMap<>();
     private Run run = Run.NONE;
@@ -27,8 +27,8 @@ public final class RecentOutcomes {
     private boolean overruled;
 
     /**
-     * A trial has found a good message behind {@code length} others. These may fail without suggesting an outage,
-     * either with the {@code cause} of the proven poison or with one that is no known sign of an outage.
+     * A trial has found a good message behind {@code length} others. Their failures do not suggest an outage if they
+     * have the {@code cause} of the proven poison, or any cause that is not a known outage.
      */
     private record Run(int length, String cause) {
         static final Run NONE = new Run(0, "");
@@ -88,7 +88,7 @@ public final class RecentOutcomes {
         }
     }
 
-    /** A message's time has run out. */
+    /** A message has exceeded {@code retryFor}. */
     public void overdue() {
         moved++;
     }
@@ -100,8 +100,8 @@ public final class RecentOutcomes {
     }
 
     /**
-     * An outage begins. Returns the failures that belong to it, and forgets all. Those that the port has blamed on
-     * their messages belong to it only if they are like the last one.
+     * An outage begins. Returns the failures that belong to it, and clears all. A failure that was blamed on its
+     * message belongs to the outage only if it is of the same kind as the last failure.
      *
      * @param aloneSince a message that has failed while others succeeded is included only if it failed after this
      */
@@ -113,7 +113,7 @@ public final class RecentOutcomes {
         return excused;
     }
 
-    /** The failures so far are no evidence any more. */
+    /** Discards the failures so far as evidence. */
     public void clear() {
         open.clear();
         unexplained.clear();

@@ -20,22 +20,22 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * When messages that must wait may be delivered. A message that was backed out waits from the moment this port first
- * saw its count, so that a failure in another server, or before a restart, is waited for as well. Thread safe.
+ * Schedules the messages that wait for a redelivery. A delay starts when this port first sees the message's backout
+ * count, so it also applies after a failure on another server or before a restart. Thread safe.
  *
- * <p>The trap: a mark ends with MARKINT, and the browser then finds a message that is waiting here. It goes on waiting.
+ * <p>A mark expires after MARKINT, and the browser then finds a waiting message again. That does not restart its delay.
  *
  * @param <M> a message as the consumer has found it
  */
 public final class RedeliveryTimes<M> {
 
-    /** @param token tells the message from all others on its queue */
+    /** @param token the MsgToken, which is unique on the queue */
     public record Found(String token, String id, int backoutCount) { }
 
     /**
      * @param due      in milliseconds of the clock
      * @param budgeted whether it must then also wait for the budget
-     * @param rank     its place among those that do
+     * @param rank     its position among the messages that wait for the budget
      */
     private record Waiting<T>(T message, Found found, long due, boolean budgeted, long rank, long serial) { }
 
@@ -49,7 +49,7 @@ public final class RedeliveryTimes<M> {
     private final Map<String, Set<String>> tokensById = new ConcurrentHashMap<>();
     private final NavigableSet<Waiting<M>> byTime = new TreeSet<>(
             Comparator.<Waiting<M>>comparingLong(Waiting::rank).thenComparingLong(Waiting::serial));
-    /** Those whose delay is over, and that wait for the budget, each with the time at which that wait began. */
+    /** The messages whose delay is over and that wait for the budget, each with the start of that wait. */
     private final NavigableMap<Waiting<M>, Long> readyQuick = new TreeMap<>(byTime.comparator());
     private final NavigableMap<Waiting<M>, Long> readySlow = new TreeMap<>(byTime.comparator());
     private long serial;
@@ -67,7 +67,7 @@ public final class RedeliveryTimes<M> {
     /**
      * A message was found. Returns whether it has to wait.
      *
-     * @param failures by which its delay has grown
+     * @param failures the number that sets its delay
      */
     public synchronized boolean holds(M message, int failures) {
         Found found = reader.apply(message);

@@ -11,8 +11,8 @@ import java.time.Instant;
  * @param last       its latest failure
  * @param cause      of that failure
  * @param tries      all its failures here, whether they count or not; 0 if it is inherited
- * @param failedFor  the time of its failures that counts towards {@code retryFor}
- * @param lastMillis the time of its latest failure on a clock that is never set
+ * @param failedFor  how long it has failed, as counted towards {@code retryFor}
+ * @param lastMillis the time of its latest failure on a monotonic clock
  * @param period     how often the clocks had been stopped before that failure
  */
 public record Retry(Instant since, Suspect last, String cause, int tries, Duration failedFor, long lastMillis,

@@ -16,13 +16,13 @@ import java.util.function.Predicate;
  */
 public final class RetryBudget {
 
-    /** For each second of retries, new messages may use the sessions for so many. */
+    /** The seconds of session time that new messages get for each second of retries. */
     private static final int NEW_PER_RETRY = 4;
     /** A message is quick if all its failures here took less. */
     private static final long QUICK_MILLIS = 1_000;
-    /** A session may receive new messages for this long before it asks again. Successful retries make up for that. */
+    /** A session can receive new messages for this long without asking. Successful retries get that time back. */
     private static final long CATCH_UP_MILLIS = 1_000;
-    /** The rank of the messages that are retried last. They let others go first for all of retryFor. */
+    /** The lowest priority. Other retries go ahead of such a message for the whole of retryFor. */
     private static final int LAST_RANK = 3;
     /** A wait for the budget counts towards retryFor up to this multiple of the message's slowest failure. */
     private static final int COUNTED = 100;
@@ -31,7 +31,7 @@ public final class RetryBudget {
     private static final long HUNG_MILLIS = 600_000;
     private static final long SHORTEST_WAIT_MILLIS = 5;
 
-    /** @param plannedEnd present if nobody will report its end */
+    /** @param plannedEnd an estimate for a put-back, whose delivery the budget does not see */
     private record Turn(String id, boolean quick, long start, OptionalLong plannedEnd) { }
 
     private final FailureRecord record;
@@ -40,7 +40,7 @@ public final class RetryBudget {
     private final Predicate<String> hangs;
     // guarded by this
     private final Map<Object, Turn> turns = new LinkedHashMap<>();
-    /** Until then new messages go first. It has fractions, since many sessions earn a quick retry in under 1 ms. */
+    /** New messages go first until this time. It is a double, since a quick retry can add less than 1 ms. */
     private double owedUntil = Double.NEGATIVE_INFINITY;
     /** The time that quick retries may use before the next slow one. */
     private long quickCredit;
@@ -59,7 +59,7 @@ public final class RetryBudget {
         return record.policy().isTimed();
     }
 
-    /** An inherited message may be slow. */
+    /** An inherited message counts as slow, because the duration of its failures is unknown. */
     boolean isQuick(String id) {
         return record.states().slowestMillis(id).orElse(QUICK_MILLIS) < QUICK_MILLIS;
     }
@@ -113,7 +113,7 @@ public final class RetryBudget {
                 running.remove();
             }
         }
-        // A success suggests that a fault has ended. That guess is cheap only for messages that fail quickly.
+        // After a successful retry, lift the cap, but only for quick messages: slow ones could block all sessions.
         return record.retriesFail ? turns.size() < cap()
                 : quick || turns.values().stream().filter(turn -> !turn.quick()).count() < cap();
     }
@@ -124,14 +124,14 @@ public final class RetryBudget {
 
     /**
      * Returns for how long the consumer may wait for a new message while a retry is due. The end of a running retry
-     * cannot cut that wait short, so the consumer looks more often at first.
+     * cannot interrupt that wait, so it starts short and grows with the age of the newest retry.
      */
     synchronized long waitMillis(boolean quick) {
         return hasSession(quick) ? 0 : Math.max(SHORTEST_WAIT_MILLIS,
                 millis.getAsLong() - turns.values().stream().mapToLong(Turn::start).max().orElseThrow());
     }
 
-    /** The consumer has found no new message, so retries take nothing from anybody. */
+    /** The consumer has found no new message, so retries need not wait for their share. */
     public synchronized void nothingNew() {
         owedUntil = Double.NEGATIVE_INFINITY;
     }
@@ -149,7 +149,7 @@ public final class RetryBudget {
         }
     }
 
-    /** A session will get the message as a new one, unseen by the budget. So charge what its slowest failure took. */
+    /** After a put-back the message is delivered as a new one. So charge its slowest failure's duration now. */
     public synchronized void putBack(String id) {
         long now = millis.getAsLong();
         turns.put(new Object(), new Turn(id, isQuick(id), now,

@@ -12,19 +12,19 @@ final class Sightings {
     /** One miss is no evidence, as another server may be delivering the message. */
     private static final int MISSES = 5;
     private static final long SHORTEST_INTERVAL_MILLIS = 2_000;
-    /** A consumer looks for a message that it holds back anyway, when the delay is over. */
+    /** The interval for a message that the consumer holds back, since its retry will look for it anyway. */
     private static final long HELD_INTERVAL_MILLIS = 30_000;
-    /** Stretches the interval for many messages, so that looks for those that are there leave room for the others. */
+    /** Lengthens the interval if many messages are listed, which leaves lookups for the missing ones. */
     private static final long MILLIS_PER_MESSAGE = 100;
-    /** An inherited message has no clock that must end soon, so it gets fewer looks. */
+    /** An inherited message gets fewer lookups, because it has no clock that could move a resent message early. */
     private static final int INHERITED_MISSES = 2;
     private static final long INHERITED_INTERVAL_MILLIS = 120_000;
 
-    /** Whether it was last seen on the queue. Another server may have processed any other. */
+    /** Whether the last lookup found it. If not, another server may have processed it. */
     boolean present;
     /** Whether this port's bean has it. */
     boolean inDelivery;
-    /** Whether the entry before this one has ended because the count fell. */
+    /** Whether this entry replaces one that ended because the backout count fell. */
     boolean restarted;
     /** Whether this port has only browsed it. Its key then lacks the traits that a delivery gives. */
     boolean onlyBrowsed;
@@ -45,8 +45,8 @@ final class Sightings {
     }
 
     /**
-     * Returns whether a message with that count has been put on the queue anew. Identical messages share an entry, and
-     * would restart its clock for ever, so a second time the count must have fallen below half.
+     * Returns whether that backout count shows a resend. Identical messages share an entry, and their different counts
+     * would keep restarting its clock. So after one restart, the count must fall below half.
      */
     boolean hasFallenTo(int count) {
         return (restarted ? 2L * count : count) < backoutCount;
@@ -63,14 +63,14 @@ final class Sightings {
         seen(now);
     }
 
-    /** Returns for how long nothing has shown that a listed message is still there. */
+    /** Returns the time since the message was last seen or looked for; 0 during its delivery. */
     long unseenMillis(long now) {
         return inDelivery ? 0 : now - lookedMillis;
     }
 
     /**
-     * A listed message is looked for soon, to keep the list true. The looks for a missing one span ten times its
-     * slowest delivery, because another server may be delivering it.
+     * Returns whether a lookup is due. A listed message gets one often, to keep the list correct. Those for a missing
+     * message span ten times its slowest delivery, because another server may be delivering it.
      *
      * @param known how many messages the port knows
      */
@@ -81,12 +81,12 @@ final class Sightings {
                 && (queue.isEmpty() || queue.equals(name));
     }
 
-    /** Returns whether a look is needless if the consumer holds the message back for a retry. */
+    /** Returns whether the lookup can be left to the retry of a message that the consumer holds back. */
     boolean canWaitForRetry(long now) {
         return misses == 0 && unseenMillis(now) < HELD_INTERVAL_MILLIS;
     }
 
-    /** Returns whether the message has now been away for long enough. */
+    /** Records a miss, and returns whether there are now enough to conclude that the message has left. */
     boolean notFound(long now) {
         present = false;
         lookedMillis = now;

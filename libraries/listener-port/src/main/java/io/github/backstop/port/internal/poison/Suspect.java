@@ -8,9 +8,9 @@ import java.time.Instant;
 /**
  * A failed message that may be good.
  *
- * @param hint          what its exception alone says
+ * @param hint          whose fault it is, judged by the exception alone
  * @param providerCount its backout count after the failure
- * @param serial        of the latest delivery that had begun when it failed
+ * @param serial        the number of the latest delivery that had begun when it failed
  * @param group         the cause under which operators see it while it waits for a retry
  */
 public record Suspect(MessageKey message, Blame hint, String exceptionClass, int providerCount, long serial,
@@ -34,7 +34,7 @@ public record Suspect(MessageKey message, Blame hint, String exceptionClass, int
         return hint == Blame.ENVIRONMENT;
     }
 
-    /** Returns what tells failures of one kind from others. */
+    /** Returns a key that is equal for failures of the same kind. */
     String cause() {
         return hint + " " + exceptionClass;
     }

@@ -29,10 +29,10 @@ abstract sealed class TimedPolicy extends PoisonPolicy {
         return backoutCount > 0 && isLastDelivery(backoutCount);
     }
 
-    /** Others pass a message that waits, so their failures show an outage. */
+    /** Other messages pass one that waits. If they fail too, that indicates an outage. */
     static final class Flow extends TimedPolicy {
 
-        /** So many failures in a row need no further time to count as an outage. */
+        /** This many failing messages in a row count as an outage at once, without {@code outagePause}. */
         private static final int MANY = 200;
 
         /** How long several messages must fail before the port pauses. */

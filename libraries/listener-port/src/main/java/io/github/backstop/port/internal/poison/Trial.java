@@ -23,7 +23,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
 
     enum Step { FIRST, OTHER, FIRST_AGAIN, DONE }
 
-    /** If a port has several consumers, the result that comes first here decides. */
+    /** In order of precedence, for a port whose consumers have different results. */
     public enum Result {
         /** Others succeed and the suspect does not. */
         POISON,
@@ -59,10 +59,10 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
     private Object delivery;
     private List<Choice> asked = List.of();
     private String moving; // the id that the current step gets only to move it, or null
-    private int hurried; // messages, at the previous step
+    private int hurried; // how many messages awaited an operator's order at the previous step
     private boolean hasMoved;
 
-    /** @param entered gives the delivery that the calling thread is in */
+    /** @param entered returns the delivery that runs on the calling thread */
     Trial(Plan plan, FailureRecord record, Supplier<Object> entered) {
         this.entered = entered;
         this.plan = plan;
@@ -75,7 +75,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
      * Returns the choices to try in turn until one gives a message; empty if the trial is over. A step whose delivery
      * ended undecided, as when another server took the message, is repeated. Call it from one thread at a time.
      *
-     * @param name tells the browser's queue from the port's others
+     * @param name identifies the browser's queue among the port's queues
      */
     public <E extends Exception> Optional<List<Choice>> next(String name, Sample.Browser<E> browser) throws E {
         if (needsSample()) { // browses outside the lock, so that the port never waits for the network

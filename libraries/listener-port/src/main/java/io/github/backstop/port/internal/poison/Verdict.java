@@ -23,9 +23,9 @@ public sealed interface Verdict {
     /**
      * It leaves its queue.
      *
-     * @param failures after which that was decided; 1 if no threshold decided it
+     * @param failures the threshold that caused the move; 1 if it has another reason
      * @param queue    blank for the usual backout queue
-     * @param why      for the log, to be read after "as"; blank if its failures say it all
+     * @param why      the reason for the log, where it follows "as"; blank for a threshold
      */
     record Move(int failures, String queue, String why) implements Verdict {
 

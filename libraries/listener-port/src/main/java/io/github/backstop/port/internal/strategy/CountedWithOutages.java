@@ -53,7 +53,7 @@ final class CountedWithOutages extends PausingStrategy {
         boolean sameOutage = failed.pausedBy()
                 .filter(first -> suspect.hint() != Blame.MESSAGE || first.hint() == Blame.MESSAGE).isPresent();
         Outcome outcome = judge(failed, weigh(failed, sameOutage), Duration.ZERO, failures);
-        // IBM's client moves most other messages without telling, so their entries would pile up.
+        // Record only these. IBM's client moves most others unnoticed, so their entries would never be removed.
         if (!suspect.hint().isOnMessage() || !chooses() || failed.pausedBy().isPresent()
                 || outcome.verdict() instanceof Verdict.Pause || states.hasId(message.id())) {
             states.record(message, count -> count.failed(failures, suspect.providerCount()));
@@ -83,7 +83,7 @@ final class CountedWithOutages extends PausingStrategy {
     public void excuse(Suspect suspect) {
         states.record(suspect.message(), count -> count.recounted(0));
         super.excuse(suspect);
-        states.cancelMove(suspect.message().text()); // last: it tells the put-back that the message may have left
+        states.cancelMove(suspect.message().text()); // last, because excuse() reads the pending move
     }
 
     @Override

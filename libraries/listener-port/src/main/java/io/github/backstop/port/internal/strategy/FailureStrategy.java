@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Asks the {@link PoisonPolicy} about deliveries that have ended, and writes down what follows: counts, clocks,
- * put-backs and moves. A port chooses one when it starts. All but {@link #number} and {@link #mayHaveCrashed} is
- * called under the port's lock.
+ * Asks the {@link PoisonPolicy} about deliveries that have ended, and records what follows: counts, clocks,
+ * put-backs and moves. A port chooses one when it starts. All methods but {@link #number} and {@link #mayHaveCrashed}
+ * run under the port's lock.
  */
 public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
 
@@ -91,7 +91,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
     /** A shutdown or a broken connection has raised the provider's count, which says nothing about the message. */
     public abstract void interrupted(MessageKey message, DeliveryOutcome end, int providerCount, int number);
 
-    /** Returns whether a message is kept from the bean while the bean is still in that delivery of it. */
+    /** Returns whether redeliveries of the message must wait until the bean has left this timed-out delivery. */
     public boolean awaitsEndOf(FailedDelivery timedOut) {
         return false;
     }
@@ -99,7 +99,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
     /**
      * The same for a delivery that began before the consumer was opened again, and may have lost its connection.
      *
-     * @param backedOut whether the message that is offered now has a higher count, unlike a mere copy
+     * @param backedOut whether the message now offered has a higher count, which a duplicate would not have
      */
     public boolean awaitsEndOf(MessageKey interrupted, boolean backedOut) {
         return false;
@@ -112,7 +112,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
     /**
      * Gives the verdict, and schedules the move that it may call for.
      *
-     * @param ownNumber of the delivery after which a wrapped adapter is to move the message
+     * @param ownNumber the number of the delivery after which the message is moved, behind a wrapped adapter
      */
     final Outcome judge(Failed failed, Evidence evidence, Duration failedFor, int ownNumber) {
         FailedDelivery failure = failed.failure();

@@ -11,7 +11,7 @@ import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.FailedDelivery;
 import java.util.function.Supplier;
 
-/** A failed message waits alone, and others pass it. The port pauses only when nothing succeeds. */
+/** A failed message waits for its retry while others pass it. The port pauses only when nothing succeeds. */
 final class FlowStrategy extends Timed {
 
     FlowStrategy(Parts parts) {

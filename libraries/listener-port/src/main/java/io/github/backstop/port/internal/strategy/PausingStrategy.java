@@ -28,11 +28,11 @@ public abstract sealed class PausingStrategy extends FailureStrategy permits Cou
     /** Returns whether a failure in a pause says nothing about the environment. */
     public abstract boolean isOwnFault(Outcome outcome);
 
-    /** @param entered gives the delivery that the calling thread is in */
+    /** @param entered returns the delivery that runs on the calling thread */
     public abstract Trial trial(Trial.Plan plan, Supplier<Object> entered);
 
     /**
-     * A trial has put the fault on its message. Returns whether the port must stop, rather than resume.
+     * A trial has shown that its message is poison. Returns whether the port must stop, rather than resume.
      *
      * @param checked the failure that began the pause, if this trial was the check of a suspected outage
      * @param excused the failures of the pause
@@ -46,7 +46,7 @@ public abstract sealed class PausingStrategy extends FailureStrategy permits Cou
 
     /** The failure belongs to an outage. */
     public void excuse(Suspect suspect) {
-        if (policy.putsBack()) { // even a second time: another server may have got the message before the first
+        if (policy.putsBack()) { // even if one was made: another server may have failed it in between
             owePutBack(suspect.message(), suspect.providerCount(), PutBacks.Reason.OUTAGE);
         }
     }

@@ -23,7 +23,7 @@ abstract sealed class Timed extends PausingStrategy permits FlowStrategy, Ordere
         super(parts);
     }
 
-    /** Only the port's own count holds, because the provider's may stem from an outage before the server's start. */
+    /** Uses the port's own count, because the provider's may include an outage before the server's start. */
     @Override
     public int number(String id, Map<String, String> traits, int counted) {
         if (!states.hasId(id)) {
