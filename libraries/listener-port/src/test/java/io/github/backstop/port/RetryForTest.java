@@ -110,7 +110,7 @@ class RetryForTest extends RetryForFixture {
         queue.runFor(5 + 10);
 
         assertThat(queue.calls).hasSize(200 + 3 + 4 + 4);
-        assertThat(queue.model.browsed() - toTheEnd).isEqualTo(2 * (100 + 30));
+        assertThat(queue.model.browsed() - toTheEnd).isEqualTo(2 * (100 + 31));
     }
 
     @Test

@@ -119,6 +119,30 @@ class StarvationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, true", "3, true", "1, false", "3, false"})
+    void goodMessagesThatFailedBehindABadBatchAreFoundOnAQuietQueue(int servers, boolean restart) {
+        start(servers, 0);
+        traffic.send(Fault.BAD, 2000);
+        traffic.runFor(120);
+        traffic.perSecond = 1e-9;
+        traffic.runFor(10);
+        List<Sent> good = traffic.send(Fault.PARTNER, 12);
+        while (good.stream().anyMatch(sent -> sent.failures == 0)) {
+            traffic.runFor(10);
+        }
+        traffic.runFor(120);
+        double failedFor = longestUntilDone(good);
+
+        if (restart) {
+            traffic.servers.forEach(server -> server.kill(Duration.ofSeconds(10)));
+        }
+        traffic.fault = false;
+        traffic.runFor(430);
+
+        assertAtMost(400, "done behind a batch, restart " + restart, longestUntilDone(good) - failedFor);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void anotherServersRollbackGoesAheadOfPoison(int servers) {
         start(servers, 0);

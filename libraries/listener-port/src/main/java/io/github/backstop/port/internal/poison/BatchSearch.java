@@ -22,7 +22,7 @@ public final class BatchSearch {
     private static final int SHORTEST_READ = 100;
     /** Reads grow because each opens a connection, but only by this factor, in case the network slows down. */
     private static final int GROWTH = 5;
-    /** How many ids are returned. The next attempt continues just ahead of them, at a message that is not tried. */
+    /** How many messages are returned. The next attempt continues just ahead of them, at one that is not tried. */
     private static final int NEWEST = 30;
 
     private final LongSupplier millis;
@@ -34,8 +34,8 @@ public final class BatchSearch {
         this.millis = millis;
     }
 
-    /** Browses until the queue ends or the time is up, and returns the last ids read, the newest first. */
-    <E extends Exception> List<String> newest(String queue, Sample.Browser<E> browser) throws E {
+    /** Browses until the queue ends or the time is up, and returns the last messages read, the newest first. */
+    <E extends Exception> List<Found> newest(String queue, Sample.Browser<E> browser) throws E {
         long deadline = millis.getAsLong() + BROWSE_MILLIS;
         int length = SHORTEST_READ;
         List<Found> read;
@@ -46,8 +46,7 @@ public final class BatchSearch {
             long fits = length * (deadline - now) / Math.max(1, now - began);
             length = read.size() < length ? 0 : (int) Math.min((long) GROWTH * length, fits);
         } while (length >= SHORTEST_READ);
-        List<String> newest = new ArrayList<>(read.stream().skip(Math.max(0, read.size() - NEWEST)).map(Found::id)
-                .toList());
+        List<Found> newest = new ArrayList<>(read.subList(Math.max(0, read.size() - NEWEST), read.size()));
         Collections.reverse(newest);
         return newest;
     }

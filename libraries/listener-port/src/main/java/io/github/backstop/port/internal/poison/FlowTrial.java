@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,7 +15,7 @@ public final class FlowTrial extends Trial {
     /** More than one, because the port's selector may exclude a message, or another server may take it. */
     private static final int CANDIDATES = 5;
 
-    private volatile List<String> newest; // null until another message is needed
+    private volatile List<Found> newest; // null until another message is needed
 
     public FlowTrial(Plan plan, FailureRecord record, Supplier<Object> entered) {
         super(plan, record, entered);
@@ -31,13 +33,21 @@ public final class FlowTrial extends Trial {
         return step == Step.OTHER;
     }
 
-    /** Begins with the newest message that has not failed. The very newest may be one that was put back. */
+    /** Begins with the newest of those that have failed least often here. The very newest may have been put back. */
     @Override
     List<Choice> others(String id, int below) {
-        Stream<String> untried = failedOthers > 0 || newest == null ? Stream.empty()
-                : newest.stream().filter(other -> !other.equals(id) && !record.states().hasId(other));
-        return Stream.concat(untried.limit(CANDIDATES).map(other -> Choice.withId(other, 1)),
+        Stream<Found> likely = failedOthers > 0 || newest == null ? Stream.empty()
+                : newest.stream().filter(other -> !mayBeSuspect(other)).sorted(Comparator.comparingInt(this::failures)
+                        .thenComparing(other -> other.backoutCount() > 0 || record.states().hasId(other.id())));
+        return Stream.concat(likely.limit(CANDIDATES)
+                .map(other -> Choice.withId(other.id(), lower(below, other.backoutCount() + 1))),
                 super.others(id, below).stream()).toList();
+    }
+
+    /** Tries are known by id. A lower backout count shows that some were another message's, unless it was reset. */
+    private int failures(Found message) {
+        int tries = record.states().tries(message.id());
+        return plan.policy().putsBack() ? tries : Math.min(tries, message.backoutCount());
     }
 
     @Override

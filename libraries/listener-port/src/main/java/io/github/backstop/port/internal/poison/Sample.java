@@ -49,10 +49,8 @@ public final class Sample {
                 : new Sample(place, read, length);
     }
 
-    /** Removes the first message that has the id and at least that backout count. */
-    void without(String id, int backoutCount) {
-        messages.stream().filter(message -> message.id().equals(id) && message.backoutCount() >= backoutCount)
-                .findFirst().ifPresent(messages::remove);
+    void removeFirst(Predicate<Found> test) {
+        messages.stream().filter(test).findFirst().ifPresent(messages::remove);
     }
 
     boolean hasOtherThan(String id) {

@@ -91,7 +91,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
     private synchronized void sampled(String name, Sample read) {
         queue = name;
         sample = read;
-        sample.without(suspect.message().id(), plan.policy().putsBack() ? 0 : suspectsCount());
+        sample.removeFirst(this::mayBeSuspect);
         record.places.put(name, read.end);
     }
 
@@ -167,7 +167,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
     List<Choice> others(String id, int below) {
         int turn = failedOthers == 0 ? 0 : plan.attempt() * (MAX_FAILED_OTHERS - 1) + failedOthers;
         List<Choice> choices = new ArrayList<>();
-        sample.take(record.states()::hasId, turn).ifPresent(chosen -> {
+        sample.take(record.states()::wasDeliveredHere, turn).ifPresent(chosen -> {
             boolean tried = record.states().hasId(chosen.id());
             boolean sameId = chosen.id().equals(id);
             int limit = sameId ? Math.min(chosen.backoutCount() + 1, suspectsCount()) : chosen.backoutCount() + 1;
@@ -184,13 +184,18 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
         return choices;
     }
 
+    boolean mayBeSuspect(Found message) {
+        return message.id().equals(suspect.message().id())
+                && (plan.policy().putsBack() || message.backoutCount() >= suspectsCount());
+    }
+
     /** Returns the backout count that the suspect has at least, unless it was put back. */
     private int suspectsCount() {
         return Math.max(1, Math.min(suspect.providerCount(), Sightings.HIGHEST_COUNT));
     }
 
     /** @param below 0 for no limit */
-    private static int lower(int below, int limit) {
+    static int lower(int below, int limit) {
         return below == 0 ? limit : Math.min(below, limit);
     }
 

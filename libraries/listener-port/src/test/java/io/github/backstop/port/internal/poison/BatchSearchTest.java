@@ -34,9 +34,9 @@ class BatchSearchTest {
     @ValueSource(ints = {1, 7, 30})
     void anAttemptBrowsesForSixSecondsOnAnyNetwork(int roundTrip) {
         millisPerId = roundTrip;
-        int reached = Integer.parseInt(search.newest("Q1", this::ids).get(0));
+        int reached = Integer.parseInt(search.newest("Q1", this::ids).get(0).id());
         assertThat(now).isBetween(5990L, 6000L);
-        assertThat(Integer.parseInt(search.newest("Q1", this::ids).get(0))).isEqualTo(2 * reached - 30);
+        assertThat(Integer.parseInt(search.newest("Q1", this::ids).get(0).id())).isEqualTo(2 * reached - 30);
     }
 
     @Test
@@ -44,11 +44,11 @@ class BatchSearchTest {
         last = 1000;
         search.newest("Q1", this::ids);
         now = 0;
-        assertThat(search.newest("Q1", this::ids)).hasSize(30).startsWith("1000").endsWith("971");
+        assertThat(search.newest("Q1", this::ids)).map(Found::id).hasSize(30).startsWith("1000").endsWith("971");
         assertThat(now).isEqualTo(31);
 
         first = 999;
-        assertThat(search.newest("Q1", this::ids)).containsExactly("1000", "999");
+        assertThat(search.newest("Q1", this::ids)).map(Found::id).containsExactly("1000", "999");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,7 +48,7 @@ class TrialReachTest {
         Queued message = new Queued(id, body, backoutCount);
         queue.add(message);
         if (!body.equals(FOREIGN)) {
-            record.states().record(message.failure().message(), count -> count);
+            record.states().failed(message.failure(), "failed", 0, false);
         }
     }
 
@@ -77,6 +78,7 @@ class TrialReachTest {
                 return true;
             } else {
                 message.backoutCount++;
+                record.states().failed(message.failure(), "failed", 0, false);
                 trial.failed(message.failure());
             }
         }
@@ -136,6 +138,7 @@ class TrialReachTest {
     }
 
     @ParameterizedTest
+    @Tag("adapter")
     @ValueSource(booleans = {true, false})
     void inTheMiddleOfAStretchThatOnlyEverySecondAttemptReads(boolean flow) {
         int stretch = flow ? 100 : 1000;
@@ -156,6 +159,7 @@ class TrialReachTest {
 
     /** No message need be tried more often than the good one has been, and each attempt tries at least one. */
     @ParameterizedTest
+    @Tag("adapter")
     @ValueSource(booleans = {true, false})
     void onAnyQueue(boolean flow) {
         for (int seed = 0; seed < 100; seed++) {

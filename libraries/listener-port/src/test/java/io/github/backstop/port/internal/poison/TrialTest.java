@@ -37,11 +37,15 @@ class TrialTest {
         return trial.next("Q", this::browse).orElseThrow();
     }
 
-    /** Each message that the port knows has been backed out once. */
     private List<Found> browse(Optional<Found> from, int most) {
         return IntStream.range(from.map(found -> Integer.parseInt(found.token())).orElse(0), queue.size()).limit(most)
                 .mapToObj(place -> new Found(String.valueOf(place), queue.get(place),
-                        record.states().hasId(queue.get(place)) ? 1 : 0)).toList();
+                        backoutCount(queue.get(place)))).toList();
+    }
+
+    /** A message that the port knows has been backed out at least once. */
+    private int backoutCount(String id) {
+        return record.states().hasId(id) ? Math.max(1, record.states().tries(id)) : 0;
     }
 
     private String failNext(Trial trial) {
@@ -178,9 +182,41 @@ class TrialTest {
     void theNextAttemptReadsOnAndBeginsAgainAtTheEnd() {
         queue = IntStream.range(0, 200).mapToObj(number -> "m" + number).toList();
         queue.subList(170, 200).forEach(newest -> Examples.fail(record, newest, 1, 0));
-        assertThat(Stream.generate(() -> failNext(trial(0, false, timing(0)))).limit(2)).containsExactly("m98", "m169");
+        assertThat(afterTheNewest()).startsWith(Choice.withId("m98", 0));
+        assertThat(afterTheNewest()).startsWith(Choice.withId("m169", 0));
         assertThat(record.places.get("Q").ahead()).isEqualTo(198);
-        assertThat(next(trial(0, false, timing(0)))).startsWith(FRESH, Choice.withId("m199", 2));
-        assertThat(failNext(trial(0, false, timing(0)))).isEqualTo("m98");
+        assertThat(afterTheNewest()).startsWith(FRESH, Choice.withId("m199", 2));
+        assertThat(afterTheNewest()).startsWith(Choice.withId("m98", 0));
+    }
+
+    private List<Choice> afterTheNewest() {
+        return next(trial(0, false, timing(0))).stream().skip(5).toList();
+    }
+
+    @Test
+    void inheritedMessagesComeAfterNewOnesAndBeforeThoseThatHaveFailedHere() {
+        queue = List.of("s", "new", "inherited", "once", "twice");
+        record.states().inherit(key("inherited"), 1);
+        Stream.of("once", "twice", "twice").forEach(id -> Examples.fail(record, id, 1, 0));
+        assertThat(next(trial(0, false, timing(0)))).startsWith(Choice.withId("new", 1),
+                Choice.withId("inherited", 2), Choice.withId("once", 2), Choice.withId("twice", 3));
+    }
+
+    @Test
+    void aPutBackDoesNotMakeAFailedMessageLookNew() {
+        List<Found> read = Stream.of("once", "twice", "s").map(id -> new Found(id, id, 0)).toList();
+        Stream.of("once", "twice", "twice").forEach(id -> Examples.fail(record, id, 1, 0));
+        assertThat(trial(0, false, timing(3)).next("Q", (from, most) -> read).orElseThrow())
+                .startsWith(Choice.withId("once", 1), Choice.withId("twice", 1))
+                .doesNotContain(Choice.withId("s", 1));
+    }
+
+    @Test
+    void theSampleTakesAnInheritedMessageForUntried() {
+        queue = List.of("s", "inherited", "once");
+        record.states().inherit(key("inherited"), 1);
+        Examples.fail(record, "once", 1, 0);
+        assertThat(next(trial(0, false, timing(0))).subList(2, 4))
+                .containsExactly(FRESH, Choice.withId("inherited", 2));
     }
 }
