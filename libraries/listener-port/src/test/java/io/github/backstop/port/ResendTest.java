@@ -78,9 +78,10 @@ class ResendTest extends RetryForFixture {
         assertResentMessagesGetTheirTime(traffic);
     }
 
+    /** With a threshold, the other servers drop the order only when they notice that the message has left. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 5})
-    void aMoveThatWasAskedOfEveryServerIsMadeOnce(int threshold) {
+    @CsvSource({"0, 0", "5, 90"})
+    void aMoveThatWasAskedOfEveryServerIsMadeOnce(int threshold, int secondsAway) {
         Traffic traffic = failing(3, threshold);
         traffic.runFor(150);
         for (ListenerPort port : traffic.ports()) {
@@ -88,6 +89,7 @@ class ResendTest extends RetryForFixture {
             traffic.runFor(1);
         }
         awaitMoves(traffic, 120);
+        traffic.runFor(secondsAway);
 
         traffic.fault = false;
         traffic.resend();
