@@ -10,11 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** A deployment group, set up and operated with the manual's commands. One test, because its starts take minutes. */
 @Tag("domains")
+@Timeout(value = 20, unit = TimeUnit.MINUTES) // many starts; each step has a limit of its own
 class PayaraGroupIT extends ManagedDomain {
 
     private static final String TRANSACTIONS = "configs.config.shop-config.transaction-service.";
