@@ -35,11 +35,14 @@ final class ReconnectingClient implements AutoCloseable {
         connection.setExceptionListener(e -> reasons.add(Failure.reason(e)));
         sending = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
         producer = sending.createProducer(sending.createQueue(QUEUE));
-        Session listening = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+        Session listening = connection.createSession(false, Session.CLIENT_ACKNOWLEDGE);
         MessageConsumer consumer = listening.createConsumer(listening.createQueue(QUEUE));
         consumer.setMessageListener(message -> {
             try {
                 String text = ((TextMessage) message).getText();
+                // Tests break the connection once a message is heard. An automatic acknowledgement could still be under
+                // way then, and IBM's client closes the consumer if that is interrupted (2549).
+                message.acknowledge();
                 if (!message.propertyExists(AGAIN) || !heard.contains(text)) {
                     heard.add(text);
                 }
@@ -100,7 +103,7 @@ final class ReconnectingClient implements AutoCloseable {
         }
     }
 
-    /** What came to the listener. */
+    /** What the listener has acknowledged. */
     List<String> heard() {
         return heard;
     }
