@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.demo.ports.PortByJmx;
 import io.github.backstop.it.brokers.BrokerMessage;
-import io.github.backstop.it.brokers.JmsBroker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a port does on every provider whose own adapter is wrapped. */
-abstract class WrappedContract extends ProviderContract {
-
-    private JmsBroker jms;
+abstract class WrappedContract extends InterceptorContract {
 
     abstract Provider provider();
 
@@ -411,60 +408,6 @@ abstract class WrappedContract extends ProviderContract {
     }
 
     @Test
-    void withoutAPortTheInterceptorMovesWhatTheBeanFailedThreeTimes() {
-        for (String poison : List.of("throw", "rollback")) {
-            jms.send(PlainApplication.GUARDED, List.of("good before " + poison, poison, "good after " + poison));
-            await().until(() -> texts("GUARDED.BOQ").contains(poison));
-            await().until(() -> Book.deliveriesOf(PlainApplication.GUARDED, "good after " + poison) == 1);
-
-            assertThat(Book.deliveriesOf(PlainApplication.GUARDED, poison)).as("A5").isEqualTo(3);
-            await().untilAsserted(() -> assertThat(texts(PlainApplication.GUARDED)).isEmpty());
-            assertThat(texts("GUARDED.BOQ")).containsOnlyOnce(poison);
-        }
-        assertThat(jms.browse("GUARDED.BOQ").get(0).properties()).containsEntry("backstop_queue", "GUARDED")
-                .containsEntry("backstop_failures", "3").containsEntry("backstop_message", "cannot work with throw");
-    }
-
-    @Test
-    void withoutAPortAFullBackoutQueueLeadsToTheDeadLetterQueueAndOneWithoutRoomKeepsTheMessage() {
-        jms.fill("GUARDED.BOQ");
-        jms.fill("GUARDED.DLQ");
-        try {
-            jms.send(PlainApplication.GUARDED, List.of("throw nowhere"));
-            await().until(() -> Book.deliveriesOf(PlainApplication.GUARDED, "throw nowhere") == 3);
-            jms.send(PlainApplication.GUARDED, List.of("good meanwhile"));
-            jms.makeRoom("GUARDED.DLQ");
-            await().until(() -> texts("GUARDED.DLQ").contains("throw nowhere"));
-        } finally {
-            jms.makeRoom("GUARDED.BOQ");
-        }
-        await().until(() -> Book.deliveriesOf(PlainApplication.GUARDED, "good meanwhile") == 1);
-        assertThat(Book.deliveriesOf(PlainApplication.GUARDED, "throw nowhere")).isEqualTo(3);
-        assertThat(texts("GUARDED.DLQ")).containsOnlyOnce("throw nowhere");
-        await().untilAsserted(() -> assertThat(texts(PlainApplication.GUARDED)).isEmpty());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"PLAIN.UNMANAGED", "PLAIN.NOT.SUPPORTED", "PLAIN.DESCRIBED"})
-    void withoutAPortOrATransactionTheMessageIsMovedAfterThreeFailures(String queue) {
-        jms.send(queue, List.of("throw", "good"));
-        await().untilAsserted(() -> assertThat(texts(queue + ".BOQ")).containsExactly("throw"));
-        await().until(() -> Book.deliveriesOf(queue, "good") == 1 && texts(queue).isEmpty());
-        assertThat(Book.deliveriesOf(queue, "throw")).isEqualTo(3);
-        assertThat(jms.browse(queue + ".BOQ").get(0).properties()).containsEntry("backstop_failures", "3");
-    }
-
-    @Test
-    void withoutAPortOrXaARolledBackMoveLeavesOneCopy() {
-        try (LogLines log = LogLines.open()) {
-            jms.send("PLAIN.NO.XA", List.of("throw"));
-            await().until(() -> !log.with("BSTP0205I", "PLAIN.NO.XA.BOQ").isEmpty());
-            assertThat(texts("PLAIN.NO.XA.BOQ")).containsExactly("throw");
-            assertThat(log.with("BSTP0163I", "PLAIN.NO.XA.BOQ")).isNotEmpty();
-        }
-    }
-
-    @Test
     void withoutATransactionEqualAndResentMessagesAreEachMoved() {
         PortByJmx port = new PortByJmx("RESENT");
         jms.send("RESENT", List.of("throw", "throw"));
@@ -489,15 +432,6 @@ abstract class WrappedContract extends ProviderContract {
         second.start();
         await().until(() -> second.number("Moved") == 1);
         assertThat(texts("FAN.BOQ")).containsExactly("throw", "throw");
-    }
-
-    @Test
-    void aPolicyInTheDeploymentDescriptorAloneDoesTheSame() {
-        jms.send(PlainApplication.DESCRIBED, List.of("throw", "good"));
-        await().until(() -> texts("DESCRIBED.BOQ").equals(List.of("throw")));
-        await().until(() -> Book.deliveriesOf(PlainApplication.DESCRIBED, "good") == 1);
-        assertThat(Book.deliveriesOf(PlainApplication.DESCRIBED, "throw")).isEqualTo(2);
-        await().untilAsserted(() -> assertThat(texts(PlainApplication.DESCRIBED)).isEmpty());
     }
 
     @Test
