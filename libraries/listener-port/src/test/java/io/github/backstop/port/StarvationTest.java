@@ -127,7 +127,8 @@ class StarvationTest {
         traffic.perSecond = 1e-9;
         traffic.runFor(10);
         List<Sent> good = traffic.send(Fault.PARTNER, 12);
-        while (good.stream().anyMatch(sent -> sent.failures == 0)) {
+        for (int waited = 0; good.stream().anyMatch(sent -> sent.failures == 0); waited += 10) {
+            assertThat(waited).as("seconds until each good message has failed").isLessThan(3600);
             traffic.runFor(10);
         }
         traffic.runFor(120);
