@@ -50,6 +50,12 @@ public final class EmbeddedServer implements AutoCloseable {
         System.setProperty("java.security.auth.login.config", copy("login.conf", workDirectory).toString());
         // GlassFish keeps its timers in Derby, which would log to the current directory
         System.setProperty("derby.stream.error.file", workDirectory.resolve("derby.log").toString());
+        if (!PAYARA) {
+            // GlassFish 7.0 fails a deployment if two of Weld's threads load the first classes of a package at once:
+            // https://github.com/eclipse-ee4j/glassfish/issues/25616
+            System.setProperty("org.jboss.weld.bootstrap.concurrentDeployment", "false");
+            System.setProperty("org.jboss.weld.bootstrap.preloaderThreadPoolSize", "0");
+        }
         GlassFishRuntime runtime = GlassFishRuntime.bootstrap();
         GlassFish server = runtime.newGlassFish(properties);
         server.start();
