@@ -269,7 +269,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The modules that remain wait for this one, so it can have both cores. -->
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -144,7 +144,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Tests wait for peers most of their time. -->
-          <forkCount>5</forkCount>
+          <forkCount>6</forkCount>
           <!-- What the IBM client writes about itself stays below target. -->
           <systemPropertyVariables>
             <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms-${surefire.forkNumber}.log</com.ibm.msg.client.commonservices.log.outputName>
