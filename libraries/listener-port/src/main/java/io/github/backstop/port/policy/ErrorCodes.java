@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.policy;
 
+import io.github.backstop.port.internal.reflection.Getters;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +9,6 @@ import java.util.StringJoiner;
 
 /** Reads the codes of exceptions whose class says little, such as SQLException, JMSException and MQException. */
 final class ErrorCodes {
-    /** By name, because these classes belong to the application's class loader. */
     private static final List<String> GETTERS = List.of("getErrorCode", "getReasonCode", "getReason", "getStatusCode");
 
     private ErrorCodes() {
@@ -27,13 +27,13 @@ final class ErrorCodes {
 
     private static Optional<String> code(Throwable thrown, String getter) {
         try {
-            Object code = thrown.getClass().getMethod(getter).invoke(thrown);
+            Object code = Getters.call(thrown, getter);
             // a reason in a string is prose, and may quote the message
             boolean isCode = code instanceof Integer || code instanceof Enum
                     || (code instanceof String && !getter.equals("getReason"));
             return isCode ? Optional.of(code.toString()).filter(text -> text.matches("(?!0$)[\\w.-]{1,40}"))
                     : Optional.empty();
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError none) {
+        } catch (RuntimeException | LinkageError faultyToString) {
             return Optional.empty();
         }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.reflection.Getters;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortSettings;
 import java.sql.SQLException;
@@ -85,12 +86,7 @@ public record CauseClassifier(Set<String> outageExceptions, Set<String> poisonEx
 
     /** A JMSException keeps its cause apart from {@code getCause}, and this module does not depend on JMS. */
     private static Throwable linkedException(Throwable thrown) {
-        try {
-            return thrown.getClass().getMethod("getLinkedException").invoke(thrown) instanceof Throwable linked
-                    ? linked : null;
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError none) {
-            return null;
-        }
+        return Getters.call(thrown, "getLinkedException") instanceof Throwable linked ? linked : null;
     }
 
     private static Link link(Throwable thrown) {
