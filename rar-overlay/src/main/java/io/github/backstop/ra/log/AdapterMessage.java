@@ -76,9 +76,10 @@ public enum AdapterMessage {
             + "%s; see who else publishes there"),
     OUTBOUND_BROKEN("BSTP0130W", "connection factory: the connection to %s broke: %s; it is taken out of the pool"),
     DELIVERY_PARTLY_COMMITTED("BSTP5052E", "port %s: message %s has committed, but the server reports a failure of its "
-            + "transaction: %s; look for a missing row, and for a branch that stays prepared in the database"),
+            + "transaction: %s; look for a missing row, and for a branch that stays prepared in the database; "
+            + "formerly BSTP0114E"),
     OUTCOME_UNKNOWN("BSTP5053E", "port %s: it is not known whether message %s has committed: %s; look for a pending "
-            + "branch, and compare the database with the queues"),
+            + "branch, and compare the database with the queues; formerly BSTP0114E"),
     ABANDONED_BRANCH_UNDONE("BSTP5050W", "%s: the transaction has failed, but the server left its branch %s prepared; "
             + "Backstop rolls it back; a database without XA may have committed all the same, so look for a row that "
             + "the retry doubles, and use an XA data source"),

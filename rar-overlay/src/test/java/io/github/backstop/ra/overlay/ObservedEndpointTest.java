@@ -204,7 +204,7 @@ class ObservedEndpointTest {
         try (AdapterLog log = new AdapterLog()) {
             assertThatThrownBy(() -> deliver(FakeMessages.text("ID:1", 1))).isInstanceOf(ResourceException.class);
             assertThat(log.lines()).singleElement().asString().contains("BSTP5052E", "ID:1", "has committed")
-                    .doesNotContain("rolled back");
+                    .doesNotContain("rolled back").endsWith("BSTP0114E");
         }
         assertThat(port.snapshot().committed()).isEqualTo(1);
     }
@@ -223,7 +223,7 @@ class ObservedEndpointTest {
         try (AdapterLog log = new AdapterLog()) {
             assertThat(catchThrowable(() -> deliver(FakeMessages.text("ID:1", 1))) == null).isEqualTo(hidden);
             assertThat(log.lines()).singleElement().asString().contains("BSTP5053E", "ID:1", "is not known")
-                    .doesNotContain("rolled back");
+                    .doesNotContain("rolled back").endsWith("BSTP0114E");
         }
         assertThat(port.snapshot()).extracting(PortSnapshot::committed, PortSnapshot::rolledBack).containsOnly(0L);
     }
