@@ -4,6 +4,7 @@ package io.github.backstop.jdbc;
 import io.github.backstop.jdbc.internal.DecisionFiles;
 import io.github.backstop.jdbc.internal.DriverLogin;
 import io.github.backstop.jdbc.internal.DriverSettings;
+import io.github.backstop.jdbc.internal.FailureNotes;
 import io.github.backstop.jdbc.internal.Login;
 import java.io.PrintWriter;
 import java.sql.SQLException;
@@ -48,7 +49,12 @@ public class CompletingXADataSource implements XADataSource {
 
     @Override
     public XAConnection getXAConnection(String user, String password) throws SQLException {
-        return login(Objects.requireNonNullElse(user, ""), password).open();
+        DriverLogin login = login(Objects.requireNonNullElse(user, ""), password);
+        try {
+            return login.open();
+        } catch (SQLException e) {
+            throw FailureNotes.unreachable(login.account(), e);
+        }
     }
 
     /**

@@ -31,6 +31,9 @@ public final class ScriptedDriver extends ClientXADataSource {
         volatile Integer code;
         volatile boolean scanFails;
         volatile boolean down;
+        volatile boolean listsNull;
+        /** What a start or a prepare throws, by the method's name. */
+        final Map<String, XAException> refusals = new ConcurrentHashMap<>();
         volatile ConnectionEventListener listener;
     }
 
@@ -48,6 +51,9 @@ public final class ScriptedDriver extends ClientXADataSource {
     }
 
     private static Object answer(Script script, String method, Object[] arguments) throws XAException {
+        if (script.refusals.containsKey(method)) {
+            throw script.refusals.get(method);
+        }
         switch (method) {
             case "addConnectionEventListener" -> script.listener = (ConnectionEventListener) arguments[0];
             case "prepare" -> {
@@ -59,7 +65,7 @@ public final class ScriptedDriver extends ClientXADataSource {
                 if (script.scanFails) {
                     throw new IllegalStateException("no scan");
                 }
-                return script.prepared.toArray(Xid[]::new);
+                return script.prepared.toArray(new Xid[script.listsNull ? script.prepared.size() + 1 : 0]);
             }
             case "commit", "rollback", "forget" -> {
                 Integer code = script.code;

@@ -67,6 +67,14 @@ class UnreliableDriverTest extends WrapperFixture {
     }
 
     @Test
+    void aNullInAScanIsSkipped() throws Exception {
+        Branch branch = prepared();
+        database.listsNull = true;
+
+        assertThat(branch.resource().recover(XAResource.TMSTARTRSCAN)).containsExactly(branch.id());
+    }
+
+    @Test
     void aScanThatFailsProvesNothing() throws Exception {
         failCommit(XAER_NOTA);
         int before = database.scans.get();

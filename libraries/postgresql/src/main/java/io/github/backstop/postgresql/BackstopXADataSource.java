@@ -4,6 +4,7 @@ package io.github.backstop.postgresql;
 import io.github.backstop.jdbc.internal.BranchCompleter;
 import io.github.backstop.jdbc.internal.CrashRecoveryGate;
 import io.github.backstop.jdbc.internal.DecisionFiles;
+import io.github.backstop.jdbc.internal.FailureNotes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Hashtable;
@@ -52,7 +53,11 @@ public class BackstopXADataSource extends PGXADataSource implements ObjectFactor
                 DecisionFiles.of(stateDirectory, "postgresql", System.getProperties()));
         BranchCompleter.resume(login);
         CrashRecoveryGate gate = CrashRecoveryGate.forCaller(System.getProperties());
-        return gate.repeat(login, () -> connect(login, gate));
+        try {
+            return gate.repeat(login, () -> connect(login, gate));
+        } catch (SQLException e) {
+            throw FailureNotes.unreachable(login.account(), e);
+        }
     }
 
     private XAConnection connect(PostgresLogin login, CrashRecoveryGate gate) throws SQLException {

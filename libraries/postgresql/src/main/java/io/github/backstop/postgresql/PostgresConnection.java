@@ -5,9 +5,11 @@ import io.github.backstop.jdbc.internal.Backend;
 import io.github.backstop.jdbc.internal.BranchId;
 import io.github.backstop.jdbc.internal.CompletingResource;
 import io.github.backstop.jdbc.internal.CrashRecoveryGate;
+import io.github.backstop.jdbc.internal.FailureNotes;
 import io.github.backstop.jdbc.internal.Login;
 import io.github.backstop.jdbc.internal.Session;
 import java.sql.SQLException;
+import javax.sql.ConnectionEvent;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.postgresql.core.BaseConnection;
@@ -36,6 +38,15 @@ final class PostgresConnection extends PGXAConnection implements Session {
     @Override
     public XAResource getXAResource() {
         return resource;
+    }
+
+    /** The driver calls this to tell the pool of a fatal error, and with null of a closed handle. */
+    @Override
+    protected ConnectionEvent createConnectionEvent(SQLException failure) {
+        if (failure != null) {
+            FailureNotes.connectionLost(login.account(), failure);
+        }
+        return super.createConnectionEvent(failure);
     }
 
     @Override

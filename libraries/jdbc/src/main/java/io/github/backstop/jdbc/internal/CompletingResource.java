@@ -4,6 +4,7 @@ package io.github.backstop.jdbc.internal;
 import static io.github.backstop.jdbc.internal.XaCalls.call;
 import static io.github.backstop.jdbc.internal.XaCalls.unavailable;
 import static javax.transaction.xa.XAException.XAER_INVAL;
+import static javax.transaction.xa.XAException.XAER_NOTA;
 import static javax.transaction.xa.XAException.XAER_PROTO;
 
 import java.sql.SQLException;
@@ -28,8 +29,8 @@ public final class CompletingResource implements XAResource {
     private volatile BranchId running;
     /** The branch that this connection prepared last. No earlier run can have saved a commit for it. */
     private volatile BranchId lastPrepared;
-    /** The branch that could not start, as on each dead connection of a pool. It has nothing to roll back. */
-    private volatile BranchId notStarted;
+    /** The branch that has nothing to roll back: it could not start, as on a dead connection, or it was refused. */
+    private volatile BranchId gone;
     /** The rollback that began when the running branch lost its connection. */
     private volatile Completion abandoned;
     /** The branch whose one-phase commit may or may not have arrived. */
@@ -54,11 +55,15 @@ public final class CompletingResource implements XAResource {
             call(() -> driver.start(xid, flags));
         } catch (XAException e) {
             if (flags == TMNOFLAGS) {
-                notStarted = branch;
+                gone = branch;
+                FailureNotes.unreachable(account, e);
             }
             throw e;
         }
-        notStarted = null;
+        gone = null;
+        if (flags == TMNOFLAGS) {
+            FailureNotes.branchStarted(account);
+        }
         // the connection that began a branch hears its outcome
         if ((flags & TMJOIN) == 0) {
             running = branch;
@@ -85,7 +90,7 @@ public final class CompletingResource implements XAResource {
             int vote = driver.prepare(xid);
             running = null;
             if (vote == XAResource.XA_OK) {
-                UndecidedBranches.add(branch, account);
+                UndecidedBranches.add(branch, account, this);
             }
             return vote;
         } catch (RuntimeException e) {
@@ -96,8 +101,28 @@ public final class CompletingResource implements XAResource {
             }
             // Payara reports only that the transaction was rolled back
             LogMessage.NOT_PREPARED.log(database, branch, session.refusal(e));
+            endRefused(xid, branch, e);
             throw e;
         }
+    }
+
+    /** A server need not roll back a refused branch, but PostgreSQL's driver starts no other until someone has. */
+    private void endRefused(Xid xid, BranchId branch, XAException refusal) {
+        FailureNotes.refused(account, refusal);
+        if (!branch.equals(running) || XaCalls.isHeuristic(refusal)) {
+            return;
+        }
+        try {
+            call(() -> driver.rollback(xid));
+        } catch (XAException e) {
+            // most drivers have forgotten the branch, and say so
+            if (e.errorCode != XAER_NOTA && session.isUnconfirmed(e, branch)) {
+                abandon("rollback", branch, e);
+                return;
+            }
+        }
+        running = null;
+        gone = branch;
     }
 
     @Override
@@ -113,6 +138,7 @@ public final class CompletingResource implements XAResource {
             running = null;
         } catch (XAException e) {
             if (!session.isLost(e, branch)) {
+                endRefused(xid, branch, e);
                 throw e;
             }
             undetermined = branch;
@@ -163,7 +189,7 @@ public final class CompletingResource implements XAResource {
         } else if (BranchCompleter.all().anyMatch(any -> any.holds(branch, Outcome.COMMIT))
                 || login.files().hasCommit(branch)) {
             commitInstead(branch);
-        } else if (!branch.equals(notStarted)) {
+        } else if (!branch.equals(gone)) {
             requireKnownOutcome(branch);
             rollBackPrepared(xid, branch);
         }
@@ -278,6 +304,7 @@ public final class CompletingResource implements XAResource {
     }
 
     private XAException lost(String step, BranchId branch, Exception cause) {
+        FailureNotes.unconfirmed(account, cause);
         abandon(step, branch, cause);
         return unavailable(database + " has not confirmed the " + step + " of transaction branch " + branch, cause);
     }

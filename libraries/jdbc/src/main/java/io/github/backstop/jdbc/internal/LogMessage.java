@@ -31,6 +31,10 @@ enum LogMessage {
     VANISHED("BSTP5002E", "%s: the database refused to commit transaction branch %s, and no longer lists it: %s; "
             + "check that its rows are there"),
     UNCLAIMED("BSTP5003W", "%s: the decision %s for transaction branch %s is not being carried out: %s"),
+    ABANDONED("BSTP6300W", "%s: the transaction has failed, but the server left its branch %s prepared; Backstop rolls "
+            + "it back"),
+    NO_CHANNEL("BSTP6301W", "listener ports cannot reach the data sources, so they miss an outage that a bean "
+            + "catches: %s"),
     NO_MXBEAN("BSTP5004W", "the databases' pending transaction branches appear only in the log: %s");
 
     /** In the jar for PostgreSQL, relocation makes this the name of that jar's package. */

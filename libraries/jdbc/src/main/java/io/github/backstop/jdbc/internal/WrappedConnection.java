@@ -136,6 +136,7 @@ final class WrappedConnection implements XAConnection, Session {
 
         @Override
         public void connectionErrorOccurred(ConnectionEvent event) {
+            FailureNotes.connectionLost(account, event.getSQLException());
             connectionListeners.forEach(listener -> listener.connectionErrorOccurred(own(event)));
         }
 

@@ -8,6 +8,7 @@ import static javax.transaction.xa.XAException.XA_HEURMIX;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.XAConnection;
@@ -45,7 +46,9 @@ final class XaCalls {
     }
 
     private static List<BranchId> batch(XAResource resource, int flags) throws XAException {
-        return Stream.ofNullable(resource.recover(flags)).flatMap(Stream::of).map(BranchId::of).toList();
+        // Oracle lists null for a branch that ends during the scan
+        return Stream.ofNullable(resource.recover(flags)).flatMap(Stream::of).filter(Objects::nonNull)
+                .map(BranchId::of).toList();
     }
 
     static void close(XAConnection connection) {

@@ -19,7 +19,8 @@ public final class ApplicationFrames {
             "com.ibm.ws.", "com.ibm.ejs.", "com.ibm.tx.", "io.openliberty.", "com.ibm.mq.", "com.ibm.msg.",
             "com.ibm.db2.", "org.apache.", "org.eclipse.", "org.hibernate.", "org.springframework.", "com.fasterxml.",
             "com.zaxxer.", "org.postgresql.", "org.h2.", "oracle.", "com.mysql.", "org.mariadb.",
-            "com.microsoft.sqlserver.", "io.opentelemetry.", "io.github.backstop.ra.outbound.");
+            "com.microsoft.sqlserver.", "io.opentelemetry.", "io.github.backstop.ra.outbound.",
+            "io.github.backstop.jdbc.", "io.github.backstop.postgresql.");
 
     private static final Set<String> INTERCEPTORS = Set.of("io.github.backstop.ejb.DeliveryFailureInterceptor",
             "io.github.backstop.ejb.BackoutInterceptor", "io.github.backstop.ejb.GuardedDelivery");

@@ -68,7 +68,8 @@ public record ExceptionChain(List<Link> links) {
     private static boolean isContainerWrapper(Link link, Link cause) {
         // Open Liberty gives its wrapper the stack of the cause.
         boolean borrowedStack = link.frames().equals(cause.frames()) && link.message().contains("nested exception");
-        return !ApplicationFrames.isApplication(link.exceptionClass())
+        // At the commit a driver's exception has no frame of the application either, and its state must stay.
+        return !ApplicationFrames.isApplication(link.exceptionClass()) && !link.codes().startsWith("SQL state")
                 && (borrowedStack || link.frames().stream().noneMatch(ApplicationFrames::isApplication));
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.xa;
 
+import io.github.backstop.port.internal.database.DataSources;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -79,6 +80,10 @@ public final class UndecidedBranches {
 
     /** Rolls back or reports each undecided branch of this branch's transaction, which has ended with that status. */
     public void ended(Xid branch, int status) {
+        if (status == Status.STATUS_ROLLEDBACK) {
+            // first, so that the redelivery finds no row locked
+            DataSources.rollBackAbandoned(branch.getFormatId(), branch.getGlobalTransactionId());
+        }
         if (prepared.isEmpty()) {
             return;
         }

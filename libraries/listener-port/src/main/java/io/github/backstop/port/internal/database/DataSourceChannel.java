@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.database;
+
+import java.util.Map;
+
+/**
+ * The MBean by which the adapter reaches the data sources of one jar after a failure. They live in another class
+ * loader with their own copy of this interface, so only the JDK's types pass. An MXBean could not return an exception.
+ * Each operation concerns only the calling thread, so a remote client can neither read nor change anything.
+ */
+public interface DataSourceChannel {
+    /** Each loaded jar adds an id. */
+    String NAME = "io.github.backstop.internal:type=DataSourceChannel";
+
+    /**
+     * Returns the latest exception for the name of each {@link DatabaseFault} that this thread has met since then.
+     * A database on which the thread has afterwards started a branch is left out.
+     */
+    Map<String, Throwable> failuresSince(long nanoTime);
+
+    /** Rolls back what this thread has prepared and left undecided, of a transaction that the server has rolled back. */
+    void rollBackAbandoned(int formatId, byte[] globalTransactionId);
+}
