@@ -102,7 +102,7 @@ public final class PortHost implements AutoCloseable {
             activation = new EndpointActivation(new HostEndpoints(name, listener.applicationClass(),
                     listener::onMessage), spec, config, threads, null, activations, false);
         } catch (ResourceException e) {
-            throw new InvalidPropertyException("destination", config.destination(), e.getMessage());
+            throw InvalidPropertyException.because("destination", config.destination(), e.getMessage());
         }
         activations.add(activation);
         ConfigurationWarnings.log(name, spec, config, Map.of());
@@ -151,11 +151,12 @@ public final class PortHost implements AutoCloseable {
         all.values().removeIf(String::isBlank);
         for (String name : NEED_A_SERVER) {
             if (all.containsKey(name)) {
-                throw new InvalidPropertyException(name, all.get(name), "it needs an application server");
+                throw InvalidPropertyException.because(name, all.get(name), "it needs an application server");
             }
         }
         if (all.containsKey("password") && !all.containsKey("userName")) {
-            throw new InvalidPropertyException("password", "***", "it requires userName; for a token, use tokenFile");
+            throw InvalidPropertyException.because("password", "***",
+                    "it requires userName; for a token, use tokenFile");
         }
         BackstopActivationSpec spec = new BackstopActivationSpec();
         spec.giveAll(all);

@@ -26,7 +26,7 @@ final class PortNames {
             return config.listenerPort();
         }
         if (bean(factory).isAnonymous()) {
-            throw new InvalidPropertyException(PortProperties.LISTENER_PORT.name(), "",
+            throw InvalidPropertyException.because(PortProperties.LISTENER_PORT.name(), "",
                     "a name is required, as the server names neither activation nor bean");
         }
         String name = bean;

@@ -71,8 +71,8 @@ class ActivationRefusalTest {
             ccdtURL | jar:file:/a.jar!/b   | blank, or a URL with file:, http:, https: or ftp:
             queueManager | A*B | up to 48 characters of A-Z a-z 0-9 . _ / %, with a leading * for a queue manager group
             backoutRequeueQueue | my queue | blank or 1 to 48 characters of A-Z a-z 0-9 . _ / %
-            deadLetterQueue | DLQ | it must be blank on IBM MQ, where the queue manager names it (ALTER QMGR DEADQ)
-            discardMessage   | true        | it must be false on IBM MQ, where the message says so (MQRO_DISCARD_MSG)
+            deadLetterQueue | DLQ | blank on IBM MQ, where the queue manager names it (ALTER QMGR DEADQ)
+            discardMessage   | true        | false on IBM MQ, where the message says so (MQRO_DISCARD_MSG)
             redeliveryDelay  | -1          | 0 to 86400000
             redeliveryDelayMultiplier | 0.5 | 1.0 to 100.0
             redeliveryDelayMultiplier | NaN | 1.0 to 100.0
@@ -91,7 +91,8 @@ class ActivationRefusalTest {
         InvalidPropertyException refused = catchThrowableOfType(InvalidPropertyException.class,
                 () -> adapter.endpointActivation(bean, spec));
 
-        assertThat(refused).hasMessage(property + "=" + value + " is not allowed: " + allowed);
+        assertThat(refused).hasMessage(property + "=" + value + " is invalid; "
+                + (allowed.startsWith("it ") ? "" : "expected ") + allowed);
         assertThat(refused.getInvalidPropertyDescriptors()).extracting("name").containsExactly(property);
         assertThatThrownBy(spec::validate).hasMessage(refused.getMessage());
         assertThat(Ports.all()).isEmpty();
@@ -110,12 +111,12 @@ class ActivationRefusalTest {
                 + property.substring(1), String.class).invoke(spec, value);
 
         assertThatThrownBy(() -> adapter.endpointActivation(bean, spec)).isInstanceOf(InvalidPropertyException.class)
-                .hasMessage("redeliveryDelay=1000 is not allowed: 0 with " + with
+                .hasMessage("redeliveryDelay=1000 is invalid; expected 0 with " + with
                         + ": only the port's own connection consumer can do it");
         spec.setRedeliveryDelay(null);
         spec.setMessageRetention("false");
         assertThatThrownBy(() -> adapter.endpointActivation(bean, spec))
-                .hasMessageStartingWith("messageRetention=false is not allowed: true with " + with);
+                .hasMessageStartingWith("messageRetention=false is invalid; expected true with " + with);
     }
 
     @Test
@@ -123,7 +124,8 @@ class ActivationRefusalTest {
         assertThatThrownBy(() -> adapter.endpointActivation(bean, spec(spec -> {
             spec.setDelegateClass("foreign.Adapter");
             spec.setStopScope("CLUSTER");
-        }))).isInstanceOf(InvalidPropertyException.class).hasMessage("stopScope=CLUSTER is not allowed: SERVER with "
+        }))).isInstanceOf(InvalidPropertyException.class).hasMessage(
+                "stopScope=CLUSTER is invalid; expected SERVER with "
                 + "delegateClass: servers that come later hear of a stop by the last publication of a topic, which "
                 + "Jakarta Messaging does not keep");
     }
@@ -142,7 +144,7 @@ class ActivationRefusalTest {
     @Test
     void aTableNeedsTheNameOfOneQueueManager() throws Exception {
         assertThatThrownBy(() -> adapter.endpointActivation(bean, spec(spec -> spec.setCcdtURL("http://mq/ccdt.json"))))
-                .isInstanceOf(InvalidPropertyException.class).hasMessage("queueManager= is not allowed: with ccdtURL the "
+                .isInstanceOf(InvalidPropertyException.class).hasMessage("queueManager= is invalid; with ccdtURL the "
                         + "name of one queue manager is required: its transactions are recovered, and its messages "
                         + "moved, nowhere else");
         spec(spec -> {
@@ -154,14 +156,14 @@ class ActivationRefusalTest {
     @Test
     void twoDifferentQueuesAreRefused() {
         assertThatThrownBy(() -> adapter.endpointActivation(bean, spec(spec -> spec.setQueueName("Q2"))))
-                .hasMessage("queueName=Q2 is not allowed: it must be blank or equal to destination=Q1");
+                .hasMessage("queueName=Q2 is invalid; expected blank or the same as destination=Q1");
     }
 
     @Test
     void aWrongDefaultOfTheAdapterIsRefusedWhereItIsInherited() throws Exception {
         adapter.setPort("0");
         assertThatThrownBy(() -> adapter.endpointActivation(bean, spec(spec -> { })))
-                .hasMessage("port=0 is not allowed: 1 to 65535");
+                .hasMessage("port=0 is invalid; expected 1 to 65535");
     }
 
     @Test
@@ -172,8 +174,8 @@ class ActivationRefusalTest {
         }));
         assertThatThrownBy(() -> adapter.endpointActivation(TestBean.transacted("other", (message, tx) -> { }),
                 spec(spec -> spec.setListenerPort("orders"))))
-                .hasMessage("initialState=STARTED is not allowed: STOPPED, as refusal has it, which is bound to the "
-                        + "same port: orders");
+                .hasMessage("initialState=STARTED is invalid; expected STOPPED, as refusal has it, which is bound to "
+                        + "the same port: orders");
         assertThat(Ports.all()).hasSize(1);
     }
 

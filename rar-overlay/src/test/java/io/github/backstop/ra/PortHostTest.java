@@ -201,7 +201,7 @@ class PortHostTest {
         }
         assertThatThrownBy(() -> host.check(factory, Map.of("destination", "news",
                 "destinationType", "jakarta.jms.Topic", "outageDetection", "true")))
-                .hasMessageContaining("outageDetection=true is not allowed");
+                .hasMessageContaining("outageDetection=true is invalid");
         assertThatThrownBy(() -> new PortHost(threads, Map.of("maximumRetrys", "1")))
                 .hasMessageContaining("maximumRetries");
     }

@@ -62,7 +62,7 @@ class QueueManagerDownTest {
         spec.setListenerPortJndi("lp/Orders");
         adapter.endpointActivation(bean, spec);
         ListenerPortMXBean port = port("CONFIGURATION");
-        assertThat(port.getReason()).startsWith("listenerPortJndi=lp/Orders is not allowed");
+        assertThat(port.getReason()).startsWith("listenerPortJndi=lp/Orders is invalid");
     }
 
     private static ListenerPortMXBean port(String stoppedBy) {

@@ -33,22 +33,22 @@ class SubscriptionRefusalTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            destination=                                          | destination= is not allowed: a topic string
-            queueName=Q1                                          | queueName=Q1 is not allowed: it must be blank with
-            subscriptionDurability=sometimes | subscriptionDurability=sometimes is not allowed: Durable or NonDurable
-            subscriptionDurability=Durable,clientId=me            | subscriptionName= is not allowed: the name of the
-            subscriptionDurability=Durable,subscriptionName=mine,sharedSubscription=false | clientId= is not allowed
-            sharedSubscription=true                               | subscriptionName= is not allowed: the name of the
-            sharedSubscription=perhaps                            | sharedSubscription=perhaps is not allowed: true or
-            nonASFTimeout=1000,maximumSessions=2                  | maximumSessions=2 is not allowed: 1 with
-            nonASFTimeout=1000,maxPoolDepth=10                    | maximumSessions=10 is not allowed: 1 with
-            engine=BACKSTOP                                       | engine=BACKSTOP is not allowed: AUTO or IBM with
-            backoutThreshold=3                                    | backoutThreshold=3 is not allowed: -1 with
-            backoutRequeueQueue=BOQ             | backoutRequeueQueue=BOQ is not allowed: it must be blank with
-            redeliveryDelay=1000                                  | redeliveryDelay=1000 is not allowed: 0 with
-            messageRetention=false                                | messageRetention=false is not allowed: true with
-            topicName=news/other                                  | topicName=news/other is not allowed: it must be
-            destinationType=jakarta.jms.Queue,destination=,queueName=Q1,topicName=news | topicName=news is not allowed
+            destination=                                          | destination= is invalid; expected a topic string
+            queueName=Q1                                          | queueName=Q1 is invalid; expected blank with
+            subscriptionDurability=sometimes | subscriptionDurability=sometimes is invalid; expected Durable or
+            subscriptionDurability=Durable,clientId=me | subscriptionName= is invalid; expected the name of the
+            subscriptionDurability=Durable,subscriptionName=mine,sharedSubscription=false | clientId= is invalid
+            sharedSubscription=true | subscriptionName= is invalid; expected the name of the
+            sharedSubscription=perhaps | sharedSubscription=perhaps is invalid; expected true or
+            nonASFTimeout=1000,maximumSessions=2                  | maximumSessions=2 is invalid; expected 1 with
+            nonASFTimeout=1000,maxPoolDepth=10                    | maximumSessions=10 is invalid; expected 1 with
+            engine=BACKSTOP | engine=BACKSTOP is invalid; expected AUTO or IBM with
+            backoutThreshold=3                                    | backoutThreshold=3 is invalid; expected -1 with
+            backoutRequeueQueue=BOQ             | backoutRequeueQueue=BOQ is invalid; expected blank with
+            redeliveryDelay=1000                                  | redeliveryDelay=1000 is invalid; expected 0 with
+            messageRetention=false | messageRetention=false is invalid; expected true with
+            topicName=news/other                                  | topicName=news/other is invalid; expected blank
+            destinationType=jakarta.jms.Queue,destination=,queueName=Q1,topicName=news | topicName=news is invalid
             destinationType=jakarta.jms.Queue,destination=Q1,sharedSubscription=true        | sharedSubscription=true
             """)
     void isRefusedWithPropertyValueAndWhatIsAllowed(String values, String refusal) throws Exception {
@@ -79,7 +79,8 @@ class SubscriptionRefusalTest {
     void anAdministeredObjectIsRefusedAtTheStartOfThePort() throws Exception {
         ActivationConfig config = ActivationConfig.of(topic(), null);
         assertThatThrownBy(() -> config.portSettings(Map.of("backoutThreshold", "3")))
-                .hasMessageStartingWith("backoutThreshold=3 is not allowed: -1 with destinationType=jakarta.jms.Topic")
+                .hasMessageStartingWith("backoutThreshold=3 is invalid; expected -1 with "
+                        + "destinationType=jakarta.jms.Topic")
                 .hasMessageContaining("BOTHRESH and BOQNAME of the model queue");
     }
 
@@ -95,7 +96,7 @@ class SubscriptionRefusalTest {
         ActivationConfig one = ActivationConfig.of(topic("clientId", "me"), null);
         ActivationConfig other = ActivationConfig.of(topic("clientId", "me"), null);
         assertThatThrownBy(() -> other.requireSamePort(one, "shop#OneBean"))
-                .hasMessageStartingWith("clientId=me is not allowed: it must be blank, as shop#OneBean");
+                .hasMessageStartingWith("clientId=me is invalid; expected blank, as shop#OneBean");
         ActivationConfig.of(topic(), null).requireSamePort(ActivationConfig.of(topic(), null), "shop#OneBean");
     }
 

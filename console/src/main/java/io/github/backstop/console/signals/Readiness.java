@@ -47,7 +47,7 @@ final class Readiness {
             }
         }
         if (!ALLOWED.containsAll(down)) {
-            throw new IllegalArgumentException(PROPERTY + "=" + names + " is not allowed: NONE, or some of "
+            throw new IllegalArgumentException(PROPERTY + "=" + names + " is invalid; expected NONE, or some of "
                     + new TreeSet<>(ALLOWED) + " separated by commas");
         }
         return new Readiness(down);

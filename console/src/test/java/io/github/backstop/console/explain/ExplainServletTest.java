@@ -65,7 +65,7 @@ class ExplainServletTest {
             @Override
             public Result explainWith(Map<String, String> values) {
                 if (values.containsValue("many")) {
-                    throw new IllegalArgumentException("BOTHRESH=many is not allowed: 0 to 999999999");
+                    throw new IllegalArgumentException("BOTHRESH=many is invalid; expected 0 to 999999999");
                 }
                 return new Fixed(values);
             }
@@ -110,6 +110,6 @@ class ExplainServletTest {
         assertThat(get(Map.of("port", "<x>"))).contains("no listener port &lt;x&gt;");
         assertThat(get(Map.of("BOTHRESH", "1"))).contains("Name a port: this server cannot explain");
         register("io.github.backstop:type=Explanation");
-        assertThat(get(Map.of("BOTHRESH", "many"))).contains("BOTHRESH=many is not allowed: 0 to 999999999");
+        assertThat(get(Map.of("BOTHRESH", "many"))).contains("BOTHRESH=many is invalid; expected 0 to 999999999");
     }
 }

@@ -78,7 +78,7 @@ class RetryForecastComparedTest extends Incident {
             deploy(threshold, changes);
             await().until(() -> Ports.port("LP.ORDERS").getStoppedBy().equals("CONFIGURATION"));
         } catch (ResourceException refused) {
-            assertThat(refused).hasMessageContaining(" is not allowed");
+            assertThat(refused).hasMessageContaining(" is invalid");
         }
     }
 

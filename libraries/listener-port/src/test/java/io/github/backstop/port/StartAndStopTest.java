@@ -174,7 +174,7 @@ class StartAndStopTest {
 
         assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.CONFIGURATION);
         assertThat(fixture.port.state().reason())
-                .isEqualTo("maximumRetries=-5 is not allowed: -1 (never stop) or 0 to 2147483647");
+                .isEqualTo("maximumRetries=-5 is invalid; expected -1 (never stop) or 0 to 2147483647");
 
         fixture.settings("maximumRetries", "5");
         fixture.start();

@@ -95,7 +95,7 @@ final class ArbitraryProperties {
     }
 
     private static InvalidPropertyException refused(String reason) {
-        return new InvalidPropertyException(NAME, "***", reason);
+        return InvalidPropertyException.because(NAME, "***", reason);
     }
 
     /** Loaded on first use, because a RAR built for another provider has no IBM client. */

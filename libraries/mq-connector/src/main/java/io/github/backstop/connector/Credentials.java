@@ -46,7 +46,7 @@ record Credentials(String user, String secret) {
     private static void refuseIf(boolean wrong, ConnectionConfig config, PropertyDefinition<String> property,
                                  String reason) {
         if (wrong) {
-            throw new InvalidPropertyException(property.name(), property.show(config.get(property)), reason);
+            throw InvalidPropertyException.because(property.name(), property.show(config.get(property)), reason);
         }
     }
 

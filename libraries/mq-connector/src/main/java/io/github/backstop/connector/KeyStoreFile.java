@@ -121,7 +121,7 @@ record KeyStoreFile(String property, String path, String password, String type) 
     }
 
     private InvalidPropertyException unusable(String reason) {
-        return new InvalidPropertyException(property, path, "the store cannot be used (" + reason
+        return InvalidPropertyException.because(property, path, "the store cannot be used (" + reason
                 + "); check the file and " + property + "Password");
     }
 

@@ -54,7 +54,7 @@ public final class MqDestinations {
         String name = values.get(base).isEmpty() ? values.get(DestinationProperties.DESTINATION_NAME)
                 : values.get(base);
         if (name.isEmpty()) {
-            throw new InvalidPropertyException(base.name(), "", "a name is required");
+            throw InvalidPropertyException.because(base.name(), "", "a name is required");
         }
         return base.check(name);
     }

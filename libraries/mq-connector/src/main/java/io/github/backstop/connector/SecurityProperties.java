@@ -112,7 +112,7 @@ public final class SecurityProperties {
     private static void refuse(PropertyValues values, Iterable<PropertyDefinition<?>> properties, String reason) {
         for (PropertyDefinition<?> property : properties) {
             if (isSet(values, property)) {
-                throw new InvalidPropertyException(property.name(), property.show(values.get(property)), reason);
+                throw InvalidPropertyException.because(property.name(), property.show(values.get(property)), reason);
             }
         }
     }

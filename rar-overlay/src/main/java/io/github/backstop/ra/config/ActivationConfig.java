@@ -116,7 +116,7 @@ public final class ActivationConfig {
         boolean mqDefaults = adapter != null && adapter.get(AdapterProperties.DELEGATE_CLASS) == null;
         for (PropertyDefinition<?> property : SecurityProperties.inUse(values)) {
             if (!mqDefaults || !values.get(property).toString().equals(adapter.get(property))) {
-                throw new InvalidPropertyException(property.name(), property.show(values.get(property)),
+                throw InvalidPropertyException.because(property.name(), property.show(values.get(property)),
                         "with delegateClass, set it in delegateProperties or delegateActivationProperties");
             }
         }
@@ -304,7 +304,7 @@ public final class ActivationConfig {
             String now = administered.getOrDefault(property.name(), given.getOrDefault(property.name(), "")).strip();
             boolean defaultName = now.isEmpty() && property == PortProperties.LISTENER_PORT;
             if (!defaultName && !now.equals(values.get(property))) {
-                throw new InvalidPropertyException(property.name(), now, "it was '" + values.get(property)
+                throw InvalidPropertyException.because(property.name(), now, "it was '" + values.get(property)
                         + "' when the bean was activated; restart the application to apply the change");
             }
         }
@@ -332,7 +332,7 @@ public final class ActivationConfig {
         String clientId = values.get(AdapterProperties.CLIENT_ID);
         String port = listenerPort().isBlank() ? bean + " (or give each bean its own listenerPort)" : listenerPort();
         if (delegate().isEmpty() && !clientId.isBlank()) {
-            throw new InvalidPropertyException(AdapterProperties.CLIENT_ID.name(), clientId, "it must be blank, as "
+            throw new InvalidPropertyException(AdapterProperties.CLIENT_ID.name(), clientId, "blank, as "
                     + bean + ", which is bound to the same port, has a connection of its own: " + port);
         }
         Map<String, String> mine = values.asMap();

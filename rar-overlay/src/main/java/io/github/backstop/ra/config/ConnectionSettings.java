@@ -65,7 +65,8 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
     static void fill(PropertyValues.Builder values, PropertyTable table, ConnectionBean bean, ConnectionBean adapter) {
         if (adapter != null) {
             if (adapter.getCCSID() != null) {
-                throw new InvalidPropertyException("CCSID", adapter.getCCSID(), "set it on the connection factory or "
+                throw InvalidPropertyException.because("CCSID", adapter.getCCSID(),
+                        "set it on the connection factory or "
                         + "activation specification; a server may copy the adapter's value to every queue and topic");
             }
             table.forEach(property -> values.set(property.name(), adapter.get(property),
@@ -129,7 +130,7 @@ public record ConnectionSettings(String hostName, int port, String channel, Stri
     /** A table may spread connections over queue managers; branches are recovered, and messages moved, at one. */
     private static void requireQueueManager(PropertyValues values) {
         if (!values.get(AdapterProperties.CCDT_URL).isBlank() && values.get(AdapterProperties.QUEUE_MANAGER).isBlank()) {
-            throw new InvalidPropertyException(AdapterProperties.QUEUE_MANAGER.name(), "", "with "
+            throw InvalidPropertyException.because(AdapterProperties.QUEUE_MANAGER.name(), "", "with "
                     + AdapterProperties.CCDT_URL.name() + " the name of one queue manager is required: its transactions "
                     + "are recovered, and its messages moved, nowhere else");
         }

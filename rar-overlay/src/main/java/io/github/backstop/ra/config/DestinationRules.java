@@ -50,11 +50,11 @@ final class DestinationRules {
         String destination = DestinationUri.queueName(values.get(DESTINATION));
         String alias = DestinationUri.queueName(values.get(QUEUE_NAME));
         if (destination.isBlank() && alias.isBlank() && !wrapped) {
-            throw new InvalidPropertyException(DESTINATION.name(), "", "the name of a queue is required, here or as "
-                    + "queueName; or set destinationLookup on the bean or its listener port");
+            throw InvalidPropertyException.because(DESTINATION.name(), "", "the name of a queue is required, here or "
+                    + "as queueName; or set destinationLookup on the bean or its listener port");
         }
         if (!destination.isBlank() && !alias.isBlank() && !destination.equals(alias)) {
-            throw new InvalidPropertyException(QUEUE_NAME.name(), alias, "it must be blank or equal to "
+            throw new InvalidPropertyException(QUEUE_NAME.name(), alias, "blank or the same as "
                     + DESTINATION.name() + "=" + destination);
         }
         if (!wrapped) {

@@ -60,6 +60,6 @@ final class PortFormProperties {
 
     /** Leaves the value out, which may be a misplaced password. */
     private static InvalidPropertyException refused(String name, String reason) {
-        return new InvalidPropertyException(OTHER_PROPERTIES.name(), name + "=...", reason);
+        return InvalidPropertyException.because(OTHER_PROPERTIES.name(), name + "=...", reason);
     }
 }

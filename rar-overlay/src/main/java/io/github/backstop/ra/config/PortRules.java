@@ -52,7 +52,7 @@ record PortRules(ActivationConfig config) {
         if (settings.stateRetention() != StateRetention.NONE && config.stateDirectory().isEmpty()
                 && settings.source(PortProperties.STATE_RETENTION) != SettingSource.PROFILE) {
             throw new InvalidPropertyException(PortProperties.STATE_RETENTION.name(),
-                    settings.stateRetention().name(), "it must be NONE while "
+                    settings.stateRetention().name(), "NONE while "
                             + (config.isHosted() ? "there is no " : "the resource adapter has no ")
                             + AdapterProperties.STATE_DIRECTORY.name());
         }

@@ -38,14 +38,14 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
         }
         asked.checkTopic(values, AdapterProperties.QUEUE_NAME);
         if (!alias.isBlank() && !alias.equals(asked.topic)) {
-            throw refused(AdapterProperties.TOPIC_NAME, alias, "it must be blank or equal to "
+            throw refused(AdapterProperties.TOPIC_NAME, alias, "blank or the same as "
                     + AdapterProperties.DESTINATION.name() + "=" + destination);
         }
         asked.checkName();
         // clientId is optional for a bean (table 13-1), and only a shared durable subscription can do without one
         boolean shared = asked.shared || durable && values.get(AdapterProperties.CLIENT_ID).isBlank();
         if (shared && !asked.shared && values.source(AdapterProperties.SHARED_SUBSCRIPTION) != SettingSource.DEFAULT) {
-            throw refused(AdapterProperties.CLIENT_ID, "", "it is required with subscriptionDurability=Durable and "
+            throw refused(AdapterProperties.CLIENT_ID, "", "a client id with subscriptionDurability=Durable and "
                     + "sharedSubscription=false");
         }
         return Optional.of(new SubscriptionSettings(asked.topic, durable, shared, durable || shared ? asked.name : ""));
@@ -55,7 +55,7 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
     private void checkQueue(String topicName) {
         String topicOnly = ", as " + AdapterProperties.DESTINATION_TYPE.name() + " is not " + TOPIC;
         if (!topicName.isBlank()) {
-            throw refused(AdapterProperties.TOPIC_NAME, topicName, "it must be blank" + topicOnly);
+            throw refused(AdapterProperties.TOPIC_NAME, topicName, "blank" + topicOnly);
         } else if (shared) {
             throw refused(AdapterProperties.SHARED_SUBSCRIPTION, "true", "false" + topicOnly);
         }
@@ -64,7 +64,7 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
     private void checkTopic(PropertyValues values, PropertyDefinition<String> ofQueues) {
         String queue = values.get(ofQueues);
         if (!queue.isBlank()) {
-            throw refused(ofQueues, queue, "it must be blank with "
+            throw refused(ofQueues, queue, "blank with "
                     + AdapterProperties.DESTINATION_TYPE.name() + "=" + TOPIC + ": "
                     + AdapterProperties.DESTINATION.name() + " or " + AdapterProperties.TOPIC_NAME.name()
                     + " names the topic");
@@ -76,7 +76,7 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
 
     private void checkName() {
         if (name.isBlank() && (durable || shared)) {
-            throw refused(AdapterProperties.SUBSCRIPTION_NAME, "", "the name of the subscription is required with "
+            throw refused(AdapterProperties.SUBSCRIPTION_NAME, "", "the name of the subscription with "
                     + (durable ? AdapterProperties.SUBSCRIPTION_DURABILITY.name() + "=" + DURABLE
                             : AdapterProperties.SHARED_SUBSCRIPTION.name() + "=true"));
         }

@@ -41,7 +41,7 @@ final class BeanProperties {
 
     /** @throws InvalidPropertyException if the bean has no such property, or does not take the value */
     void set(String name, String value) {
-        Method setter = setter(name).orElseThrow(() -> new InvalidPropertyException(source, name,
+        Method setter = setter(name).orElseThrow(() -> InvalidPropertyException.because(source, name,
                 bean.getClass().getName() + " has no property of this name, only " + String.join(", ", names())));
         try {
             setter.invoke(bean, CONVERSIONS.get(setter.getParameterTypes()[0]).apply(value));
@@ -56,7 +56,7 @@ final class BeanProperties {
 
     // without the value: it may be a password
     private InvalidPropertyException refused(String name, String why) {
-        return new InvalidPropertyException(source, name, bean.getClass().getName() + " refuses its value: " + why);
+        return InvalidPropertyException.because(source, name, bean.getClass().getName() + " refuses its value: " + why);
     }
 
     /** As text; "null" if it has no value, or cannot be asked. */

@@ -275,7 +275,7 @@ public final class DelegateSource {
                 : settings.activationSpecClass();
         if (name.isBlank()) {
             throw new InvalidPropertyException(AdapterProperties.DELEGATE_ACTIVATION_SPEC_CLASS.name(), "",
-                    "required, as it is not known for " + settings.adapter().adapterClass());
+                    "a class name, as it is not known for " + settings.adapter().adapterClass());
         }
         ActivationSpec spec = new DelegateClasses(settings.adapter().lookup())
                 .make(AdapterProperties.DELEGATE_ACTIVATION_SPEC_CLASS.name(), name, ActivationSpec.class);
@@ -336,7 +336,7 @@ public final class DelegateSource {
         } catch (UnsupportedOperationException e) {
             // it may: Connectors 2.1, 5.3.3
         } catch (jakarta.resource.spi.InvalidPropertyException e) {
-            throw new InvalidPropertyException(SOURCE, String.join(", ", names()), "refused by "
+            throw InvalidPropertyException.because(SOURCE, String.join(", ", names()), "refused by "
                     + spec.getClass().getName() + ": " + e.getMessage());
         }
     }

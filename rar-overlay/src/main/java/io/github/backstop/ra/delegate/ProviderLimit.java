@@ -100,7 +100,8 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
         String why = "the provider takes a message away after delivery " + deliveries + ", and the port would move it "
                 + "with delivery " + needed + " (backoutThreshold); set " + remedy;
         return source == Source.ACTIVATION
-                ? new InvalidPropertyException(AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES.name(), setting, why)
+                ? InvalidPropertyException.because(AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES.name(), setting,
+                        why)
                 : new InvalidPropertyException(PortProperties.BACKOUT_THRESHOLD.name(), String.valueOf(threshold),
                         "0 to " + (deliveries - 1) + ", as " + setting + " at the broker: " + why);
     }

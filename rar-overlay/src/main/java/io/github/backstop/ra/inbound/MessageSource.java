@@ -115,7 +115,7 @@ public record MessageSource(String port, String bean, MqConnections connections,
             throw refused;
         }
         if (thrown instanceof InvalidSelectorException) {
-            throw new InvalidPropertyException(AdapterProperties.MESSAGE_SELECTOR.name(), selector,
+            throw InvalidPropertyException.because(AdapterProperties.MESSAGE_SELECTOR.name(), selector,
                     MqFailure.of(thrown).text());
         }
         return new ProviderException(destination + " of " + connections, thrown);

@@ -24,7 +24,7 @@ public record QueueAccess(String queue, boolean exclusive, boolean byId) {
 
     /** Returns the refusal of a queue that lacks the attributes. */
     public InvalidPropertyException refusal(String why, String attributes) {
-        return new InvalidPropertyException("destination", queue, why + "; " + alter(attributes));
+        return InvalidPropertyException.because("destination", queue, why + "; " + alter(attributes));
     }
 
     private String alter(String attributes) {

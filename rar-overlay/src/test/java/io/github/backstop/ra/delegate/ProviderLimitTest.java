@@ -67,7 +67,7 @@ class ProviderLimitTest {
     void aProviderThatIsCertainToTakeTheMessageBeforeThePortMovesItIsRefused() {
         assertThatThrownBy(() -> check(Provider.ACTIVEMQ, new Spec(2, true), "backoutThreshold", "3"))
                 .isInstanceOf(InvalidPropertyException.class)
-                .hasMessageStartingWith("delegateActivationProperties=maximumRedeliveries=2 is not allowed")
+                .hasMessageStartingWith("delegateActivationProperties=maximumRedeliveries=2 is invalid")
                 .hasMessageContaining("after delivery 3").hasMessageContaining("with delivery 4")
                 .hasMessageEndingWith("set maximumRedeliveries=-1");
         assertThatThrownBy(() -> check(Provider.OPENMQ, new Spec(2, true), "backoutThreshold", "3"))
@@ -110,7 +110,8 @@ class ProviderLimitTest {
         for (String settings : List.of("{\"maxDeliveryAttempts\":10,\"redeliveryDelay\":0}", "{}",
                 "[\"{\\\"maxDeliveryAttempts\\\":10,\\\"redeliveryDelay\\\":0}\"]")) {
             assertThatThrownBy(() -> check(ArtemisLimit.known(settings), "backoutThreshold", "10"))
-                    .hasMessageStartingWith("backoutThreshold=10 is not allowed: 0 to 9, as max-delivery-attempts=10")
+                    .hasMessageStartingWith("backoutThreshold=10 is invalid; expected 0 to 9, as "
+                            + "max-delivery-attempts=10")
                     .hasMessageContaining("drops the message");
             assertThatCode(() -> check(ArtemisLimit.known(settings), "backoutThreshold", "9"))
                     .doesNotThrowAnyException();
@@ -149,6 +150,6 @@ class ProviderLimitTest {
 
         source.check("limited", new FakeActivationSpec(), PortSettings.defaults());
         assertThatThrownBy(() -> source.check("limited", new SelfManagedSpec(), PortSettings.defaults()))
-                .hasMessageStartingWith("useRAManagedTransaction=true is not allowed");
+                .hasMessageStartingWith("useRAManagedTransaction=true is invalid");
     }
 }

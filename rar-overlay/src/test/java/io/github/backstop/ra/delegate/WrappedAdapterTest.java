@@ -103,7 +103,8 @@ class WrappedAdapterTest {
     @Test
     void aQueueToMoveToWithoutAThresholdIsRefusedAsNoQueueHasOne() {
         assertThatThrownBy(() -> activate("wrapped", spec -> spec.setBackoutRequeueQueue("orders::failed")))
-                .hasMessageStartingWith("backoutThreshold=-1 is not allowed: 0 to 999999999 behind a wrapped adapter")
+                .hasMessageStartingWith("backoutThreshold=-1 is invalid; expected 0 to 999999999 behind a wrapped "
+                        + "adapter")
                 .hasMessageContaining("backoutRequeueQueue=orders::failed");
     }
 
@@ -114,14 +115,14 @@ class WrappedAdapterTest {
             spec.setDeadLetterQueue("failed");
         });
         assertThat(none.getStoppedBy()).isEqualTo("CONFIGURATION");
-        assertThat(none.getReason()).startsWith("requeueConnectionFactory= is not allowed");
+        assertThat(none.getReason()).startsWith("requeueConnectionFactory= is invalid");
 
         ListenerPortMXBean absent = activate("absent", spec -> {
             spec.setBackoutThreshold("3");
             spec.setBackoutRequeueQueue("failed");
             spec.setRequeueConnectionFactory("jms/none");
         });
-        assertThat(absent.getReason()).startsWith("requeueConnectionFactory=jms/none is not allowed");
+        assertThat(absent.getReason()).startsWith("requeueConnectionFactory=jms/none is invalid");
 
         ListenerPortMXBean discards = activate("discards", spec -> {
             spec.setBackoutThreshold("3");
@@ -154,7 +155,7 @@ class WrappedAdapterTest {
 
         ListenerPortMXBean sharing = activate("sharing", spec -> spec.setSharedSubscription("true"));
         assertThat(sharing.getStoppedBy()).isEqualTo("CONFIGURATION");
-        assertThat(sharing.getReason()).startsWith("sharedSubscription=true is not allowed: false, as ")
+        assertThat(sharing.getReason()).startsWith("sharedSubscription=true is invalid; expected false, as ")
                 .contains("has no property sharedSubscription");
     }
 
@@ -240,11 +241,11 @@ class WrappedAdapterTest {
 
         ListenerPortMXBean absent = activate("absent", spec -> spec.setDelegateClass("com.acme.Adapter"));
         assertThat(absent.getStoppedBy()).isEqualTo("CONFIGURATION");
-        assertThat(absent.getReason()).startsWith("delegateClass=com.acme.Adapter is not allowed")
+        assertThat(absent.getReason()).startsWith("delegateClass=com.acme.Adapter is invalid")
                 .contains("delegateLookup");
 
         ListenerPortMXBean hidden = activate("hidden", spec -> spec.setDelegateLookup("jms/none"));
-        assertThat(hidden.getReason()).startsWith("delegateLookup=jms/none is not allowed");
+        assertThat(hidden.getReason()).startsWith("delegateLookup=jms/none is invalid");
 
         FakeAdapter.failsToStart = false;
         ListenerPortMXBean refused = activate("refused", spec -> spec.setDestination(null));
@@ -266,7 +267,7 @@ class WrappedAdapterTest {
     @Test
     void pairsThatCannotBeReadAreRefusedAtActivationWithoutThem() {
         assertThatThrownBy(() -> adapter.endpointActivation(bean, spec("wrapped", spec ->
-                spec.setDelegateProperties("secret")))).hasMessageStartingWith("delegateProperties=*** is not allowed");
+                spec.setDelegateProperties("secret")))).hasMessageStartingWith("delegateProperties=*** is invalid");
     }
 
     @Test

@@ -136,9 +136,9 @@ class ExistingBindingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            destinationLookup=jms/prices destinationType=javax.jms.Queue | destinationType=javax.jms.Queue is not
+            destinationLookup=jms/prices destinationType=javax.jms.Queue | destinationType=javax.jms.Queue is invalid
             useJNDI=true destination=java:/jms/none                      | the lookup failed
-            listenerPortJndi=lp/none                                     | listenerPortJndi=lp/none is not
+            listenerPortJndi=lp/none                                     | listenerPortJndi=lp/none is invalid
             delegateClass=foreign.Adapter sslCipherSuite=*TLS13          | set it in delegateProperties
             """)
     void refusesWhatCannotWork(String properties, String message) {
@@ -220,7 +220,7 @@ class ExistingBindingsTest {
     @Test
     void theAdapterRefusesACcsidThatLibertyWouldCopyToItsQueues() {
         site.adapter().setCCSID("819");
-        assertThatThrownBy(() -> activate(bean, "destination=Q1")).hasMessageStartingWith("CCSID=819 is not allowed");
+        assertThatThrownBy(() -> activate(bean, "destination=Q1")).hasMessageStartingWith("CCSID=819 is invalid");
     }
 
     @Test

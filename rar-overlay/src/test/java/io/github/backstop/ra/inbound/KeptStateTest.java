@@ -85,14 +85,14 @@ class KeptStateTest {
     @Test
     void withoutADirectoryNothingCanBeKept() {
         assertThatThrownBy(() -> site.activate(PORT, bean, spec -> spec.setStateRetention("ALL")))
-                .isInstanceOf(InvalidPropertyException.class).hasMessage("stateRetention=ALL is not allowed: it must "
-                        + "be NONE while the resource adapter has no stateDirectory");
+                .isInstanceOf(InvalidPropertyException.class).hasMessage("stateRetention=ALL is invalid; expected "
+                        + "NONE while the resource adapter has no stateDirectory");
     }
 
     @Test
     void aDirectoryThatDependsOnWhereTheServerWasStartedIsRefused() {
         site.adapter().setStateDirectory("state");
-        assertThatThrownBy(() -> site.activate(PORT, bean, spec -> { })).hasMessage("stateDirectory=state is not "
-                + "allowed: blank or an absolute path");
+        assertThatThrownBy(() -> site.activate(PORT, bean, spec -> { })).hasMessage("stateDirectory=state is invalid; "
+                + "expected blank or an absolute path");
     }
 }

@@ -249,7 +249,7 @@ class LifeCycleTest {
     void aSelectorThatCannotBeReadStopsThePortAtOnce() throws Exception {
         ListenerPortMXBean port = site.activate("life", good(), spec -> spec.setMessageSelector("JMSPriority >"));
         await().until(port::getStoppedBy, "CONFIGURATION"::equals);
-        assertThat(port.getReason()).startsWith("messageSelector=JMSPriority > is not allowed");
+        assertThat(port.getReason()).startsWith("messageSelector=JMSPriority > is invalid");
     }
 
     @Test

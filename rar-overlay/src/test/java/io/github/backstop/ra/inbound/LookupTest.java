@@ -66,7 +66,7 @@ class LookupTest {
     void whatIsNotThereIsRefusedWithItsName() {
         bindFactory("127.0.0.1", site.queueManager().port());
         assertThatThrownBy(() -> site.activate(PORT, bean, byName())).isInstanceOf(InvalidPropertyException.class)
-                .hasMessageStartingWith("destinationLookup=jms/orders is not allowed: the global JNDI name of a "
+                .hasMessageStartingWith("destinationLookup=jms/orders is invalid; expected the global JNDI name of a "
                         + "jakarta.jms.Queue or Topic; the lookup failed");
         assertThat(Ports.all()).isEmpty();
     }
@@ -76,8 +76,8 @@ class LookupTest {
         naming.bind("jms/qm1", "a text");
         naming.bind("jms/orders", new MQQueue("Q1"));
         assertThatThrownBy(() -> site.activate(PORT, bean, byName())).isInstanceOf(InvalidPropertyException.class)
-                .hasMessageStartingWith("connectionFactoryLookup=jms/qm1 is not allowed: the global JNDI name of a "
-                        + "connection factory of this adapter; found was a java.lang.String");
+                .hasMessageStartingWith("connectionFactoryLookup=jms/qm1 is invalid; expected the global JNDI name of "
+                        + "a connection factory of this adapter; found was a java.lang.String");
     }
 
     @Test

@@ -78,6 +78,6 @@ class MessageSelectorTest {
         ListenerPortMXBean port = site.activate("selecting", bean, selecting("it's", "BACKSTOP"));
 
         await().until(() -> port.getStoppedBy().equals("CONFIGURATION"));
-        assertThat(port.getReason()).startsWith("messageSelector=color = 'it's' is not allowed");
+        assertThat(port.getReason()).startsWith("messageSelector=color = 'it's' is invalid");
     }
 }

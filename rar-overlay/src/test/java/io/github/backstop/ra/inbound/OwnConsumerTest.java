@@ -197,7 +197,8 @@ class OwnConsumerTest {
         ListenerPortMXBean port = site.activate("own", bean(true), own(OwnConsumerTest::movesAfterThree));
 
         await().until(() -> port.getStoppedBy().equals("CONFIGURATION"));
-        assertThat(port.getReason()).startsWith("backoutThreshold=3 is not allowed: 1 to 2").contains("BOTHRESH(0)");
+        assertThat(port.getReason()).startsWith("backoutThreshold=3 is invalid; expected 1 to 2")
+                .contains("BOTHRESH(0)");
     }
 
     @Test

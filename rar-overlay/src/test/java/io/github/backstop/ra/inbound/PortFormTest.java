@@ -82,7 +82,7 @@ class PortFormTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             retryFr=60                    | did you mean retryFor?
-            retryFor=soon                 | retryFor=soon is not allowed
+            retryFor=soon                 | retryFor=soon is invalid
             retryFor                      | name=value pairs
             maximumRetries=3              | set maximumRetries as a property of its own
             queueName=OTHER               | set queueName as a property of its own
@@ -108,7 +108,7 @@ class PortFormTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"destinationLookup, jms/orders, queueName=Q1 is not allowed", "queueName, a b, queueName=a b is not"})
+    @CsvSource({"destinationLookup, jms/orders, queueName=Q1 is invalid", "queueName, a b, queueName=a b is invalid"})
     void anUnclearQueueIsRefused(String property, String value, String message) {
         form.giveAll(Map.of(property, value));
 

@@ -126,8 +126,8 @@ class SeveralBeansTest {
         InvalidPropertyException refused = Assertions.catchThrowableOfType(InvalidPropertyException.class, () ->
                 site.activate(PORT, blue, selecting("blue", "AUTO").andThen(spec -> spec.setMaximumRetries("7"))));
 
-        assertThat(refused).hasMessage("maximumRetries=7 is not allowed: 0, as red has it, which is bound to the same "
-                + "port: LP.SHARED");
+        assertThat(refused).hasMessage("maximumRetries=7 is invalid; expected 0, as red has it, which is bound to the "
+                + "same port: LP.SHARED");
         assertThat(Ports.port(PORT).getState()).as("left alone").isEqualTo("STARTED");
     }
 }

@@ -273,7 +273,7 @@ class TopicPortTest {
         ListenerPortMXBean port = site.activate("topic", good(true), Site.subscription(TOPIC, spec ->
                 spec.setMessageSelector("JMSPriority >")));
         await().until(port::getStoppedBy, "CONFIGURATION"::equals);
-        assertThat(port.getReason()).startsWith("messageSelector=JMSPriority > is not allowed");
+        assertThat(port.getReason()).startsWith("messageSelector=JMSPriority > is invalid");
     }
 
     private void awaitSubscriptions(int count) {

@@ -89,7 +89,7 @@ class AdministeredDestinationTest {
         out.giveAll(Map.of(name, value));
         try (JMSContext context = factory.createContext()) {
             assertThatThrownBy(() -> context.createProducer().send(out, "order"))
-                    .hasMessageStartingWith(name + "=" + value + " is not allowed");
+                    .hasMessageStartingWith(name + "=" + value + " is invalid");
         }
         assertThat(queueManager.queue("OUT").depth()).isZero();
     }

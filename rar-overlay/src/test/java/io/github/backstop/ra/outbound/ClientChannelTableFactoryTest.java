@@ -58,10 +58,10 @@ class ClientChannelTableFactoryTest {
     void wrongValuesAreRefusedWithPropertyValueAndWhatIsAllowed() {
         managed.setCcdtURL("AMQCLCHL.TAB");
         assertThatThrownBy(this::send).hasMessageContaining(
-                "ccdtURL=AMQCLCHL.TAB is not allowed: blank, or a URL with file:, http:, https: or ftp:");
+                "ccdtURL=AMQCLCHL.TAB is invalid; expected blank, or a URL with file:, http:, https: or ftp:");
         managed.setCcdtURL("file:/etc/mq/ccdt.json");
-        assertThatThrownBy(this::send).hasMessageContaining("queueManager= is not allowed: with ccdtURL");
+        assertThatThrownBy(this::send).hasMessageContaining("queueManager= is invalid; with ccdtURL");
         managed.setQueueManager("SHOP*");
-        assertThatThrownBy(this::send).hasMessageContaining("queueManager=SHOP* is not allowed");
+        assertThatThrownBy(this::send).hasMessageContaining("queueManager=SHOP* is invalid");
     }
 }

@@ -29,7 +29,7 @@ class ArtemisIT extends WrappedContract {
     void theBrokersLimitIsAskedForAndAThresholdThatItWouldForestallIsRefused() {
         PortByJmx port = new PortByJmx("LIMITED");
         await().until(port::stoppedBy, "CONFIGURATION"::equals);
-        assertThat(port.text("Reason")).startsWith("backoutThreshold=3 is not allowed: 0 to 2, as "
+        assertThat(port.text("Reason")).startsWith("backoutThreshold=3 is invalid; expected 0 to 2, as "
                 + "max-delivery-attempts=3 at the broker");
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * The values a property accepts, as a check and as the words that documentation and refusals use for it.
  *
  * @param test whether a value is accepted
- * @param text the same rule in words, to be read after "allowed:" or "is not allowed:"
+ * @param text the same rule in words, to be read after "allowed:" or "expected"
  */
 public record AllowedValues<T>(Predicate<T> test, String text) {
 

@@ -3,7 +3,7 @@ package io.github.backstop.port.settings;
 
 /**
  * A property value that Backstop refuses; the message is fit for the operator as it stands:
- * {@code maximumRetries=-5 is not allowed: -1 (never stop) or 0 to 2147483647}.
+ * {@code maximumRetries=-5 is invalid; expected -1 (never stop) or 0 to 2147483647}.
  */
 public class InvalidPropertyException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
@@ -12,11 +12,21 @@ public class InvalidPropertyException extends IllegalArgumentException {
     private final String value;
     private final String allowed;
 
+    /** @param allowed the valid values, to be read after "expected" */
     public InvalidPropertyException(String property, String value, String allowed) {
-        super(property + "=" + value + " is not allowed: " + allowed);
+        this(property, value, allowed, "expected " + allowed);
+    }
+
+    private InvalidPropertyException(String property, String value, String allowed, String explanation) {
+        super(property + "=" + value + " is invalid; " + explanation);
         this.property = property;
         this.value = value;
         this.allowed = allowed;
+    }
+
+    /** Refuses a value for a reason that is a clause of its own, such as "it requires userName". */
+    public static InvalidPropertyException because(String property, String value, String reason) {
+        return new InvalidPropertyException(property, value, reason, reason);
     }
 
     public String property() {

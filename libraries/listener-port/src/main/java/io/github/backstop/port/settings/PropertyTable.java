@@ -43,7 +43,7 @@ public final class PropertyTable implements Iterable<PropertyDefinition<?>> {
         return find(name).orElseThrow(() -> {
             boolean secret = Spelling.closest(name, names()).map(meant -> byName.get(meant).confidential())
                     .orElse(false);
-            return new InvalidPropertyException(name, secret ? "***" : value, "there is no such property, only "
+            return InvalidPropertyException.because(name, secret ? "***" : value, "there is no such property, only "
                     + String.join(", ", names()) + Spelling.hint(name, names()));
         });
     }

@@ -124,16 +124,16 @@ class RetryForExplanationTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"retryFor=0 keepOrder=true, keepOrder=true is not", "outageDetection=false, true with retryFor",
+    @CsvSource({"retryFor=0 keepOrder=true, keepOrder=true is invalid", "outageDetection=false, true with retryFor",
         "backoutThreshold=0, -1 with retryFor", "redeliveryDelay=0, 1 or more with retryFor",
         "engine=IBM, engine=IBM", "nonASFTimeout=1000, nonASFTimeout",
-        "keepOrder=true maximumSessions=2, maximumSessions=1", WRAPPED + " keepOrder=false, keepOrder=false is not",
-        "subscription=DURABLE keepOrder=false, keepOrder=false is not", "wrapped=true, unless backoutRequeueQueue",
+        "keepOrder=true maximumSessions=2, maximumSessions=1", WRAPPED + " keepOrder=false, keepOrder=false is invalid",
+        "subscription=DURABLE keepOrder=false, keepOrder=false is invalid", "wrapped=true, unless backoutRequeueQueue",
         WRAPPED + " messageRetention=false, messageRetention", "outagePause=90, at least outagePause",
-        "retryFor=0 outagePause=9, outagePause=9 is not", "subscription=NON_DURABLE, on a non-durable subscription",
+        "retryFor=0 outagePause=9, outagePause=9 is invalid", "subscription=NON_DURABLE, on a non-durable subscription",
         "subscription=DURABLE stopBeforeDelivery=true, stopBeforeDelivery",
         "subscription=DURABLE BOTHRESH=5, BOTHRESH(0)", "subscription=DURABLE backoutRequeueQueue=B, model queue",
-        "subscription=DURABLE poisonExceptions=a.B, poisonExceptions=a.B is not",
+        "subscription=DURABLE poisonExceptions=a.B, poisonExceptions=a.B is invalid",
         "retryFor=0 wrapped=true poisonExceptions=a.B, blank behind a wrapped adapter",
         "BOTHRESH=1, BOTHRESH(0)", "BOTHRESH=3 keepOrder=true, BOTHRESH(0)", "deadLetterQueue=D, ALTER QMGR DEADQ",
         "BOTHRESH=3 inputQueueReason=2035, +passall", COUNTED + " stopBeforeDelivery=true, no backout threshold"})

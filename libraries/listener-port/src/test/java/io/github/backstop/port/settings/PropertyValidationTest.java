@@ -34,7 +34,7 @@ class PropertyValidationTest {
         var refusal = catchThrowableOfType(InvalidPropertyException.class,
                 () -> settings.set(property, value, SettingSource.ACTIVATION_SPEC));
 
-        assertThat(refusal).hasMessage(property + "=" + value + " is not allowed: " + allowed);
+        assertThat(refusal).hasMessage(property + "=" + value + " is invalid; expected " + allowed);
         assertThat(refusal.property()).isEqualTo(property);
         assertThat(refusal.value()).isEqualTo(value);
         assertThat(refusal.allowed()).isEqualTo(allowed);
@@ -69,7 +69,7 @@ class PropertyValidationTest {
         var settings = PortSettings.builder();
 
         assertThatThrownBy(() -> settings.set(PortProperties.MAXIMUM_RETRIES, -5, SettingSource.ACTIVATION_SPEC))
-                .hasMessage("maximumRetries=-5 is not allowed: -1 (never stop) or 0 to 2147483647");
+                .hasMessage("maximumRetries=-5 is invalid; expected -1 (never stop) or 0 to 2147483647");
     }
 
     @Test
@@ -86,7 +86,7 @@ class PropertyValidationTest {
         var flag = PropertyDefinition.of("flag", Boolean.class, false, "A flag.");
 
         assertThat(flag.parse("TRUE")).isTrue();
-        assertThatThrownBy(() -> flag.parse("yes")).hasMessage("flag=yes is not allowed: true or false");
+        assertThatThrownBy(() -> flag.parse("yes")).hasMessage("flag=yes is invalid; expected true or false");
     }
 
     @Test
@@ -98,6 +98,6 @@ class PropertyValidationTest {
 
         assertThat(values.get(password)).isEqualTo("secret");
         assertThat(values.asMap()).containsEntry("password", "***");
-        assertThatThrownBy(() -> password.check(" ")).hasMessageStartingWith("password=*** is not allowed");
+        assertThatThrownBy(() -> password.check(" ")).hasMessageStartingWith("password=*** is invalid");
     }
 }

@@ -114,7 +114,7 @@ public final class FactoryProperties {
 
     private static void requireNoBalancing(MQConnectionFactory factory, String queueManager) throws JMSException {
         if (factory.getClientReconnectOptions() == WMQConstants.WMQ_CLIENT_RECONNECT && queueManager.startsWith("*")) {
-            throw new InvalidPropertyException(WMQConstants.WMQ_CLIENT_RECONNECT_OPTIONS, "ANY", "a cluster cannot "
+            throw InvalidPropertyException.because(WMQConstants.WMQ_CLIENT_RECONNECT_OPTIONS, "ANY", "a cluster cannot "
                     + "rebalance a port; turn the client's reconnection off, and set readAllMembers");
         }
     }
@@ -159,6 +159,6 @@ public final class FactoryProperties {
     }
 
     private static InvalidPropertyException refused(String key) {
-        return new InvalidPropertyException(key, "***", "a port cannot carry it over from the connection factory");
+        return InvalidPropertyException.because(key, "***", "a port cannot carry it over from the connection factory");
     }
 }

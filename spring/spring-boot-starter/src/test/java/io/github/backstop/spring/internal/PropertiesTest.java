@@ -86,9 +86,9 @@ class PropertiesTest {
     void anInvalidValueOrAPortsOwnThatCannotApplyFailsTheStart() {
         try (Site site = Site.with("ORDERS")) {
             assertThatThrownBy(() -> site.start(Map.of("backstop.retry-for", "soon"), Simple.class))
-                    .hasStackTraceContaining("backstop.retry-for=soon is not allowed");
+                    .hasStackTraceContaining("backstop.retry-for=soon is invalid");
             assertThatThrownBy(() -> site.start(Map.of("backstop.ports.shop-news.retry-for", "60"), WithATopic.class))
-                    .hasStackTraceContaining("retryFor=60 is not allowed");
+                    .hasStackTraceContaining("retryFor=60 is invalid");
             assertThat(Ports.all()).isEmpty();
         }
     }

@@ -31,9 +31,9 @@ public final class OutageRules {
         if (!settings.poisonExceptions().isEmpty() && kind.movesByJms()
                 && !(EngineChoice.of(settings).isBackstop() && settings.backoutThreshold() > 0)) {
             throw refused(settings, PortProperties.POISON_EXCEPTIONS,
-                    "it must be blank behind a wrapped adapter, unless the port moves messages (backoutThreshold)");
+                    "blank behind a wrapped adapter, unless the port moves messages (backoutThreshold)");
         } else if (settings.keepOrder()) {
-            throw refused(settings, PortProperties.KEEP_ORDER, "leave it unset, or set retryFor");
+            throw refused(settings, PortProperties.KEEP_ORDER, "no value without retryFor");
         } else if (settings.outageDetection()) {
             checkPauses(settings, kind);
         } else {
@@ -55,7 +55,7 @@ public final class OutageRules {
         } else if (settings.keepOrder() && settings.maximumSessions() > 1) {
             throw refused(settings, PortProperties.KEEP_ORDER, "false with several sessions; or maximumSessions=1");
         } else if (asksForOrder && !settings.keepOrder() && !kind.isQueue()) {
-            throw refused(settings, PortProperties.KEEP_ORDER, "leave it unset on a topic or behind a wrapped "
+            throw refused(settings, PortProperties.KEEP_ORDER, "no value on a topic or behind a wrapped "
                     + "adapter, where no message can pass one that waits");
         } else if (kind.movesByJms() && settings.backoutRequeueQueue().isBlank()
                 && settings.deadLetterQueue().isBlank() && !settings.discardMessage()) {
@@ -67,7 +67,7 @@ public final class OutageRules {
 
     private static void checkPoisonExceptions(PortSettings settings, PortKind kind) {
         if (!settings.poisonExceptions().isEmpty() && kind.isTopic()) {
-            throw refused(settings, PortProperties.POISON_EXCEPTIONS, "it must be blank with " + StartRules.TOPIC
+            throw refused(settings, PortProperties.POISON_EXCEPTIONS, "blank with " + StartRules.TOPIC
                     + ", where only IBM's client can move messages");
         }
     }
@@ -88,7 +88,7 @@ public final class OutageRules {
         for (PropertyDefinition<?> property : List.of(PortProperties.OUTAGE_PAUSE, PortProperties.OUTAGE_PAUSE_LIMIT,
                 PortProperties.OUTAGE_EXCEPTIONS)) {
             if (!settings.asMap().get(property.name()).equals(String.valueOf(property.defaultValue()))) {
-                throw refused(settings, property, "leave it unset, or set outageDetection=true");
+                throw refused(settings, property, "no value without outageDetection=true");
             }
         }
     }

@@ -41,7 +41,7 @@ public record StartRules(PortKind kind) {
         } else if (settings.backoutThreshold() >= 0) {
             throw refused(settings, PortProperties.BACKOUT_THRESHOLD, "-1" + MODEL_QUEUE);
         } else if (!settings.backoutRequeueQueue().isBlank()) {
-            throw refused(settings, PortProperties.BACKOUT_REQUEUE_QUEUE, "it must be blank" + MODEL_QUEUE);
+            throw refused(settings, PortProperties.BACKOUT_REQUEUE_QUEUE, "blank" + MODEL_QUEUE);
         }
     }
 
@@ -49,10 +49,10 @@ public record StartRules(PortKind kind) {
     private static void checkWrappedOnly(PortSettings settings) {
         if (!settings.deadLetterQueue().isBlank()) {
             throw refused(settings, PortProperties.DEAD_LETTER_QUEUE,
-                    "it must be blank on IBM MQ, where the queue manager names it (ALTER QMGR DEADQ)");
+                    "blank on IBM MQ, where the queue manager names it (ALTER QMGR DEADQ)");
         } else if (settings.discardMessage()) {
             throw refused(settings, PortProperties.DISCARD_MESSAGE,
-                    "it must be false on IBM MQ, where the message says so (MQRO_DISCARD_MSG)");
+                    "false on IBM MQ, where the message says so (MQRO_DISCARD_MSG)");
         }
     }
 
