@@ -5,6 +5,7 @@ import io.github.backstop.jdbc.internal.BranchCompleter;
 import io.github.backstop.jdbc.internal.CrashRecoveryGate;
 import io.github.backstop.jdbc.internal.DecisionFiles;
 import io.github.backstop.jdbc.internal.FailureNotes;
+import io.github.backstop.jdbc.internal.TrialScans;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Hashtable;
@@ -61,7 +62,7 @@ public class BackstopXADataSource extends PGXADataSource implements ObjectFactor
     }
 
     private XAConnection connect(PostgresLogin login, CrashRecoveryGate gate) throws SQLException {
-        Connection physical = getConnection(login.user(), login.password());
+        Connection physical = TrialScans.observe(login, () -> getConnection(login.user(), login.password()));
         try {
             return new PostgresConnection(physical.unwrap(BaseConnection.class), login, gate);
         } catch (SQLException | RuntimeException e) {

@@ -5,6 +5,7 @@ import io.github.backstop.jdbc.internal.Account;
 import io.github.backstop.jdbc.internal.Backend;
 import io.github.backstop.jdbc.internal.DecisionFiles;
 import io.github.backstop.jdbc.internal.Login;
+import io.github.backstop.jdbc.internal.TrialScans;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,8 +28,9 @@ record PostgresLogin(String url, String user, String password, DecisionFiles fil
 
     @Override
     public XAConnection connect() throws SQLException {
-        return new PGXAConnection(DriverManager.getConnection(url + (url.contains("?") ? "&" : "?") + TIMEOUTS, user,
-                password).unwrap(BaseConnection.class));
+        String limited = url + (url.contains("?") ? "&" : "?") + TIMEOUTS;
+        return new PGXAConnection(TrialScans.observe(this, () -> DriverManager.getConnection(limited, user, password))
+                .unwrap(BaseConnection.class));
     }
 
     @Override

@@ -62,6 +62,16 @@ final class DatabaseTransactions implements DatabaseTransactionsMXBean {
         return BranchCompleter.all().mapToLong(BranchCompleter::completed).sum();
     }
 
+    @Override
+    public void startScan(String database, String user) {
+        TrialScans.find(database, user).ifPresent(TrialScan::start);
+    }
+
+    @Override
+    public ScanResult awaitScan(String database, String user) {
+        return TrialScans.find(database, user).map(TrialScan::await).orElse(null);
+    }
+
     private static List<DatabaseBranch> unclaimed(DecisionFiles files) {
         List<DatabaseBranch> found = new ArrayList<>();
         List<Decision> readable = files.load((path, cause) -> found.add(DatabaseBranch.unreadable(path,

@@ -16,4 +16,10 @@ public interface DatabaseTransactionsMXBean {
 
     /** Returns how many branches were completed on a new connection since the jar was loaded. */
     long getCompletedBranchCount();
+
+    /** Starts to try the scan that recovery will need, at most once a minute. An empty user stands for the latest. */
+    void startScan(String database, String user);
+
+    /** As {@link #startScan}, and waits up to ten seconds. Returns null if no such login has been attempted. */
+    ScanResult awaitScan(String database, String user);
 }

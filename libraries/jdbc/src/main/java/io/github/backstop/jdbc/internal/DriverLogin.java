@@ -37,7 +37,8 @@ public record DriverLogin(String name, DriverSettings settings, String user, Str
     public XAConnection connect() throws SQLException {
         XADataSource driver = settings.driver();
         try {
-            return user.isEmpty() ? driver.getXAConnection() : driver.getXAConnection(user, password);
+            return TrialScans.observe(this,
+                    () -> user.isEmpty() ? driver.getXAConnection() : driver.getXAConnection(user, password));
         } catch (SQLException | RuntimeException e) {
             throw settings.secrets(password).hide(e);
         }

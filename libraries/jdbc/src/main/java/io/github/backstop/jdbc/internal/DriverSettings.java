@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
+import io.github.backstop.port.internal.platform.PoolDatabase;
 import io.github.backstop.port.text.SafeText;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.XADataSource;
@@ -18,9 +16,6 @@ import javax.sql.XADataSource;
 public final class DriverSettings {
     private static final Pattern ENTRY = Pattern.compile("(?:[^;]|;;)++");
     private static final Pattern PAIR = Pattern.compile("(?s)\\s*([\\w.]+)\\s*=(.*)");
-    private static final String ADDRESS = "(?i)(serverName|port|portNumber|database|databaseName|instanceName"
-            + "|serviceName|TNSEntryName)";
-    private static final Pattern ADDRESS_IN_URL = Pattern.compile("[?&;]" + ADDRESS + "=[^&;]*");
 
     private final String className;
     private final Map<String, String> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -71,22 +66,7 @@ public final class DriverSettings {
         return new Secrets(properties, password);
     }
 
-    /**
-     * Returns a digest of where the database is, which a new password or timeout leaves unchanged. Decision files hold
-     * it, so every later version must compute the same.
-     */
     String address() {
-        String url = properties.getOrDefault("url", "").replaceFirst("^(jdbc:\\w+:\\w+:)[^/@]+/.*@", "$1@");
-        StringBuilder address = new StringBuilder(url.replaceFirst("(?s)([?;]|:\\w+=).*", "")
-                .replaceFirst("//.*@", "//").replaceAll("(?i)password\\w*=[^,)]*", ""));
-        ADDRESS_IN_URL.matcher(url).results().map(found -> found.group().substring(1)).sorted()
-                .forEach(parameter -> address.append(' ').append(parameter));
-        properties.forEach((name, value) -> {
-            if (name.matches(ADDRESS)) {
-                // Derby's databaseName can carry attributes
-                address.append(' ').append(name.toLowerCase(Locale.ROOT)).append('=').append(value.split(";", 2)[0]);
-            }
-        });
-        return UUID.nameUUIDFromBytes(address.toString().getBytes(StandardCharsets.UTF_8)).toString();
+        return PoolDatabase.address(properties);
     }
 }

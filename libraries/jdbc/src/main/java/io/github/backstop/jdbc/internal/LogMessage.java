@@ -30,6 +30,7 @@ enum LogMessage {
             + "outcome (XA code %d); compare its rows with the messages, and have the database forget the branch"),
     VANISHED("BSTP5002E", "%s: the database refused to commit transaction branch %s, and no longer lists it: %s; "
             + "check that its rows are there"),
+    NEVER_RECOVERED("BSTP6100W", "%s: data source %s is unsafe: %s; %s"),
     UNCLAIMED("BSTP5003W", "%s: the decision %s for transaction branch %s is not being carried out: %s"),
     ABANDONED("BSTP6300W", "%s: the transaction has failed, but the server left its branch %s prepared; Backstop rolls "
             + "it back"),

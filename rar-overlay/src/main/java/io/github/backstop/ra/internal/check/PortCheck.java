@@ -14,6 +14,7 @@ import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.NodeId;
 import io.github.backstop.port.internal.check.PortFindings;
 import io.github.backstop.port.internal.check.PortValues;
+import io.github.backstop.port.internal.check.RecoveryFindings;
 import io.github.backstop.port.internal.check.Rule;
 import io.github.backstop.port.internal.check.ServerFindings;
 import io.github.backstop.port.internal.platform.Product;
@@ -212,6 +213,8 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
                     + "kind of server", remedy));
         }
         List<Finding> found = new ArrayList<>(ServerFindings.of(read.get()));
+        found.addAll(ServerFindings.storage(read.get().dataSources(), StateDirectory.ofServer(System.getProperties())));
+        found.addAll(RecoveryFindings.of(ManagementFactory.getPlatformMBeanServer(), read.get().dataSources()));
         if (config.delegate().isEmpty()) {
             ServerFindings.recoveryPool(read.get(), config.connection().queueManager()).ifPresent(found::add);
         }

@@ -4,6 +4,8 @@ package io.github.backstop.port.internal.check;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
+import io.github.backstop.port.internal.platform.PayaraDefinitions;
+import io.github.backstop.port.internal.platform.PoolDatabase;
 import io.github.backstop.port.internal.platform.Product;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +31,23 @@ final class DataSourceFindings {
             if (!servesOnly(pool, journal)) {
                 risk(server, pool, subject).ifPresent(found::add);
             }
+            repeatedName(pool, pools, subject).ifPresent(found::add);
         }
-        found.add(Finding.unchecked("databases", "data sources that an application defines, the pools' connection "
+        String defined = server == Product.PAYARA ? "" : "data sources that an application defines, ";
+        found.add(Finding.unchecked("databases", defined + "the pools' connection "
                 + "validation, the socket timeouts of drivers other than PostgreSQL's, and each database's own "
                 + "settings", "validate pooled connections, and give them a socket timeout; on PostgreSQL, set "
                 + "max_prepared_transactions above the pools' sizes"));
         return found;
+    }
+
+    private static Optional<Finding> repeatedName(JdbcPool pool, List<JdbcPool> all, String subject) {
+        PoolDatabase own = pool.database();
+        return all.stream().filter(other -> !own.name().isEmpty() && other.database().name().equals(own.name())
+                && !other.database().address().equals(own.address())).findFirst()
+                .map(other -> Rule.UNIQUE_NAME_REPEATED.of(subject, "data source " + other.name() + " has its "
+                        + "uniqueName " + own.name() + " for another address, so only one of them can connect at a "
+                        + "time, also in recovery", "give each database a uniqueName of its own"));
     }
 
     /** The journal needs no XA, so a pool that has it probably serves beans as well. */
@@ -45,7 +58,9 @@ final class DataSourceFindings {
     private static Optional<Finding> risk(Product server, JdbcPool pool, String subject) {
         String className = pool.className();
         boolean postgresql = className.equals(JdbcPool.BACKSTOP_POSTGRESQL);
-        if (className.equals(JdbcPool.POSTGRESQL)) {
+        if (server == Product.PAYARA && pool.enlistment() == Enlistment.XA_WITHOUT_RECOVERY) {
+            return Optional.of(Rule.NEVER_RECOVERED.of(subject, PayaraDefinitions.RISK, PayaraDefinitions.REMEDY));
+        } else if (className.equals(JdbcPool.POSTGRESQL)) {
             return Optional.of(Rule.PLAIN_POSTGRESQL_XA.of(subject, "with PostgreSQL's own XA data source, a database "
                     + "stop during a commit can lose a row whose message is consumed", "name "
                     + JdbcPool.BACKSTOP_POSTGRESQL + " instead, with socketTimeout=60, and put backstop-postgresql.jar "
@@ -82,7 +97,7 @@ final class DataSourceFindings {
             case XA_WITHOUT_RECOVERY -> "it has no-recovery=true, so a crash during a commit leaves rows locked";
             case XA -> "the server finishes an interrupted commit only if the driver reports XAER_RMFAIL, which "
                     + "Backstop cannot check";
-            case UNKNOWN -> "it names no type, so it may not be XA";
+            case UNKNOWN -> "its type is not known, so it may not be XA";
         }, "if a bean writes to it, it needs XA with recovery, connection validation and a socket timeout");
     }
 }

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.check;
 
+import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.PayaraDirectory;
 import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.platform.RecoveryPool;
 import io.github.backstop.port.internal.platform.ServerSetup;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,20 +97,38 @@ public final class ServerFindings {
             found.add(Rule.STATE_NOT_KEPT.of(SERVER, "Payara Micro runs in a temporary directory, so a crash loses its "
                     + "transaction log", "start it with the same --rootdir each time"));
         }
-        String subject = "state directory " + directory;
-        Path existing = Stream.iterate(directory.toAbsolutePath(), Objects::nonNull, Path::getParent)
-                .filter(Files::exists).findFirst().orElse(directory);
-        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            found.add(Rule.STATE_NOT_KEPT.of(subject, "it cannot be written, so a restart loses the outcome of an "
-                    + "interrupted commit, and an operator's stop", "make it writable, or set stateDirectory"));
-        } else if (PASSING_FILE_SYSTEMS.contains(fileSystem(existing))) {
-            found.add(Rule.STATE_NOT_KEPT.of(subject, "its file system (" + fileSystem(existing) + ") ends with the "
-                    + "container or machine, and with it the outcome of an interrupted commit",
-                    "put it on a persistent volume, together with the server's transaction log"));
-        }
+        unsafe("state directory " + directory, directory, ", and an operator's stop").ifPresent(found::add);
         found.add(Finding.unchecked("storage", "whether the state directory and the server's transaction log outlast "
                 + "the machine or pod", "keep both on a persistent volume"));
         return found;
+    }
+
+    /** Judges the directories of Backstop's data sources, which do not follow the adapter's stateDirectory. */
+    public static List<Finding> storage(List<JdbcPool> pools, Path byDefault) {
+        return pools.stream().filter(JdbcPool::savesDecisions).flatMap(pool -> {
+            String set = pool.database().stateDirectory();
+            if (!set.isEmpty() && !new File(set).isAbsolute()) {
+                return Stream.of(Rule.STATE_NOT_KEPT.of("data source " + pool.name(), "its stateDirectory " + set
+                        + " is not used, because it is relative", "set an absolute path"));
+            }
+            Path directory = (set.isEmpty() ? byDefault : Path.of(set))
+                    .resolve(pool.className().equals(JdbcPool.WRAPPER) ? "jdbc" : "postgresql");
+            return unsafe("state directory " + directory + " of data source " + pool.name(), directory, "").stream();
+        }).toList();
+    }
+
+    private static Optional<Finding> unsafe(String subject, Path directory, String alsoLost) {
+        // a link to a shared directory that is not mounted exists, and cannot be written
+        Path existing = Stream.iterate(directory.toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS)).findFirst().orElse(directory);
+        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+            return Optional.of(Rule.STATE_NOT_KEPT.of(subject, "it cannot be written, so a restart loses the outcome "
+                    + "of an interrupted commit" + alsoLost, "make it writable, or set stateDirectory"));
+        }
+        return Optional.of(fileSystem(existing)).filter(PASSING_FILE_SYSTEMS::contains).map(type ->
+                Rule.STATE_NOT_KEPT.of(subject, "its file system (" + type + ") ends with the container or machine, "
+                        + "and with it the outcome of an interrupted commit",
+                        "put it on a persistent volume, together with the server's transaction log"));
     }
 
     private static String fileSystem(Path existing) {

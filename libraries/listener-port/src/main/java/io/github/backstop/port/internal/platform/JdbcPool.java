@@ -2,7 +2,9 @@
 package io.github.backstop.port.internal.platform;
 
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -12,7 +14,7 @@ import java.util.regex.Pattern;
  * @param mistakes      settings that the server accepts in silence, but that do not work
  */
 public record JdbcPool(String name, List<String> jndiNames, String className, Enlistment enlistment,
-        boolean socketTimeout, List<Mistake> mistakes) {
+        boolean socketTimeout, List<Mistake> mistakes, PoolDatabase database) {
 
     public static final String WRAPPER = "io.github.backstop.jdbc.CompletingXADataSource";
     public static final String BACKSTOP_POSTGRESQL = "io.github.backstop.postgresql.BackstopXADataSource";
@@ -25,13 +27,26 @@ public record JdbcPool(String name, List<String> jndiNames, String className, En
 
     public record Mistake(String text, String remedy) { }
 
-    /** Takes a way to read a property in any case, which gives an empty string for one that is not set. */
-    static JdbcPool of(String jndiName, String className, Enlistment enlistment, Function<String, String> property) {
-        return new JdbcPool(jndiName, List.of(jndiName), className, enlistment, hasSocketTimeout(property), List.of());
+    public static JdbcPool of(String jndiName, String className, Enlistment enlistment,
+            Map<String, String> properties) {
+        return of(jndiName, List.of(jndiName), className, enlistment, properties, List.of());
     }
 
-    static boolean hasSocketTimeout(Function<String, String> property) {
-        return property.apply("socketTimeout").strip().matches("0*[1-9]\\d*")
-                || IN_URL.matcher(property.apply("url")).find();
+    /** @param properties with names in any case; an empty value counts as not set */
+    public static JdbcPool of(String name, List<String> jndiNames, String className, Enlistment enlistment,
+            Map<String, String> properties, List<Mistake> mistakes) {
+        SortedMap<String, String> set = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        properties.entrySet().stream().filter(one -> !one.getValue().isEmpty())
+                .forEach(one -> set.put(one.getKey(), one.getValue()));
+        boolean socketTimeout = set.getOrDefault("socketTimeout", "").strip().matches("0*[1-9]\\d*")
+                || IN_URL.matcher(set.getOrDefault("url", "")).find();
+        return new JdbcPool(name, jndiNames, className, enlistment, socketTimeout, mistakes,
+                PoolDatabase.of(className, set));
+    }
+
+    /** Returns whether it is one of Backstop's data sources, and takes part in two-phase commits. */
+    public boolean savesDecisions() {
+        return !database.name().isEmpty()
+                && (enlistment == Enlistment.XA || enlistment == Enlistment.XA_WITHOUT_RECOVERY);
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads Liberty's configuration from OSGi's Configuration Admin, where includes and variables are resolved. */
@@ -40,8 +41,10 @@ final class LibertySetup {
         String className = having(all, "service.pid", source.getOrDefault("jdbcDriverRef", ""))
                 .flatMap(driver -> Stream.ofNullable(driver.get(type))).findFirst()
                 .orElse(type.equals(XA) ? driversClass(source) : "");
+        Map<String, String> properties = source.keySet().stream().filter(key -> key.startsWith(PROPERTIES))
+                .collect(Collectors.toMap(key -> key.substring(PROPERTIES.length()), source::get));
         return JdbcPool.of(source.getOrDefault("jndiName", source.getOrDefault("id", "")), className,
-                enlistment(source, className), name -> source.getOrDefault(PROPERTIES + name, ""));
+                enlistment(source, className), properties);
     }
 
     /** Where no class is named, Liberty takes the driver's own. Empty for a driver that no rule names. */

@@ -42,10 +42,9 @@ final class PayaraPools {
         String className = text(pool, "DatasourceClassname");
         boolean xa = text(pool, "ResType").equals("javax.sql.XADataSource");
         Enlistment byType = xa ? Enlistment.XA : Enlistment.LOCAL;
-        return new JdbcPool(text(pool, "Name"), jndiNames, className,
+        return JdbcPool.of(text(pool, "Name"), jndiNames, className,
                 Boolean.parseBoolean(text(pool, "NonTransactionalConnections")) ? Enlistment.NONE : byType,
-                JdbcPool.hasSocketTimeout(name -> property(pool, name)),
-                xa ? PayaraPoolMistakes.of(className, properties(pool)) : List.of());
+                properties(pool), xa ? PayaraPoolMistakes.of(className, properties(pool)) : List.of());
     }
 
     /** The admin console saves a driver's unused properties with empty values. */

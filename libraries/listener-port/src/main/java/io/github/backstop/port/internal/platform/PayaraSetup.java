@@ -35,7 +35,23 @@ final class PayaraSetup {
                 Duration.ofSeconds(Long.parseLong(text(service(MANAGER), "EffectiveTimeout"))),
                 Duration.ofSeconds(Long.parseLong(text(transactions, "TimeoutInSeconds"))),
                 Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(server), List.of(),
-                nodeId(), member(server), false, PayaraPools.read(resources()));
+                nodeId(), member(server), false, dataSources());
+    }
+
+    static List<JdbcPool> dataSources() throws ReflectiveOperationException {
+        List<JdbcPool> configured = Stream.concat(Stream.of(resources()), resourcesOfApplications())
+                .flatMap(resources -> PayaraPools.read(resources).stream()).toList();
+        return Stream.concat(configured.stream(), PayaraDefinitions.read(configured).stream()).toList();
+    }
+
+    /** Those of each payara-resources.xml. They are in the configuration, so recovery asks them. */
+    private static Stream<List<?>> resourcesOfApplications() throws ReflectiveOperationException {
+        Object server = ofThisServer(Class.forName(SERVER));
+        return ((List<?>) get(get(service(DOMAIN), "Applications"), "Applications")).stream()
+                .filter(one -> reference(server, "ApplicationRef", text(one, "Name")) == Reference.ENABLED)
+                .flatMap(one -> Stream.concat(Stream.of(one), ((List<?>) get(one, "Module")).stream()))
+                .flatMap(owner -> Stream.ofNullable(get(owner, "Resources")))
+                .map(resources -> (List<?>) get(resources, "Resources"));
     }
 
     /** Returns all pools and adapter configurations, and those JNDI resources that are in force on this server. */
@@ -96,7 +112,7 @@ final class PayaraSetup {
         return Boolean.parseBoolean(text(bean, "Enabled"));
     }
 
-    private static Object service(String type) throws ReflectiveOperationException {
+    static Object service(String type) throws ReflectiveOperationException {
         return PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
                 .invoke(PrivateName.PAYARA_SERVICES.method().invoke(null), Class.forName(type), new Annotation[0]);
     }

@@ -66,19 +66,22 @@ record WildFlySetup(MBeanServer jmx) {
             for (ObjectName property : find("datasources,xa-data-source=" + source.getKeyProperty("xa-data-source")
                     + ",xa-datasource-properties=*")) {
                 String name = property.getKeyProperty("xa-datasource-properties");
-                if (name.equalsIgnoreCase("url") || name.equalsIgnoreCase("socketTimeout")) {
+                if (!name.matches("(?i).*password.*")) {
                     properties.put(name, text(property, "value"));
                 }
             }
+            if (!text(source, "userName").isEmpty()) {
+                properties.put("user", text(source, "userName"));
+            }
             sources.add(JdbcPool.of(text(source, "jndiName"), className(source),
                     text(source, "noRecovery").equals("true") ? Enlistment.XA_WITHOUT_RECOVERY : Enlistment.XA,
-                    name -> properties.getOrDefault(name, "")));
+                    properties));
         }
         for (ObjectName source : enabled("data-source")) {
             if (!text(source, "jndiName").equals("java:jboss/datasources/ExampleDS")
                     || !text(source, "connectionUrl").startsWith("jdbc:h2:mem:test;")) {
                 sources.add(JdbcPool.of(text(source, "jndiName"), "",
-                        text(source, "jta").equals("false") ? Enlistment.NONE : Enlistment.LOCAL, name -> ""));
+                        text(source, "jta").equals("false") ? Enlistment.NONE : Enlistment.LOCAL, Map.of()));
             }
         }
         return sources;

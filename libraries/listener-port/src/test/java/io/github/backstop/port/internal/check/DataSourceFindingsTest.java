@@ -7,9 +7,16 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
 import io.github.backstop.port.internal.platform.Product;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,13 +65,48 @@ class DataSourceFindingsTest {
     @ParameterizedTest
     @CsvSource({"jdbc/journal, LOCAL, false", "jdbc/journal jdbc/shop, LOCAL, true", "jdbc/journal, XA, true"})
     void theJournalsPoolIsOmittedUnlessBeansMayShareIt(String names, Enlistment enlistment, boolean listed) {
-        JdbcPool pool = new JdbcPool("pool", List.of(names.split(" ")), "a.Driver", enlistment, true, List.of());
+        JdbcPool pool = JdbcPool.of("pool", List.of(names.split(" ")), "a.Driver", enlistment, Map.of(), List.of());
 
         assertThat(DataSourceFindings.of(Product.PAYARA, List.of(pool), "jdbc/journal"))
                 .filteredOn(found -> found.subject().equals("data source pool")).hasSize(listed ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            URL          | jdbc:mysql://db/audit             | 2
+            URL          | jdbc:mysql://other/shop           | 2
+            xaProperties | sslMode=REQUIRED; portNumber=3307 | 2
+            URL          | jdbc:mysql://db/shop?password=x   | 0
+            xaProperties | sslMode=REQUIRED                  | 0
+            user         | auditor                           | 0""")
+    void aUniqueNameMayBeRepeatedOnlyForTheSameAddress(String property, String value, int errors) {
+        Map<String, String> first = Map.of("uniqueName", "shop", "URL", "jdbc:mysql://db/shop");
+        Map<String, String> second = new HashMap<>(first);
+        second.put(property, value);
+
+        assertThat(DataSourceFindings.of(Product.WILDFLY, List.of(
+                JdbcPool.of("shop", JdbcPool.WRAPPER, Enlistment.XA, first),
+                JdbcPool.of("audit", JdbcPool.WRAPPER, Enlistment.XA, second),
+                JdbcPool.of("stock", JdbcPool.WRAPPER, Enlistment.XA, Map.of("uniqueName", "stock")))))
+                .filteredOn(found -> found.severity() == Finding.Severity.ERROR).hasSize(errors)
+                .allMatch(found -> found.rule().equals("UNIQUE_NAME_REPEATED"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({JdbcPool.WRAPPER + ", jdbc", BACKSTOP + ", postgresql"})
+    void aDataSourcesOwnDirectoryMustKeepItsDecisions(String className, String subdirectory, @TempDir Path state)
+            throws IOException {
+        Path link = Files.createSymbolicLink(state.resolve(subdirectory), state.resolve("not-mounted"));
+        List<JdbcPool> pools = Stream.of("", "relative").map(set -> JdbcPool.of("shop", className, Enlistment.XA,
+                Map.of("uniqueName", "shop", "StateDirectory", set))).toList();
+
+        assertThat(ServerFindings.storage(pools, state)).extracting(Finding::rule, Finding::subject, Finding::remedy)
+                .containsExactly(tuple("STATE_NOT_KEPT", "state directory " + link + " of data source shop",
+                                "make it writable, or set stateDirectory"),
+                        tuple("STATE_NOT_KEPT", "data source shop", "set an absolute path"));
+    }
+
     private static JdbcPool pool(String name, String className, Enlistment enlistment, boolean socketTimeout) {
-        return new JdbcPool(name, List.of(name), className, enlistment, socketTimeout, List.of());
+        return JdbcPool.of(name, className, enlistment, Map.of("SocketTimeout", socketTimeout ? "60" : "0"));
     }
 }

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.platform;
+
+import static io.github.backstop.port.internal.platform.PayaraBeans.get;
+import static io.github.backstop.port.internal.platform.PayaraBeans.text;
+
+import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.sql.XADataSource;
+
+/**
+ * Reads the data sources of {@code @DataSourceDefinition} and of the descriptors' {@code data-source}. They are not in
+ * Payara's configuration, which is all that its JdbcRecoveryResourceHandler asks.
+ */
+public final class PayaraDefinitions {
+
+    public static final String RISK = "an application defines it, and Payara does not recover such a data source, so "
+            + "a crash during a commit can leave a row uncommitted and locked although its message is consumed";
+    public static final String REMEDY = "define it with asadmin create-jdbc-connection-pool and create-jdbc-resource "
+            + "instead, or add such a pool and resource with the same class and properties";
+    private static final List<String> PARTS =
+            List.of("BundleDescriptors", "ExtensionsDescriptors", "Ejbs", "Interceptors", "ManagedBeans");
+
+    private PayaraDefinitions() { }
+
+    /** Returns the data sources for that database which will not be recovered. Empty on other servers. */
+    public static List<String> unrecovered(String database) {
+        try {
+            return PayaraSetup.dataSources().stream().filter(pool -> pool.enlistment() == Enlistment.XA_WITHOUT_RECOVERY
+                    && pool.database().name().equals(database)).map(JdbcPool::name).toList();
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
+            return List.of(); // the check reports a Payara that cannot be read
+        }
+    }
+
+    /** @param configured a pool among these recovers a definition with the same settings */
+    static List<JdbcPool> read(List<JdbcPool> configured) throws ReflectiveOperationException {
+        Object registry = PayaraSetup.service("org.glassfish.internal.data.ApplicationRegistry");
+        Class<?> descriptor = Class.forName("com.sun.enterprise.deployment.Application");
+        List<JdbcPool> found = new ArrayList<>();
+        for (Object name : all(registry, "AllApplicationNames").toList()) {
+            Object info = registry.getClass().getMethod("get", String.class).invoke(registry, name);
+            Object application = info == null || get(info, "AppClassLoader") == null ? null
+                    : info.getClass().getMethod("getMetaData", Class.class).invoke(info, descriptor);
+            if (application != null) {
+                within(application, (ClassLoader) get(info, "AppClassLoader"), configured).forEach(found::add);
+            }
+        }
+        return found.stream().distinct().toList();
+    }
+
+    private static Stream<JdbcPool> within(Object part, ClassLoader outer, List<JdbcPool> configured) {
+        ClassLoader loader = has(part, "ManagedBeans") && get(part, "ClassLoader") instanceof ClassLoader ofModule
+                ? ofModule : outer;
+        return Stream.concat(all(part, "AllResourcesDescriptors")
+                        .filter(one -> one.getClass().getSimpleName().equals("DataSourceDefinitionDescriptor"))
+                        .map(definition -> pool(definition, loader, configured)),
+                PARTS.stream().flatMap(kind -> all(part, kind)).flatMap(inner -> within(inner, loader, configured)));
+    }
+
+    private static JdbcPool pool(Object definition, ClassLoader loader, List<JdbcPool> configured) {
+        String name = text(definition, "Name");
+        String className = text(definition, "ClassName");
+        Map<String, String> properties = new HashMap<>();
+        ((Map<?, ?>) get(definition, "Properties")).forEach((key, value) -> properties.put("" + key, "" + value));
+        for (String attribute : List.of("Url", "ServerName", "PortNumber", "DatabaseName", "User")) {
+            properties.put(attribute, text(definition, attribute));
+        }
+        // the annotation's defaults
+        properties.remove("PortNumber", "-1");
+        if (!properties.get("Url").isEmpty()) {
+            properties.remove("ServerName", "localhost");
+        }
+        Enlistment enlistment = enlistment(definition, loader);
+        JdbcPool pool = JdbcPool.of(name, className, enlistment, properties);
+        return enlistment != Enlistment.XA || configured.stream().anyMatch(other -> other.enlistment() == Enlistment.XA
+                && other.className().equals(className) && other.database().equals(pool.database())) ? pool
+                : JdbcPool.of(name, className, Enlistment.XA_WITHOUT_RECOVERY, properties);
+    }
+
+    private static Enlistment enlistment(Object definition, ClassLoader loader) {
+        try {
+            if (!Boolean.parseBoolean(new ServerObject(definition).text("isTransactional"))) {
+                return Enlistment.NONE;
+            }
+            return XADataSource.class.isAssignableFrom(Class.forName(text(definition, "ClassName"), false, loader))
+                    ? Enlistment.XA : Enlistment.LOCAL;
+        } catch (ReflectiveOperationException | LinkageError e) {
+            return Enlistment.UNKNOWN;
+        }
+    }
+
+    /** Each kind of descriptor has only some of the collections. */
+    private static Stream<?> all(Object part, String attribute) {
+        return has(part, attribute) && get(part, attribute) instanceof Collection<?> items
+                ? List.copyOf(items).stream() : Stream.empty();
+    }
+
+    private static boolean has(Object part, String attribute) {
+        return Arrays.stream(part.getClass().getMethods())
+                .anyMatch(method -> method.getName().equals("get" + attribute) && method.getParameterCount() == 0);
+    }
+}
