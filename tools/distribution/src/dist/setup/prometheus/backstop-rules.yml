@@ -195,6 +195,17 @@ groups:
           summary: "A database's transaction branch has been pending for more than 5 minutes"
           description: Its rows stay locked. Keep the server's disk. /backstop/health names the branch and the cause.
 
+      - alert: BackstopRecoveryWaiting
+        expr: backstop_recovery_waiting == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Recovery after a crash is waiting for {{ $labels.resource }}"
+          description: >-
+            The server's XA transactions can wait too. Make the resource reachable, with a valid login and the recovery
+            grants. backstop check gives the cause, and the way to go on without it.
+
       - alert: BackstopJournalLosingEntries
         expr: increase(backstop_journal_dropped_entries_total[15m]) > 0
         labels:

@@ -11,6 +11,7 @@ import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.text.ViewerLimit;
 import io.github.backstop.port.internal.log.LogMessage;
+import io.github.backstop.port.internal.recovery.AwaitedResource;
 import io.github.backstop.port.internal.status.Condition;
 import jakarta.inject.Inject;
 import jakarta.json.Json;
@@ -85,6 +86,7 @@ public class HealthServlet extends HttpServlet {
         }
         if (known) {
             addTransactions(checks);
+            addRecovery(checks, caller.get().operator());
             fleet.ifPresent(some -> addConditions(checks, some.conditionsHere(all)));
         }
         JsonObject answer = Json.createObjectBuilder().add("status", status).add("checks", checks).build();
@@ -115,6 +117,17 @@ public class HealthServlet extends HttpServlet {
             pending.forEach(branch -> data.add(branch.xid(), branch.description()));
             checks.add(Json.createObjectBuilder().add("name", "backstop-transactions").add("status", "UP")
                     .add("data", data));
+        }
+    }
+
+    /** Always UP, because a restarted server would wait again. */
+    private void addRecovery(JsonArrayBuilder checks, boolean operator) {
+        List<AwaitedResource> awaited = ports.awaitedByRecovery();
+        if (!awaited.isEmpty()) {
+            JsonObjectBuilder data = Json.createObjectBuilder();
+            awaited.forEach(resource -> data.add(resource.name(), resource.description()));
+            checks.add(Json.createObjectBuilder().add("name", "backstop-recovery").add("status", "UP")
+                    .add("data", shownTo(operator, data.build())));
         }
     }
 

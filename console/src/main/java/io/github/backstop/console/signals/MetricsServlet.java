@@ -55,6 +55,7 @@ public class MetricsServlet extends HttpServlet {
         OpenMetrics metrics = new OpenMetrics(prometheusText);
         List<PortSignals> own = ports.signals();
         MetricsText.write(metrics, own, ports.transactions(), Instant.now());
+        MetricsText.writeRecovery(metrics, ports.awaitedByRecovery());
         JournalMetrics.write(metrics, journal.get());
         fleet.ifPresent(known -> FleetMetrics.write(metrics, known, own.stream().map(PortSignals::view).toList()));
         response.setHeader("Vary", "Accept");

@@ -5,6 +5,7 @@ import io.github.backstop.fleet.internal.ports.DeliveryFigures;
 import io.github.backstop.fleet.internal.ports.PendingTransactions;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.PortView;
+import io.github.backstop.port.internal.recovery.AwaitedResource;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,12 @@ final class MetricsText {
         text.failingMessages();
         new QueueMetrics(metrics, ports, now).write();
         text.transactions(transactions);
+    }
+
+    static void writeRecovery(OpenMetrics metrics, List<AwaitedResource> awaited) {
+        metrics.gauge("backstop_recovery_waiting", "", "1 while recovery after a crash waits for the resource.");
+        awaited.stream().map(AwaitedResource::name).distinct()
+                .forEach(name -> metrics.sample(Map.of("resource", name), 1));
     }
 
     private void deliveries() {

@@ -5,6 +5,7 @@ import static io.github.backstop.console.signals.WatchedPort.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.FakePort;
+import io.github.backstop.console.testing.WaitingRecovery;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalStatus;
 import io.github.backstop.fleet.internal.member.Fleet;
@@ -80,7 +81,7 @@ class AlertRulesTest {
                 .map(cause -> "PortStopped\",stopped_by=\"" + cause.toLowerCase(Locale.ROOT)),
                 Stream.of("PortReconnecting", "PortPaused", "PortStalled", "BackoutQueueGrowing",
                         "DeadLetterQueueGrowing", "TransactionInDoubt", "DatabaseTransactionInDoubt",
-                        "JournalLosingEntries", "JournalUnavailable",
+                        "JournalLosingEntries", "JournalUnavailable", "RecoveryWaiting",
                         "PortMissing", "PortRefused", "MessagesNotFlowing", "MessagesFailing"))
                 .forEach(alert -> test.append("    - {labels: '{alertname=\"Backstop" + alert + "\"}', value: 1}\n"));
 
@@ -126,7 +127,7 @@ class AlertRulesTest {
     }
 
     private static Map<String, String> samples(String scrape) {
-        return scrape.lines().filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 2))
+        return scrape.lines().filter(line -> !line.startsWith("#")).map(line -> line.split(" (?=\\S+$)", 2))
                 .collect(Collectors.toMap(sample -> sample[0], sample -> sample[1]));
     }
 
@@ -163,6 +164,7 @@ class AlertRulesTest {
         Fleet fleet = new Fleet(server, journal.database());
         new FakePort("hung", "STARTED").with("ActiveSessions", 1).in(server);
         if (incident) {
+            WaitingRecovery.in(server);
             new RefusedPorts(server).add(new RefusedPorts.Refusal("typo", "", "", "invalid"));
             fleet.known().queuesAre(Map.of("typo", new QueueReport(new QueueFigures(MessageCount.of(7),
                     MessageCount.UNKNOWN, MessageCount.UNKNOWN, Optional.empty(), "", 0), List.of(), List.of())));

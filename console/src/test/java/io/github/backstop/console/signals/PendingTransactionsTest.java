@@ -4,6 +4,7 @@ package io.github.backstop.console.signals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.WaitingRecovery;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.ra.xa.PendingBranch;
 import io.github.backstop.ra.xa.TransactionsMXBean;
@@ -46,6 +47,7 @@ class PendingTransactionsTest {
                     new ObjectName("io.github.backstop:type=Transactions,id=" + id));
         }
         new DatabaseBranches.Aged(120).registerIn(server);
+        WaitingRecovery.in(server);
     }
 
     private String health(Http http) throws Exception {
@@ -63,7 +65,8 @@ class PendingTransactionsTest {
                 "Basic " + Base64.getEncoder().encodeToString("viewer:right".getBytes(StandardCharsets.UTF_8)));
         assertThat(health(viewer)).contains("backstop-transactions",
                 "\"1:0a:01\":\"COMMIT pending for 90 s; port orders; queue manager QM1; reason 2538\"",
-                "\"1:0b:02\":\"COMMIT pending for 120 s; database shop; connection refused\"", "1:0c:02");
+                "\"1:0b:02\":\"COMMIT pending for 120 s; database shop; connection refused\"", "1:0c:02",
+                "\"backstop-recovery\",\"status\":\"UP\"", "waiting for database shop", "delete marker", "no grant");
         assertThat(health(Http.get("/health", null))).doesNotContain("1:0a:01", "orders", "shop");
     }
 
@@ -77,6 +80,7 @@ class PendingTransactionsTest {
                 "backstop_database_pending_branches{outcome=\"commit\"} 1",
                 "backstop_database_pending_branches{outcome=\"rollback\"} 1",
                 "backstop_database_oldest_pending_branch_age_seconds{} 120",
-                "backstop_database_completed_branches_total{} 7", "backstop_database_watched_branches{} 3");
+                "backstop_database_completed_branches_total{} 7", "backstop_database_watched_branches{} 3",
+                "backstop_recovery_waiting{resource=\"database shop\"} 1");
     }
 }

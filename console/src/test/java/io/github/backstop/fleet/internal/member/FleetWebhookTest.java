@@ -8,6 +8,7 @@ import io.github.backstop.console.pages.port.PortRow;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
 import io.github.backstop.console.testing.FakePort;
+import io.github.backstop.console.testing.WaitingRecovery;
 import io.github.backstop.fleet.internal.journal.SharedPostgres;
 import io.github.backstop.fleet.internal.watch.Watch;
 import io.github.backstop.fleet.internal.watch.WebhookReceiver;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.management.ObjectName;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +98,15 @@ class FleetWebhookTest {
         awaitWhileLooking(() -> assertThat(chat.events()).containsExactly(events));
         IntStream.range(0, 5).forEach(more -> look());
         assertThat(chat.events()).containsExactly(events);
+    }
+
+    @Test
+    void onlyTheServerWhoseRecoveryWaitsReportsThatAndItsEnd() throws Exception {
+        ObjectName wait = WaitingRecovery.in(one.jmx);
+        awaitEvents("recovery_waiting firing database shop on one");
+
+        one.jmx.unregisterMBean(wait);
+        awaitEvents("recovery_waiting firing database shop on one", "recovery_waiting resolved database shop on one");
     }
 
     @Test

@@ -10,6 +10,8 @@ import io.github.backstop.port.internal.check.ChannelUse;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.NodeId;
 import io.github.backstop.port.internal.log.LogMessage;
+import io.github.backstop.port.internal.recovery.AwaitedResource;
+import io.github.backstop.port.internal.recovery.RecoveryWait;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +54,10 @@ public final class Ports {
 
     public static Ports ofThisServer() {
         return new Ports(ManagementFactory.getPlatformMBeanServer());
+    }
+
+    public List<AwaitedResource> awaitedByRecovery() {
+        return RecoveryWait.all(server);
     }
 
     public PendingTransactions transactions() {

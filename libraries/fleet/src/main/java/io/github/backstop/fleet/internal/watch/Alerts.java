@@ -88,9 +88,11 @@ final class Alerts {
         Set<String> names = view.allPorts().stream().map(FleetPort::name).collect(Collectors.toSet());
         boolean knowsAll = view.problem().isEmpty() && fleet.known().areCurrent();
         Stream<Trouble> retired = recorded.keySet().stream().filter(key -> knowsAll
-                && !key.kind().isOfQueue() && !names.contains(key.subject())).map(Troubles::retired);
+                && key.kind().isOfPort() && !names.contains(key.subject())).map(Troubles::retired);
+        Stream<Trouble> recovery = Troubles.ofRecovery(view, ports.awaitedByRecovery(),
+                Stream.concat(recorded.keySet().stream(), unrecorded.keySet().stream()));
         Map<Trouble.Key, Trouble> troubles = new LinkedHashMap<>();
-        Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), queuesOfMissing(view), retired)
+        Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), queuesOfMissing(view), recovery, retired)
                 .flatMap(some -> some).forEach(trouble -> troubles.putIfAbsent(trouble.key(), trouble));
         observed.entrySet().removeIf(seen -> !troubles.containsKey(seen.getKey())
                 && !now.isBefore(seen.getValue().heldUntil()));

@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.internal.watch;
 
 import io.github.backstop.fleet.internal.member.FleetPort;
+import io.github.backstop.fleet.internal.member.FleetView;
 import io.github.backstop.fleet.internal.member.PortCondition;
 import io.github.backstop.fleet.internal.member.PortFigures;
 import io.github.backstop.fleet.internal.member.QueueReport;
@@ -10,10 +11,12 @@ import io.github.backstop.fleet.internal.ports.PortStory;
 import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.fleet.internal.ports.QueueSignal;
 import io.github.backstop.fleet.internal.watch.Trouble.Kind;
+import io.github.backstop.port.internal.recovery.AwaitedResource;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.internal.status.QueueFill;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -110,6 +113,25 @@ final class Troubles {
 
     static Trouble retired(Trouble.Key key) {
         return new Trouble(key, false, key.subject(), "Port " + key.subject() + " was retired.", "", 0);
+    }
+
+    /** Each server reports its own recovery, because it may have no port through which others could see that. */
+    static Stream<Trouble> ofRecovery(FleetView view, List<AwaitedResource> awaited, Stream<Trouble.Key> reported) {
+        String here = " on " + view.self();
+        List<Trouble> present = awaited.stream().map(resource -> new Trouble(
+                new Trouble.Key(Kind.RECOVERY_WAITING, resource.name() + here), true, "",
+                "On " + view.self() + ", " + resource.summary() + "; " + resource.remedy() + ".", resource.reason(), 0))
+                .toList();
+        return Stream.concat(present.stream(), reported
+                .filter(key -> key.kind() == Kind.RECOVERY_WAITING && key.subject().endsWith(here))
+                .filter(key -> present.stream().map(Trouble::key).noneMatch(key::equals) && !namesakeMayWait(view))
+                .map(key -> new Trouble(key, false, "", "Recovery no longer waits for " + key.subject() + ".", "", 0)));
+    }
+
+    private static boolean namesakeMayWait(FleetView view) {
+        return view.servers().stream().filter(one -> one.answers() && one.name().equals(view.self())).count() > 1
+                && view.ports().stream().flatMap(port -> port.conditions().stream())
+                        .anyMatch(share -> share.reason().contains(AwaitedResource.WAITING));
     }
 
     /** Ports that share a queue give the same key for it. */
