@@ -86,7 +86,6 @@
                 <class>io.github.backstop.port.Judgement</class>
                 <class>io.github.backstop.port.Pause</class>
                 <class>io.github.backstop.port.PortOutages</class>
-                <class>io.github.backstop.port.Verdicts</class>
               </targetClasses>
               <targetTests>
                 <class>io.github.backstop.port.*Test</class>

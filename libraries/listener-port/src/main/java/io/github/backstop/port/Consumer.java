@@ -46,7 +46,7 @@ final class Consumer {
     private CompletableFuture<PortState> stopping; // the last stop
     private PortScheduler.Timer timer = () -> { };
     private boolean startedOnRequest;
-    private final HalfOpenMode halfOpen = new HalfOpenMode();
+    final HalfOpenMode halfOpen;
     final PortOutages outages;
     final Restarts restarts;
 
@@ -61,6 +61,7 @@ final class Consumer {
         cluster = builder.cluster;
         startSettings = new StartSettings(builder.settings);
         scheduler = builder.scheduler;
+        halfOpen = new HalfOpenMode(port, guarded, this, scheduler);
         restarts = new Restarts(port, guarded, this, builder);
         outages = new PortOutages(guarded, this, builder);
     }
@@ -136,7 +137,7 @@ final class Consumer {
         return beginAgain(false);
     }
 
-    private CompletableFuture<PortState> beginAgain(boolean obeys) {
+    CompletableFuture<PortState> beginAgain(boolean obeys) {
         return begin(() -> new Begin(startSettings.read(), null, obeys));
     }
 
@@ -152,6 +153,7 @@ final class Consumer {
 
     private CompletableFuture<PortState> begin(Supplier<Begin> how) {
         timer.cancel();
+        halfOpen.cancelTimer();
         if (starting == null) {
             CompletableFuture<PortState> promise = new CompletableFuture<>();
             starting = promise;
@@ -213,7 +215,7 @@ final class Consumer {
         } else {
             guarded.transition(stopped, Optional.empty(), EventText.staysStopped(guarded.identity, stopped));
         }
-        pause(left.by());
+        halfOpen.scheduleProbe(left.by());
     }
 
     private void activate(Activation activation) {
@@ -330,7 +332,7 @@ final class Consumer {
         startedOnRequest = false;
         String next = halfOpen.stopped(by, guarded.settings()) + restarts.announce(by);
         guarded.transition(new PortState.Stopped(guarded.now(), by, reason, next), failure);
-        pause(by);
+        halfOpen.scheduleProbe(by);
     }
 
     /** A port that is stopped, but has a start under way perhaps, stays stopped and gets a new owner. */
@@ -356,46 +358,8 @@ final class Consumer {
         }
     }
 
-    // ---- half open
-
-    private void pause(StoppedBy by) {
-        if (!halfOpen.isDue() || port.isClosed()) {
-            return;
-        }
-        PortState paused = guarded.state();
-        try {
-            timer = scheduler.schedule(guarded.settings().halfOpenAfter(), () -> probe(paused, by));
-        } catch (RejectedExecutionException e) {
-            halfOpen.forget(); // the server is going down
-        }
-    }
-
-    private void probe(PortState paused, StoppedBy by) {
-        guarded.change(() -> {
-            if (guarded.state() == paused) {
-                halfOpen.begin(by);
-                beginAgain(false);
-            }
-        });
-    }
-
-    /** The message that was to decide was processed. */
-    void probeSucceeded() {
-        halfOpen.forget();
-        if (guarded.settings().maximumSessions() == 1) {
-            started();
-        } else if (starting == null) {
-            beginAgain(false); // with all its sessions
-        }
-    }
-
     void stopAtPoison(FailedDelivery failure) {
         beginStop(StoppedBy.POISON, EventText.poison(failure, guarded.settings()), Optional.of(failure));
-    }
-
-    void beginProbeFailed(FailedDelivery failure) {
-        beginStop(halfOpen.owner(), "the message that was to decide failed as well, as delivery "
-                + failure.deliveryCount() + " " + EventText.last(failure), Optional.of(failure));
     }
 
     // ---- recovery
@@ -474,6 +438,7 @@ final class Consumer {
 
     private void forgetStart() {
         timer.cancel();
+        halfOpen.cancelTimer();
         current = null;
         starting = null;
     }

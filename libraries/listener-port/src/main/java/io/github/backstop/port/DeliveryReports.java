@@ -39,7 +39,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         MessageKey message = new MessageKey(messageId, delivery.fingerprint());
         CrashNotes.Decision decision = record.crashes().begin(delivery, message);
         if (decision != CrashNotes.Decision.DELIVER) {
-            guarded.change(() -> judgement.verdicts().withhold(message, providerCount, decision));
+            guarded.change(() -> judgement.withhold(message, providerCount, decision));
         }
         return decision == CrashNotes.Decision.DELIVER;
     }
@@ -52,7 +52,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         try {
             if (!delivery.acknowledged && (guarded.state().kind() == PortState.Kind.STOPPED
                     || judgement.stopsBefore(delivery, messageId, providerCount)
-                    || judgement.verdicts().isStillInBean(delivery, messageId, providerCount))) {
+                    || judgement.isStillInBean(delivery, messageId, providerCount))) {
                 return false;
             }
             guarded.deliveries.started(delivery, messageId, providerCount);

@@ -1,18 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Whether one message is to decide if a port that stopped by itself goes on, and how often that was decided against it.
  * Guarded by the port's lock.
  */
 final class HalfOpenMode {
+    private final ListenerPort port;
+    private final GuardedState guarded;
+    private final Consumer consumer;
+    private final PortScheduler scheduler;
+    private PortScheduler.Timer timer = () -> { };
     private StoppedBy stoppedBy; // of the stop that the present attempt is to end; null = none is under way
     private int failed;          // attempts in a row
-    private boolean due;         // a pause is running
+    private boolean due;         // the timer is running
+
+    HalfOpenMode(ListenerPort port, GuardedState guarded, Consumer consumer, PortScheduler scheduler) {
+        this.port = port;
+        this.guarded = guarded;
+        this.consumer = consumer;
+        this.scheduler = scheduler;
+    }
 
     boolean isProbing() {
         return stoppedBy != null;
@@ -23,14 +39,46 @@ final class HalfOpenMode {
         return due;
     }
 
-    /** Who stops the port if the message fails. */
-    StoppedBy owner() {
-        return stoppedBy == StoppedBy.SEQUENTIAL_FAILURES ? stoppedBy : StoppedBy.POISON;
+    /** Call it when the port has become STOPPED. */
+    void scheduleProbe(StoppedBy by) {
+        if (!due || port.isClosed()) {
+            return;
+        }
+        PortState stopped = guarded.state();
+        try {
+            timer = scheduler.schedule(guarded.settings().halfOpenAfter(), () -> probe(stopped, by));
+        } catch (RejectedExecutionException e) {
+            forget(); // the server is going down
+        }
     }
 
-    void begin(StoppedBy owner) {
-        due = false;
-        stoppedBy = owner;
+    void cancelTimer() {
+        timer.cancel();
+    }
+
+    private void probe(PortState stopped, StoppedBy by) {
+        guarded.change(() -> {
+            if (guarded.state() == stopped) {
+                due = false;
+                stoppedBy = by;
+                consumer.beginAgain(false);
+            }
+        });
+    }
+
+    void probeSucceeded() {
+        forget();
+        if (guarded.settings().maximumSessions() == 1) {
+            consumer.started();
+        } else if (!consumer.isStartUnderWay()) {
+            consumer.beginAgain(false); // with all its sessions
+        }
+    }
+
+    void probeFailed(FailedDelivery failure) {
+        consumer.beginStop(stoppedBy == StoppedBy.SEQUENTIAL_FAILURES ? stoppedBy : StoppedBy.POISON,
+                "the message that was to decide failed as well, as delivery " + failure.deliveryCount() + " "
+                        + EventText.last(failure), Optional.of(failure));
     }
 
     /** The message was processed, or somebody else has decided. */

@@ -63,7 +63,7 @@ public final class ListenerPort implements AutoCloseable {
     ListenerPort(ListenerPortBuilder builder) {
         guarded = new GuardedState(builder, builder.record(() -> outages().putBackOwed()));
         consumer = new Consumer(this, guarded, builder);
-        judgement = new Judgement(guarded, consumer, new Verdicts(guarded, consumer));
+        judgement = new Judgement(guarded, consumer);
         surroundings = builder.surroundings;
         beans.add(builder.identity.application());
         SavedState saved = new SavedState(guarded, builder, consumer::wasStartedOnRequest);

@@ -9,7 +9,6 @@ import io.github.backstop.port.internal.threads.PortTime;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.internal.threads.QueuedWork;
 import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.requeue.Requeue;
@@ -162,7 +161,7 @@ public final class DeliveryLoop {
     synchronized void close() {
         dispatcher.close();
         closeFinders();
-        closeIf(pool.drop());
+        release();
     }
 
     /** Call it after {@link #stopDelivering}, as a finder may be waiting for a session. */
@@ -174,6 +173,11 @@ public final class DeliveryLoop {
             });
         }
         started.clear();
+    }
+
+    /** One user of the connection has ended. The last one closes it. */
+    void release() {
+        closeIf(pool.drop());
     }
 
     void closeIf(boolean last) {
@@ -319,61 +323,14 @@ public final class DeliveryLoop {
     /** Has one session deliver again and again, with a fetch that waits for its message inside the transaction. */
     public void receive(Fetch fetch) {
         pool.retain();
-        dispatcher.submit(new Receiving(fetch));
-    }
-
-    private final class Receiving implements Dispatcher.Job {
-        private final Fetch fetch;
-
-        Receiving(Fetch fetch) {
-            this.fetch = fetch;
-        }
-
-        @Override
-        public boolean waits() {
-            return true;
-        }
-
-        @Override
-        public boolean run() {
-            try {
-                while (isAdmitting()) {
-                    PooledSession session = takeSession();
-                    if (!deliver(session, fetch)) {
-                        giveBack(session);
-                        return false;
-                    } else if (dispatcher.isStalled()) {
-                        return false;
-                    }
-                }
-            } catch (JMSException | RuntimeException | Error e) {
-                reports.sessionFailed(e);
-            }
-            abandoned();
-            return true;
-        }
-
-        @Override
-        public boolean rejected(Throwable cause) {
-            if (isOpen()) { // without its sessions the port would look started and deliver nothing
-                AdapterMessage.NO_LISTENER_THREAD.log(source.port(), settings().maximumSessions(), cause);
-                reports.connectionLost(cause);
-            }
-            abandoned();
-            return true;
-        }
-
-        @Override
-        public void abandoned() {
-            closeIf(pool.drop());
-        }
+        dispatcher.submit(new ReceivingJob(this, fetch));
     }
 
     private void endSearch(Runnable cleanUp) {
         try {
             cleanUp.run();
         } finally {
-            closeIf(pool.drop());
+            release();
         }
     }
 
@@ -398,40 +355,7 @@ public final class DeliveryLoop {
 
     /** Delivers on a thread of the server. */
     public void dispatch(PooledSession session, Fetch fetch) {
-        dispatcher.submit(new Delivering(session, fetch));
-    }
-
-    private final class Delivering implements Dispatcher.Job {
-        private final PooledSession session;
-        private final Fetch fetch;
-
-        Delivering(PooledSession session, Fetch fetch) {
-            this.session = session;
-            this.fetch = fetch;
-        }
-
-        @Override
-        public boolean run() {
-            return deliver(session, fetch);
-        }
-
-        /** The session keeps its message, which a later one would otherwise overtake. */
-        @Override
-        public boolean rejected(Throwable cause) {
-            if (isOpen()) {
-                AdapterMessage.NO_THREAD.log(source.port(), cause);
-                activation.noThread(cause);
-            }
-            return false;
-        }
-
-        @Override
-        public void abandoned() {
-            use(session, () -> {
-                fetch.finished();
-                return true; // nobody takes it again, and it closes with the connection
-            });
-        }
+        dispatcher.submit(new DeliveringJob(this, session, fetch));
     }
 
     /**
@@ -439,7 +363,7 @@ public final class DeliveryLoop {
      *
      * @return false if no delivery could begin; the session and the fetch are then still the caller's
      */
-    private boolean deliver(PooledSession session, Fetch fetch) {
+    boolean deliver(PooledSession session, Fetch fetch) {
         Backlog.Turn turn = backlog.beginTurn();
         DeliveryAttempt attempt = run(session, fetch);
         if (attempt.isRepeatable()) {
@@ -479,7 +403,7 @@ public final class DeliveryLoop {
     }
 
     /** The work returns whether the session is reusable. An Error is reported too: a server may swallow it. */
-    private void use(PooledSession session, ContextLoader.JmsCall<Boolean> work) {
+    void use(PooledSession session, ContextLoader.JmsCall<Boolean> work) {
         boolean reusable = false;
         try {
             reusable = work.call();
