@@ -81,6 +81,7 @@
             </executions>
             <configuration>
               <targetClasses>
+                <class>io.github.backstop.port.internal.mode.*</class>
                 <class>io.github.backstop.port.internal.poison.*</class>
                 <class>io.github.backstop.port.internal.strategy.*</class>
                 <class>io.github.backstop.port.Judgement</class>

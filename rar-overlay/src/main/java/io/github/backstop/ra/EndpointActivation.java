@@ -5,6 +5,7 @@ import io.github.backstop.port.Delegate;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.ListenerPortBuilder;
 import io.github.backstop.port.cluster.ClusterMember;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.platform.PayaraStartup;
 import io.github.backstop.port.management.LeftPort;
 import io.github.backstop.port.management.PortRegistration;
@@ -163,7 +164,7 @@ final class EndpointActivation implements ActiveBean {
                     : watch(identity.name(), probe, probe.factoryName());
             messages.sampledBy(watch);
             // another provider may drop a message at a limit of its own, which retryFor refuses
-            builder.unlimitedDeliveries(settings -> ibm.isPresent() || !settings.retryFor().isZero());
+            builder.unlimitedDeliveries(settings -> ibm.isPresent() || PortMode.requested(settings).isTimed());
             builder.ledger(ledger).messages(ibm.isPresent() ? ibm.get().messages(messages, watch) : messages);
         } else {
             builder.cluster(new ClusterMember(MemberName.get(), new ControlTopic(identity.name(),

@@ -2,17 +2,18 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.RetryBudget;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.internal.threads.PortTime;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,7 +38,7 @@ public final class Activation {
     /** One for each bean and member. */
     final List<Trial> trials = new CopyOnWriteArrayList<>();
     private volatile boolean attempted = true;
-    private volatile OptionalInt queueThreshold = OptionalInt.empty();
+    volatile PortMode mode;
     /** The problem of each bean that cannot be called, by its name. */
     final Map<String, String> unavailableBeans;
     /** Why a wrapped adapter's broker counts as lost; null while it does not. */
@@ -179,17 +180,19 @@ public final class Activation {
         return settings;
     }
 
-    /** Gives the queue's BOTHRESH, so that the log can say what becomes of a failed message. */
-    public void queueThreshold(int threshold) {
-        whole.queueThreshold = OptionalInt.of(threshold);
-        port.outages().thresholdKnown(whole);
+    /** For Backstop's consumers: how this life treats failures. It is final once the queue has been asked. */
+    public PortMode mode() {
+        return whole.mode;
     }
 
-    /** Returns the lower of the port's and the queue's threshold; 0 for never, empty if unknown. */
-    OptionalInt backoutThreshold() {
-        int own = settings.backoutThreshold();
-        int queue = queueThreshold.orElse(0);
-        return own <= 0 || (queue > 0 && queue < own) ? queueThreshold : OptionalInt.of(own);
+    /** As {@link #queueRule}, for a consumer that does not know the BOQNAME. */
+    public void queueThreshold(int threshold) {
+        queueRule(new RequeueRule(threshold, ""));
+    }
+
+    /** Gives the queue's BOTHRESH and BOQNAME, on which the port's mode depends. */
+    public void queueRule(RequeueRule rule) {
+        port.outages().queueKnown(whole, rule);
     }
 
     /** Returns false once the port has begun to stop or to recover. */

@@ -7,6 +7,7 @@ import io.github.backstop.port.cluster.ClusterMember;
 import io.github.backstop.port.cluster.ClusterUnreachableException;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.retention.LeftState;
@@ -17,7 +18,6 @@ import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -103,14 +103,14 @@ final class Consumer {
         return members.choosesMessages(guarded.settings());
     }
 
-    /** Whether other messages can pass one that waits. */
-    boolean passesMessages() {
-        return members.choosesMessages();
+    PortMode.Access access() {
+        return members.choosesMessages() ? PortMode.Access.ANY
+                : choosesMessages() ? PortMode.Access.ANY_IN_PAUSE : PortMode.Access.NEXT;
     }
 
     /** Whether the gate must hold back a second message, as the consumer may not keep to one session. */
     boolean takesNoMore(Object bean) {
-        if (guarded.settings().keepOrder() && guarded.deliveries.wouldOvertake(bean, current)) {
+        if (outages.mode().awaitsEarlierConsumer() && guarded.deliveries.wouldOvertake(bean, current)) {
             return true;
         }
         return halfOpen.isProbing() ? guarded.deliveries.active() > 0
@@ -192,6 +192,7 @@ final class Consumer {
             return null;
         }
         guarded.settings(begin.settings());
+        outages.configure();
         if (guarded.state().kind() == Kind.STOPPED) {
             guarded.deliveries.inARow().reset();
         }
@@ -199,7 +200,6 @@ final class Consumer {
             stayStopped(begin.left());
             return null;
         }
-        outages.configure(begin.settings(), OptionalInt.empty());
         current = new Activation(port, needsOneSession() ? begin.settings().withOneSession() : begin.settings(),
                 begin.obeys() && guarded.state().kind() == Kind.RECOVERING, outages.isPaused(), guarded.time);
         outages.opening(current);
@@ -224,11 +224,11 @@ final class Consumer {
             members.activate(activation);
             handleOpen = true;
             if (!activation.isTrial()) {
-                EngineChoice choice = EngineChoice.of(activation.settings());
+                EngineChoice choice = activation.mode().engine();
                 log.write(PortMessage.ENGINE, name(), choice.engine(), choice.reason(), members.consumer());
             }
             if (!activation.isRecovery() && !activation.isTrial()) {
-                RetryLog.writeLimits(log, guarded.identity, activation.settings(), this);
+                RetryLog.writeLimits(log, guarded.identity, activation.mode());
             }
             ifCurrent(activation, () -> {
                 starting = null;

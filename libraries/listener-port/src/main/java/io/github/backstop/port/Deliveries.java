@@ -250,7 +250,7 @@ final class Deliveries {
 
     /** Returns the deliveries that hold a message. One that has hung for ten minutes and for retryFor is given up. */
     Stream<Delivery> holding() {
-        long longest = Math.max(GIVEN_UP.toMillis(), record.policy().retryFor().toMillis());
+        long longest = Math.max(GIVEN_UP.toMillis(), record.mode().retryFor().toMillis());
         return inFlight.stream().filter(delivery -> delivery.outcome == null && delivery.age(clock.millis()) < longest);
     }
 

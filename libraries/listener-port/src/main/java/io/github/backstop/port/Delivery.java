@@ -201,7 +201,7 @@ public final class Delivery implements Admission {
 
     /** Returns whether the port resets backout counts, so that {@link #number} can be above the provider's count. */
     public boolean portPutsBack() {
-        return activation.failures().policy().putsBack();
+        return activation.mode().putsBack();
     }
 
     boolean hasReachedBean() {

@@ -11,7 +11,6 @@ import io.github.backstop.port.internal.poison.Outcome;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
-import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.state.PortState;
 import java.time.Instant;
 import java.util.Optional;
@@ -63,7 +62,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         }
         // With the default limit of one delivery, every new message is "at its limit".
         if (delivery.deliveryCount > 1) {
-            long limit = RetryPolicy.of(guarded.read(guarded::settings)).deliveriesBeforeStop().orElse(Long.MAX_VALUE);
+            long limit = delivery.activation.mode().retries().deliveriesBeforeStop().orElse(Long.MAX_VALUE);
             if (delivery.deliveryCount >= limit) {
                 LOG.write(PortMessage.AT_RETRY_LIMIT, notices.port(), messageId, delivery.deliveryCount, limit);
             }
@@ -145,12 +144,11 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
     private void logRetry(FailedDelivery failure, Delivery delivery) {
         guarded.deliveries.record.states().of(MessageKey.of(failure)).retry().filter(retry -> retry.tries() == 1)
                 .ifPresent(retry -> {
-                    Instant movesAt = failure.at().plus(guarded.deliveries.record.policy().retryFor());
+                    Instant movesAt = failure.at().plus(guarded.deliveries.record.mode().retryFor());
                     LOG.write(PortMessage.MESSAGE_WAITS, notices.port(), failure.messageId(), movesAt,
                             failure.cause().line());
                     port.health().expiry.beginsToWait(failure.messageId(), delivery.details.expiration(), movesAt);
                 });
-        RetryLog.write(LOG, notices.port(), failure, delivery.outcome.verdict(), guarded.read(guarded::settings),
-                delivery.activation.backoutThreshold());
+        RetryLog.write(LOG, notices.port(), failure, delivery.outcome.verdict(), delivery.activation.mode());
     }
 }

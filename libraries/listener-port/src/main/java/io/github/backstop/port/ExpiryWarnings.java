@@ -2,6 +2,7 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.rules.ImpliedOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,10 +62,9 @@ final class ExpiryWarnings {
     private void warn(String messageId, Instant expires, Instant waitsUntil) {
         if (expires.isBefore(waitsUntil)) {
             nextLook.set(guarded.now().plus(BETWEEN_WARNINGS));
-            boolean passes = consumer.passesMessages();
+            PortMode mode = consumer.outages.mode();
             notices.write(PortMessage.HELD_MESSAGE_EXPIRES, messageId, messageId, expires, waitsUntil,
-                    passes && !guarded.read(guarded::settings).keepOrder() ? "give them a longer expiry"
-                            : ImpliedOrder.shorterWait(passes));
+                    mode.isOrdered() ? ImpliedOrder.shorterWait(mode.canPassMessages()) : "give them a longer expiry");
         }
     }
 

@@ -7,7 +7,6 @@ import io.github.backstop.port.internal.poison.CrashNotes;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.Outcome;
-import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.Suspect;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.internal.poison.Verdict;
@@ -17,7 +16,6 @@ import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.FailuresInARow;
-import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.PortState.Kind;
@@ -67,7 +65,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         FailureStrategy strategy = guarded.deliveries.strategy;
         Blame hint = delivery.rejection != null ? Blame.POISON : strategy.hint(thrown, delivery.reported);
         Suspect suspect = Suspect.of(failure, hint, delivery.providerCount, guarded.deliveries.serial());
-        if (record.policy().isTimed()) {
+        if (record.mode().isTimed()) {
             suspect = suspect.in(Cause.of(failure.cause().shownFor(delivery.portName()).chain(),
                     delivery.beanClass(guarded.identity)));
         }
@@ -89,7 +87,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             List<Suspect> excused = strategy.outageBegins(suspect);
             outages.begin(failure, suspect, pause.suspected(), took);
             excused.forEach(one -> excuse(strategy, one));
-        } else if (outcome.verdict() instanceof Verdict.Wait && strategy.isOrdered()) {
+        } else if (outcome.verdict() instanceof Verdict.Wait && record.mode().isOrdered()) {
             outages.begin(failure, suspect, false, took);
         }
     }
@@ -182,7 +180,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             record.states().record(message, count -> count.failed(1, providerCount).recounted(1));
             record.moveNext(message, Verdict.Move.because("the server has crashed in several of its deliveries"));
             guarded.deliveries.withheld(failure);
-        } else if (record.policy().mode() == PoisonPolicy.Mode.ORDERED && !outages.isPaused()) {
+        } else if (record.mode().isOrdered() && !outages.isPaused()) {
             outages.begin(failure, suspect, false, 0);
         } else if (outages.isPaused() && consumer.current() != null) {
             consumer.current().trials.forEach(trial -> trial.giveUp(Trial.Result.STILL_FAILING));
@@ -197,7 +195,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
     boolean stopsBefore(Delivery delivery, String messageId, int providerCount) {
         PortSettings settings = guarded.settings();
         if (providerCount <= 1 || !settings.stopBeforeDelivery() || consumer.wasStartedOnRequest()
-                || providerCount <= RetryPolicy.of(settings).deliveriesBeforeStop().orElse(Long.MAX_VALUE)
+                || providerCount <= record.mode().retries().deliveriesBeforeStop().orElse(Long.MAX_VALUE)
                 || guarded.deliveries.failed(messageId, delivery.fingerprint()).isPresent()
                 || messageId != null && guarded.deliveries.isInFlight(messageId, delivery.fingerprint())) {
             return false;

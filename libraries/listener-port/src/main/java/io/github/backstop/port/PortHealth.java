@@ -3,9 +3,9 @@ package io.github.backstop.port;
 
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
-import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState;
 import java.time.Duration;
 import java.util.Arrays;
@@ -78,9 +78,9 @@ public final class PortHealth {
         if (state().kind() != PortState.Kind.STARTED) {
             return 0;
         }
-        PortSettings settings = guarded.read(guarded::settings);
+        PortMode mode = consumer.outages.mode();
         return guarded.deliveries.record.states()
-                .failingFor(FailingMessages.after(settings.redeliveryDelay(), settings.retryFor()), guarded.now());
+                .failingFor(FailingMessages.after(mode.settings().redeliveryDelay(), mode.retryFor()), guarded.now());
     }
 
     /** Returns the age of the oldest delivery that is running, or zero. */

@@ -2,6 +2,7 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.PassiveTrial;
@@ -15,13 +16,13 @@ import io.github.backstop.port.internal.strategy.FailureStrategy;
 import io.github.backstop.port.internal.strategy.PausingStrategy;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.RedeliveryDelay;
+import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -71,6 +72,11 @@ public final class PortOutages {
     public Optional<Status> status() {
         return guarded.read(() -> Optional.ofNullable(pause).filter(now -> now.attempt > 0).map(now -> new Status(
                 now.since, now.last.cause().line(), now.attempt - 1, Optional.ofNullable(now.nextAttempt))));
+    }
+
+    /** Returns how the port treats failures since its latest start. */
+    public PortMode mode() {
+        return record.mode();
     }
 
     /** Returns why the last attempt of the present pause could not connect, or an empty string. */
@@ -127,7 +133,7 @@ public final class PortOutages {
                 strategy.forget(message);
                 record.left(message.text());
             }
-            if (pause != null && strategy.isOrdered() && pause.suspect.message().id().equals(messageId)) {
+            if (pause != null && record.mode().isOrdered() && pause.suspect.message().id().equals(messageId)) {
                 resume();
             } else {
                 attemptNow();
@@ -151,7 +157,7 @@ public final class PortOutages {
         if (pause == null || pause.attempt == 0) {
             return Condition.RECOVERING;
         }
-        return strategy.isOrdered() ? Condition.RETRYING : Condition.PAUSED;
+        return record.mode().isOrdered() ? Condition.RETRYING : Condition.PAUSED;
     }
 
     Optional<Pause> pause() {
@@ -160,19 +166,22 @@ public final class PortOutages {
 
     /** In a run of poison, a second session would take each failed message before it could be put back. */
     boolean needsOneSession() {
-        return pause != null || (recent.isInRun() && record.policy().putsBack());
+        return pause != null || (recent.isInRun() && record.mode().putsBack());
     }
 
     FailureRecord record() {
         return record;
     }
 
-    /** Call it at each start, with the settings just read. Until the queue is asked, its last threshold holds. */
-    void configure(PortSettings settings, OptionalInt threshold) {
-        record.judgeBy(PoisonPolicy.of(settings, threshold.orElse(record.policy().rule().threshold()),
-                consumer.choosesMessages(), consumer.passesMessages()));
+    /** Decides the mode at a start, from the settings just read. Until the queue is asked, its last values hold. */
+    void configure() {
+        configure(record.mode().queue());
+    }
+
+    private void configure(Optional<RequeueRule> queue) {
+        record.judgeBy(PoisonPolicy.of(new PortMode(guarded.settings(), consumer.access(), queue)));
         guarded.deliveries.strategy = FailureStrategy.of(
-                new FailureStrategy.Parts(settings, record, recent, consumer::choosesMessages));
+                new FailureStrategy.Parts(record, recent, consumer::choosesMessages));
         if (guarded.deliveries.strategy instanceof PausingStrategy pausing) {
             strategy = pausing;
         } else {
@@ -181,10 +190,11 @@ public final class PortOutages {
         }
     }
 
-    void thresholdKnown(Activation opened) {
+    void queueKnown(Activation opened, RequeueRule queue) {
         guarded.change(() -> {
             if (opened == consumer.current()) {
-                configure(guarded.settings(), opened.backoutThreshold());
+                configure(Optional.of(queue));
+                opened.mode = record.mode();
             }
         });
     }
@@ -222,7 +232,7 @@ public final class PortOutages {
         pause.problem = problem;
         String trouble = problem.isEmpty() ? "" : "; the last attempt failed: " + problem;
         PortSettings settings = guarded.settings();
-        boolean atMessage = strategy.isOrdered();
+        boolean atMessage = record.mode().isOrdered();
         Duration wait;
         if (atMessage && trouble.isEmpty()) {
             int tries = record.states().of(pause.suspect.message()).retry().map(Retry::tries).orElse(0);
@@ -256,7 +266,7 @@ public final class PortOutages {
 
     /** A consumer is about to open. If the port is paused, it is for an attempt. */
     void opening(Activation fresh) {
-        configure(guarded.settings(), fresh.backoutThreshold());
+        fresh.mode = record.mode();
         if (pause == null) {
             record.states().missedAll();
         } else {
@@ -338,7 +348,7 @@ public final class PortOutages {
 
     private void stillFailing(Activation attempt) {
         MessageKey before = pause.suspect.message();
-        if (strategy.isOrdered()) {
+        if (record.mode().isOrdered()) {
             pause.followHead(attempt.trials);
         }
         if (!consumer.choosesMessages() && guarded.settings().maximumSessions() == 1

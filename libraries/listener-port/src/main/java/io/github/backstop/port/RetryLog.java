@@ -3,18 +3,17 @@ package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.internal.rules.ImpliedOrder;
 import io.github.backstop.port.internal.rules.Risk;
 import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortIdentity;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -22,10 +21,9 @@ import java.util.Set;
 final class RetryLog {
     private RetryLog() { }
 
-    static void write(PortLog log, String port, FailedDelivery failure, Verdict verdict, PortSettings settings,
-                      OptionalInt threshold) {
-        String next = next(failure, verdict, threshold);
-        OptionalLong limit = RetryPolicy.of(settings).deliveriesBeforeStop();
+    static void write(PortLog log, String port, FailedDelivery failure, Verdict verdict, PortMode mode) {
+        String next = next(failure, verdict, mode);
+        OptionalLong limit = mode.retries().deliveriesBeforeStop();
         if (limit.isPresent()) {
             log.write(PortMessage.DELIVERY_FAILED, port, failure.deliveryCount(), failure.messageId(),
                     limit.getAsLong(), next + "; cause: " + failure.cause().line());
@@ -37,14 +35,14 @@ final class RetryLog {
     }
 
     /** Says at a start what the port cannot promise with its settings on this destination. */
-    static void writeLimits(PortLog log, PortIdentity port, PortSettings settings, Consumer consumer) {
-        PoisonPolicy policy = consumer.outages.record().policy();
-        ImpliedOrder.of(settings, policy, consumer.passesMessages()).ifPresent(order ->
+    static void writeLimits(PortLog log, PortIdentity port, PortMode mode) {
+        PortSettings settings = mode.settings();
+        ImpliedOrder.of(mode).ifPresent(order ->
                 log.write(PortMessage.ORDER_IMPLIED, port.name(), order.cost(), order.remedy()));
-        int threshold = policy.rule().threshold();
+        int threshold = mode.threshold();
         settings.leftOut().forEach((name, why) ->
                 log.write(PortMessage.PROFILE_VALUE_LEFT_OUT, port.name(), name, why));
-        Set<Risk> risks = Risk.of(settings, policy);
+        Set<Risk> risks = Risk.of(mode);
         if (risks.contains(Risk.STOPS_BEFORE_RETRY_FOR)) {
             log.write(PortMessage.STOPS_BEFORE_RETRY_FOR, port.name(), Risk.failureLimits(settings));
         }
@@ -61,7 +59,7 @@ final class RetryLog {
         }
     }
 
-    private static String next(FailedDelivery failure, Verdict verdict, OptionalInt threshold) {
+    private static String next(FailedDelivery failure, Verdict verdict, PortMode mode) {
         if (failure.rejection().isPresent()) {
             return "the bean rejected it, so it will be moved";
         } else if (verdict instanceof Verdict.Pause) {
@@ -74,12 +72,12 @@ final class RetryLog {
             return "it will be put back at the end of its queue, so that other messages are tried first";
         } else if (verdict instanceof Verdict.Move move && move.failures() == 1) {
             return "it will be moved without a retry";
-        } else if (threshold.isEmpty()) {
+        } else if (mode.queue().isEmpty() && mode.movesAt() == 0) {
             return "it will be delivered again unless it has reached the provider's backout threshold";
         }
-        return PoisonPolicy.moving(new RequeueRule(threshold.getAsInt(), ""))
+        return PoisonPolicy.moving(new RequeueRule(mode.movesAt(), ""))
                 .beforeDelivery(failure.deliveryCount() + 1, Optional.empty()) instanceof Verdict.Move
-                ? "the backout threshold of " + threshold.getAsInt() + " is reached, so it will be moved"
+                ? "the backout threshold of " + mode.movesAt() + " is reached, so it will be moved"
                 : "it will be delivered again";
     }
 }

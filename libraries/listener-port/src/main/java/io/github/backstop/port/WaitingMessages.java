@@ -4,7 +4,6 @@ package io.github.backstop.port;
 import io.github.backstop.port.internal.cause.Cause;
 import io.github.backstop.port.internal.cause.Variants;
 import io.github.backstop.port.internal.poison.FailureRecord;
-import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.Retry;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.RedeliveryDelay;
@@ -161,9 +160,9 @@ public final class WaitingMessages {
         boolean inherited = retry.tries() == 0;
         Instant next = attempt.orElse(last.plus(RedeliveryDelay.of(settings)
                 .after(inherited ? retry.last().providerCount() : retry.tries(), () -> 0.5)));
-        boolean stands = attempt.isPresent() && record.policy().mode() == PoisonPolicy.Mode.FLOW;
+        boolean stands = attempt.isPresent() && record.mode().delaysMessages();
         Instant counted = inherited ? guarded.now() : last; // the clock of an inherited message has yet to start
-        Instant due = (stands ? next : counted).plus(settings.retryFor()).minus(retry.failedFor());
+        Instant due = (stands ? next : counted).plus(record.mode().retryFor()).minus(retry.failedFor());
         return new Message(retry.message().id(), retry.cause(), retry.tries(), retry.since(), retry.failedFor(), next,
                 due.isAfter(next) ? due : next);
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.consumer;
 
-import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.RequeueEngine;
 import io.github.backstop.ra.asf.AsfConsumer;
@@ -46,12 +45,12 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
     public ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {
         PortSettings settings = loop.settings();
         new ClientsThreshold(loop.source(), settings).check();
-        if (loop.delaysMessages() || !settings.messageRetention()) {
+        if (loop.mode().delaysMessages() || !settings.messageRetention()) {
             return this;
         } else if (access.exclusive()) {
             return new NonAsfConsumer(RECEIVE_TIMEOUT, true, false, false);
         }
-        boolean ordered = loop.failures().policy().mode() == PoisonPolicy.Mode.ORDERED;
+        boolean ordered = loop.mode().isOrdered();
         return ordered && xa && settings.engine() == RequeueEngine.AUTO ? new AsfConsumer(receivesDirectly) : this;
     }
 

@@ -276,7 +276,7 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
     }
 
     private boolean hasDelay() {
-        return loop.delaysMessages();
+        return loop.mode().delaysMessages();
     }
 
     private boolean wouldBeGotInstead(MessageReference other, MessageReference message, boolean atAnyCount)

@@ -71,14 +71,14 @@ final class SelectingBrowser {
 
     SelectingBrowser(DeliveryLoop loop, DescriptorBrowser marks, Supplier<Optional<List<String>>> selectors,
                      Consumer<MessageReference> passedOver) throws JMSException, MQException {
-        if (loop.delaysMessages()) {
+        if (loop.mode().delaysMessages()) {
             MigrationMode.refuse(loop);
         }
         this.passedOver = passedOver;
         this.loop = loop;
         this.marks = marks;
         leftovers = marks.another(0);
-        arrivals = loop.delaysMessages() ? new Arrivals(loop, marks.another(0)) : null;
+        arrivals = loop.mode().delaysMessages() ? new Arrivals(loop, marks.another(0)) : null;
         check = SelectorCheck.of(loop);
         // Not transacted, so that the client commits the moves that it makes while browsing.
         lookup = new JmsLookup(loop.connection().createSession(false, Session.AUTO_ACKNOWLEDGE),
@@ -154,7 +154,7 @@ final class SelectingBrowser {
         }
         String id = message.messageId();
         String selector = loop.source().selector();
-        if (!loop.failures().policy().isTimed() || loop.failures().states().hasId(id)
+        if (!loop.mode().isTimed() || loop.failures().states().hasId(id)
                 || loop.source().queue().origin().isKnownAsPoison(message.backoutCount())) {
             return true; // its get applies the selector
         } else if (check.findsFault(id, true)) {

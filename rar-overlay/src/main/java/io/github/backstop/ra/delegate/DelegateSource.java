@@ -2,6 +2,7 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.connector.ConnectionProperties;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.platform.ActiveMqInternals;
 import io.github.backstop.port.internal.rules.OutageRules;
 import io.github.backstop.port.policy.DeliveryLedger;
@@ -82,7 +83,7 @@ public final class DelegateSource {
             throw new InvalidPropertyException(RA_MANAGED, "true",
                     "false, or ActiveMQ's adapter acknowledges a message on which the bean fails");
         }
-        if (portSettings.outageDetection() && isOnTopic(spec) && !isDurable(spec)) {
+        if (PortMode.requested(portSettings).pauses() && isOnTopic(spec) && !isDurable(spec)) {
             throw OutageRules.refusedPause(portSettings, OutageRules.NON_DURABLE);
         }
         String sessions = String.valueOf(portSettings.maximumSessions());
@@ -105,7 +106,7 @@ public final class DelegateSource {
 
     /** Without a threshold on the port, BOTHRESH is the intended mover and there is nothing to compare. */
     private Optional<ProviderLimit> ibmLimit(String port, ActivationSpec spec, PortSettings portSettings) {
-        if (!(JmsRequeue.isWanted(portSettings) || portSettings.outageDetection()) || isOnTopic()) {
+        if (!(JmsRequeue.isWanted(portSettings) || PortMode.requested(portSettings).pauses()) || isOnTopic()) {
             return Optional.empty();
         }
         try {

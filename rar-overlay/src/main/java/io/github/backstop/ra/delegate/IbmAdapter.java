@@ -124,7 +124,7 @@ final class IbmAdapter implements Delegate {
 
     private void open(OwnConnection own, Activation activation) throws Exception {
         PortSettings settings = activation.settings();
-        if (settings.retryFor().isZero() && JmsRequeue.isWanted(settings)) {
+        if (!activation.mode().isTimed() && JmsRequeue.isWanted(settings)) {
             ProviderLimit.ofBothresh(own.origin().knownThreshold(), own.queueName())
                     .ifPresent(limit -> limit.checkCounts(wrapped.port, settings));
         }

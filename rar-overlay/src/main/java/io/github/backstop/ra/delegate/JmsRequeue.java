@@ -3,13 +3,13 @@ package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.MovedMessage;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
-import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.requeue.Places;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.requeue.Step;
@@ -68,8 +68,8 @@ final class JmsRequeue implements BackoutRequeue {
 
     /** Whether the port is to move messages at all. */
     static boolean isWanted(PortSettings settings) {
-        return !settings.retryFor().isZero()
-                || (EngineChoice.of(settings).isBackstop() && settings.backoutThreshold() > 0);
+        PortMode mode = PortMode.requested(settings);
+        return mode.isTimed() || mode.portsRule().threshold() > 0;
     }
 
     /** Whether there is a queue to move them to. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.platform.ActiveMqSession;
 import io.github.backstop.port.internal.rules.OutageRules;
 import io.github.backstop.port.policy.RetryPolicy;
@@ -73,11 +74,12 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
      * @throws InvalidPropertyException if the provider is certain to take messages away that the port is to move
      */
     void check(String port, PortSettings settings) {
-        if (settings.outageDetection() && source != Source.GUESS) {
+        boolean pauses = PortMode.requested(settings).pauses();
+        if (pauses && source != Source.GUESS) {
             throw OutageRules.refusedPause(settings, " while the provider takes a message away after delivery "
                     + deliveries + " (" + setting + "), which the attempts of an outage would reach; or set " + remedy);
         }
-        warn(port, settings.outageDetection(), "the port tries it again for as long as an outage lasts");
+        warn(port, pauses, "the port tries it again for as long as an outage lasts");
         checkCounts(port, settings);
     }
 

@@ -41,7 +41,7 @@ public final class Backlog implements Fetch {
 
     /** Returns whether sessions may pass messages that were backed out. Without a delay, one session keeps order. */
     public boolean isEnabled() {
-        return loop.direct().isEnabled() && (loop.settings().maximumSessions() > 1 || loop.delaysMessages());
+        return loop.direct().isEnabled() && (loop.settings().maximumSessions() > 1 || loop.mode().delaysMessages());
     }
 
     /** Returns whether the latest direct receive found a message. */

@@ -3,8 +3,8 @@ package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.port.Activation;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.FailureRecord;
-import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.threads.PortTime;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.internal.threads.QueuedWork;
@@ -86,7 +86,7 @@ public final class DeliveryLoop {
         requireOpen();
         connection.open(xa, factory.isLocal());
         requireOpen();
-        if (source.destination() instanceof PortTopic topic && !settings().retryFor().isZero()) {
+        if (source.destination() instanceof PortTopic topic && mode().isTimed()) {
             subscription = ManagedQueue.forRetries(this, topic);
             requeue = subscription.requeue();
         } else {
@@ -122,7 +122,7 @@ public final class DeliveryLoop {
     }
 
     private void startFinders(PooledSession first, boolean xa) throws JMSException, MQException {
-        if (factory.isLocal() && access.exclusive() && delaysMessages() && settings().retryFor().isZero()) {
+        if (factory.isLocal() && access.exclusive() && mode().delaysMessages() && !mode().isTimed()) {
             // A host may have added the delay itself, and its application may rely on one active instance.
             throw access.refusal("with a redeliveryDelay, the port would not keep the queue to itself",
                     "SHARE DEFSOPT(SHARED)");
@@ -216,9 +216,8 @@ public final class DeliveryLoop {
         return activation;
     }
 
-    /** Returns whether a failed message waits while others pass, so that not even one session keeps the order. */
-    public boolean delaysMessages() {
-        return failures().policy().mode() == PoisonPolicy.Mode.FLOW;
+    public PortMode mode() {
+        return activation.mode();
     }
 
     /** Returns the queue that holds the messages. A topic has one only with retryFor. */

@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
@@ -112,7 +113,7 @@ public final class InboundEngine implements Delegate {
 
     @Override
     public boolean choosesMessages(PortSettings settings) {
-        return choosesMessages() || !settings.retryFor().isZero();
+        return choosesMessages() || PortMode.requested(settings).isTimed();
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class ManagedQueue implements AutoCloseable {
                 MessageConsumer subscriber = topic.consumer(session, loop.source().selector())) {
             queue = behind(loop.source(), subscriber);
         }
-        String seconds = String.valueOf(loop.settings().retryFor().toSeconds());
+        String seconds = String.valueOf(loop.mode().retryFor().toSeconds());
         try {
             SearchedQueue searched = open(loop, topic, queue);
             int threshold = queue.origin().rule(loop.source().connections()).threshold();
@@ -74,7 +74,7 @@ public final class ManagedQueue implements AutoCloseable {
 
     /** Returns the queue behind the session's subscription, without opening it. */
     public static PortQueue of(DeliveryLoop loop, PooledSession session) throws JMSException {
-        if (!loop.settings().retryFor().isZero()) {
+        if (loop.mode().isTimed()) {
             return loop.searched().queue();
         }
         return behind(loop.source(), loop.type().loadsSessions() ? loop.connection() : session.consumerIfOpen());

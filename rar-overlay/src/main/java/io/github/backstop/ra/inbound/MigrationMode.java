@@ -27,8 +27,8 @@ public final class MigrationMode {
     public static void refuse(DeliveryLoop loop) throws JMSException {
         PortSettings settings = loop.settings();
         if (isOn(loop.connection())) {
-            throw StartRules.refused(settings, settings.retryFor().isZero() ? PortProperties.REDELIVERY_DELAY
-                    : PortProperties.RETRY_FOR, "0 with a selector" + WHERE);
+            throw StartRules.refused(settings, loop.mode().isTimed() ? PortProperties.RETRY_FOR
+                    : PortProperties.REDELIVERY_DELAY, "0 with a selector" + WHERE);
         }
     }
 

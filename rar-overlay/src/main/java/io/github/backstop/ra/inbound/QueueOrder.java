@@ -41,7 +41,7 @@ final class QueueOrder {
     /** Returns whether a direct receive keeps the port's promise, and looks at the queue if that is due. */
     boolean allowsDirectReceive() {
         long backouts = loop.backouts();
-        if (loop.settings().maximumSessions() > 1 || loop.delaysMessages() || clearAt == backouts) {
+        if (loop.settings().maximumSessions() > 1 || loop.mode().delaysMessages() || clearAt == backouts) {
             return true;
         }
         OptionalInt threshold = loop.units().threshold();

@@ -62,7 +62,7 @@ public final class TrialQueue {
             activation.trialEnded();
             return false;
         }
-        faulty = byId && check.findsFault(trial.suspect().message().id(), !activation.failures().policy().putsBack());
+        faulty = byId && check.findsFault(trial.suspect().message().id(), !activation.mode().putsBack());
         return true;
     }
 

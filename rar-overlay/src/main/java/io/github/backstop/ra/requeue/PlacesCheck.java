@@ -11,6 +11,7 @@ import io.github.backstop.connector.internal.authority.Feature;
 import io.github.backstop.connector.internal.authority.Grantee;
 import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.port.Activation;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.internal.threads.OwnThreads;
@@ -82,8 +83,8 @@ public final class PlacesCheck {
         if (!neverMoves) {
             Optional<RequeueRule> queue = source.visibleRule(manager);
             if (queue.isPresent()) {
-                activation.queueThreshold(queue.get().threshold());
-                check(manager, settings, RequeueRule.of(settings, queue.get()));
+                activation.queueRule(queue.get());
+                check(manager, activation.mode(), RequeueRule.of(settings, queue.get()));
             } else if (!activation.isTrial()) {
                 MoverMessage.TARGET_HIDDEN.log(port, source.baseName(), source.name(),
                         grant(Resource.INPUT, source.baseName(), Set.of(Authority.INQ)));
@@ -100,11 +101,11 @@ public final class PlacesCheck {
         }
     }
 
-    private void check(MQQueueManager manager, PortSettings settings, RequeueRule rule) throws MQException {
-        if (!settings.retryFor().isZero()) {
-            check(manager, settings, rule, "for retryFor");
+    private void check(MQQueueManager manager, PortMode mode, RequeueRule rule) throws MQException {
+        if (mode.isTimed()) {
+            check(manager, mode.settings(), rule, "for retryFor");
         } else if (rule.threshold() > 0) {
-            check(manager, settings, rule, rule.threshold() + " times");
+            check(manager, mode.settings(), rule, rule.threshold() + " times");
         }
     }
 

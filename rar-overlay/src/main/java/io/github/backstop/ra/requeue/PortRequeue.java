@@ -17,7 +17,6 @@ import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
-import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.requeue.Step;
 import io.github.backstop.port.settings.PortSettings;
@@ -84,7 +83,7 @@ final class PortRequeue implements Requeue {
         history = new FailureHistory(record);
         putBackQueues = new PutBackQueues(origin.port(), origin.queue(), connection);
         shortcut = new MoveShortcut(origin.port(), origin.queue(), connections, connection);
-        moves = EngineChoice.of(settings).isBackstop();
+        moves = activation.mode().engine().isBackstop();
     }
 
     @Override
@@ -93,8 +92,8 @@ final class PortRequeue implements Requeue {
         connection.open();
         if (origin.isSubscription()) {
             return;
-        } else if (settings.outageDetection()) {
-            activation.queueThreshold(connection.call(manager -> {
+        } else if (activation.mode().pauses()) {
+            activation.queueRule(connection.call(manager -> {
                 RequeueRule queue = origin.queue().visibleRule(manager).orElse(NO_RULE);
                 if (queue.threshold() > 0 || settings.backoutThreshold() > 0) {
                     origin.queue().ask(manager);
@@ -104,7 +103,7 @@ final class PortRequeue implements Requeue {
                         MoverMessage.CANNOT_RECLAIM.log(origin.port(), why);
                     }
                 }));
-                return queue.threshold();
+                return queue;
             }));
         }
         putBacks = new PutBackWorker(record.putBacks(), putBackQueues);
@@ -176,7 +175,7 @@ final class PortRequeue implements Requeue {
     }
 
     private boolean isRecounted(MessageReference message) {
-        return record.policy().isTimed()
+        return record.mode().isTimed()
                 || (record.states().hasId(message.messageId()) && record.isRecounted(key(message)));
     }
 
@@ -234,7 +233,7 @@ final class PortRequeue implements Requeue {
     @Override
     public void moveBeforeClient(MessageReference message, FailedDelivery failure) {
         // outage detection may yet want a message at the threshold back
-        if (!moves && settings.engine() == RequeueEngine.AUTO && !activation.isTrial() && !settings.outageDetection()
+        if (!moves && settings.engine() == RequeueEngine.AUTO && !activation.isTrial() && !activation.mode().pauses()
                 && !record.states().of(MessageKey.of(failure)).own() && shortcut.move(message)) {
             lastMovedId = message.messageId();
         }

@@ -68,7 +68,7 @@ final class Endings {
 
     /** Put-backs reset it. */
     private OptionalInt backoutCount(int failures) {
-        return situation.outlook().policy().putsBack() ? OptionalInt.empty() : OptionalInt.of(failures);
+        return situation.mode().putsBack() ? OptionalInt.empty() : OptionalInt.of(failures);
     }
 
     /** Each start counts anew. */
@@ -118,7 +118,7 @@ final class Endings {
     /** @param failedFor until the failure that ends the wait */
     Ending overdue(int failures, Duration failedFor) {
         return moved(situation.portsRule(), OptionalInt.empty(), false, "At delivery " + failures + " the message has "
-                + "failed for " + time(failedFor) + ", and retryFor is " + time(situation.settings().retryFor())
+                + "failed for " + time(failedFor) + ", and retryFor is " + time(situation.mode().retryFor())
                 + ", so the port takes it from the queue: ", true);
     }
 

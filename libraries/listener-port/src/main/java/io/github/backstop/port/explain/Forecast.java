@@ -35,7 +35,7 @@ public final class Forecast extends Outlook {
         super(situation);
         client = situation.clientsRule();
         port = situation.portsRule();
-        policy = RetryPolicy.of(situation.settings());
+        policy = mode.retries();
         int most = situation.settings().maxSequentialDeliveryFailures();
         inARow = most < 0 ? Long.MAX_VALUE : most + 1L;
     }
@@ -58,11 +58,6 @@ public final class Forecast extends Outlook {
     }
 
     @Override
-    PoisonPolicy policy() {
-        return PoisonPolicy.of(settings, situation.threshold(), situation.isMqQueue(), situation.isMqQueue());
-    }
-
-    @Override
     void checkSubscription(QueueRules rules) {
         // any BOTHRESH will do, as IBM's client is the mover
     }
@@ -74,7 +69,7 @@ public final class Forecast extends Outlook {
 
     @Override
     Optional<String> outage(Ending.Kind firstEnding) {
-        if (!settings.outageDetection()) {
+        if (!mode.pauses()) {
             return Optional.empty();
         }
         return Optional.of("If the failure is an outage (outageDetection), none of this happens: the failure does not "

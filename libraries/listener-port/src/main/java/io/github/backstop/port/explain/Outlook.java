@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
-import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.rules.QueueRules;
 import io.github.backstop.port.settings.PortSettings;
 import java.util.List;
@@ -12,15 +12,15 @@ abstract class Outlook {
 
     final Situation situation;
     final PortSettings settings;
+    final PortMode mode;
     final Endings endings;
 
     Outlook(Situation situation) {
         this.situation = situation;
         settings = situation.settings();
+        mode = situation.mode();
         endings = new Endings(situation);
     }
-
-    abstract PoisonPolicy policy();
 
     /** Throws what the port's start would throw once it has seen a subscription's queue. */
     abstract void checkSubscription(QueueRules rules);

@@ -37,7 +37,7 @@ final class Refusal {
         return thrownBy(() -> {
             if (situation.isTopic()) {
                 situation.outlook().checkSubscription(rules);
-            } else if (situation.isMqQueue() && situation.settings().outageDetection()) {
+            } else if (situation.isMqQueue() && situation.mode().pauses()) {
                 rules.checkOutageDetection();
                 if (rules.needsPutBacks() && situation.get(SituationProperties.INPUT_QUEUE_REASON) == NOT_AUTHORIZED) {
                     throw rules.putBacksRefused("+put and +passall on queue " + situation.queue()

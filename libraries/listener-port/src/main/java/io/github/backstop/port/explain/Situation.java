@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.rules.ImpliedOrder;
 import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.requeue.ExceptionReport;
@@ -19,10 +20,16 @@ import java.util.Optional;
 public final class Situation {
     private final PropertyValues values;
     private final PortSettings settings;
+    private final PortMode mode;
 
     private Situation(PropertyValues values, PortSettings settings) {
         this.values = values;
         this.settings = settings;
+        PortMode.Access access = isMqQueue() ? PortMode.Access.ANY
+                : isTopic() && PortMode.requested(settings).isTimed() ? PortMode.Access.ANY_IN_PAUSE
+                : PortMode.Access.NEXT;
+        mode = new PortMode(settings, access, isWrapped() ? Optional.empty()
+                : Optional.of(new RequeueRule(get(SituationProperties.BOTHRESH), get(SituationProperties.BOQNAME))));
     }
 
     /**
@@ -49,6 +56,11 @@ public final class Situation {
         return settings;
     }
 
+    /** For Backstop's own tools: the mode that a port would have in this situation. */
+    public PortMode mode() {
+        return mode;
+    }
+
     /** Name to value in force, in the order of the table. */
     public Map<String, String> asMap() {
         return settings.asMap();
@@ -63,7 +75,7 @@ public final class Situation {
     }
 
     EngineChoice choice() {
-        return EngineChoice.of(settings);
+        return mode.engine();
     }
 
     boolean isWrapped() {
@@ -81,19 +93,17 @@ public final class Situation {
     }
 
     Outlook outlook() {
-        return settings.retryFor().isZero() ? new Forecast(this) : new TimedForecast(this);
+        return mode.isTimed() ? new TimedForecast(this) : new Forecast(this);
     }
 
     /** The lower of the port's threshold and the queue's; 0 if there is none. */
     int threshold() {
-        int port = portsRule().threshold();
-        int client = clientsRule().threshold();
-        return port == 0 || client == 0 ? Math.max(port, client) : Math.min(port, client);
+        return mode.movesAt();
     }
 
     /** For Backstop's own tools. Empty unless the whole port waits at a failed message without having been asked to. */
     public Optional<ImpliedOrder> impliedOrder() {
-        return ImpliedOrder.of(settings, outlook().policy(), isMqQueue());
+        return ImpliedOrder.of(mode);
     }
 
     /** Whether a port that has stopped by itself tries one message by itself, after a pause. */
@@ -113,13 +123,12 @@ public final class Situation {
 
     /** What IBM's client goes by: never, where it is another provider's. */
     RequeueRule clientsRule() {
-        return isWrapped() ? new RequeueRule(0, "")
-                : new RequeueRule(get(SituationProperties.BOTHRESH), get(SituationProperties.BOQNAME));
+        return mode.clientsRule();
     }
 
     /** What the port's engine goes by: never, where it does not move. */
     RequeueRule portsRule() {
-        return choice().isBackstop() ? RequeueRule.of(settings, clientsRule()) : new RequeueRule(0, "");
+        return mode.portsRule();
     }
 
     RequeueAt requeueAt() {

@@ -26,13 +26,8 @@ final class TimedForecast extends Outlook {
 
     TimedForecast(Situation situation) {
         super(situation);
-        policy = PoisonPolicy.of(settings, situation.threshold(), !situation.isWrapped(), situation.isMqQueue());
+        policy = PoisonPolicy.of(mode);
         delay = RedeliveryDelay.of(settings);
-    }
-
-    @Override
-    PoisonPolicy policy() {
-        return policy;
     }
 
     @Override
@@ -56,7 +51,7 @@ final class TimedForecast extends Outlook {
                     + "more than maxSequentialDeliveryFailures allows")));
         } else if (stops) {
             return List.of(new Round(1, last, 1, endings.stopsEarly(StoppedBy.POISON, last,
-                            policy.retries().decide(last, DeliveryOutcome.ROLLED_BACK).reason())),
+                            mode.retries().decide(last, DeliveryOutcome.ROLLED_BACK).reason())),
                     new Round(last + 1, 1, Round.WITHOUT_END,
                             endings.stopsAgain(OptionalInt.empty(), StoppedBy.POISON)));
         }
@@ -84,15 +79,15 @@ final class TimedForecast extends Outlook {
         steps.add("The message fails, and waits on its queue for a retry: " + delays() + ". It is delivered "
                 + (round.deliveries() == 1 ? "once" : round.deliveries() + " times")
                 + (round.ending().kind() == Ending.Kind.STOPS ? "." : ", or less often if deliveries are slow."));
-        if (policy.mode() == PoisonPolicy.Mode.FLOW) {
+        if (mode.isFlow()) {
             steps.add("The message waits alone, and those behind it are delivered meanwhile.");
         } else {
             steps.add("The whole port waits at the message " + (situation.isWrapped() ? "behind a wrapped adapter"
                     : situation.isTopic() ? "on a topic" : "(keepOrder)") + ", so nothing overtakes it before it has "
                     + "failed for retryFor. Meanwhile the port's state is RECOVERING.");
         }
-        if (policy.putsBack()) {
-            int threshold = policy.rule().threshold();
+        if (mode.putsBack()) {
+            int threshold = mode.threshold();
             steps.add("IBM's client would move the message at BOTHRESH " + threshold + ". So each time its "
                     + "BackoutCount is " + (threshold - 1) + ", the port puts it back at the end of the queue with "
                     + "BackoutCount 0.");
@@ -115,14 +110,14 @@ final class TimedForecast extends Outlook {
     }
 
     private String whenOthersFail() {
-        if (policy.mode() == PoisonPolicy.Mode.FLOW) {
+        if (mode.isFlow()) {
             return "If several different messages fail and none succeeds, the port pauses. It tries again after "
                     + settings.outagePause().toSeconds() + " s, doubles the wait up to "
                     + settings.outagePauseLimit().toSeconds() + " s, and resumes by itself. Time in a pause does not "
                     + "count towards retryFor, nor does time in which the message fails with the exception of an "
                     + "outage and nothing succeeds.";
         }
-        return policy.choosesMessages()
+        return mode.choosesMessages()
                 ? "If another message is on the queue, the port tries that before the move. If it succeeds, the "
                         + "failed message gets one delivery more. If it fails too, or if the exception is that of an "
                         + "outage and nothing succeeds, the port goes on waiting and moves nothing."

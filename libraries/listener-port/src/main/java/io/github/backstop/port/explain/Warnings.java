@@ -3,7 +3,6 @@ package io.github.backstop.port.explain;
 
 import io.github.backstop.port.explain.Warning.Kind;
 import io.github.backstop.port.internal.rules.Risk;
-import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.requeue.Places;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortProperties;
@@ -29,7 +28,7 @@ final class Warnings {
         this.situation = situation;
         settings = situation.settings();
         rule = situation.choice().isBackstop() ? situation.portsRule() : situation.clientsRule();
-        limit = RetryPolicy.of(settings).deliveriesBeforeStop();
+        limit = situation.mode().retries().deliveriesBeforeStop();
         alter = "ALTER QLOCAL('" + situation.queue() + "') ";
     }
 
@@ -188,7 +187,7 @@ final class Warnings {
     }
 
     private boolean holds(Risk risk) {
-        return Risk.of(settings, situation.outlook().policy()).contains(risk);
+        return Risk.of(situation.mode()).contains(risk);
     }
 
     private void add(Kind kind, String text, String remedy) {

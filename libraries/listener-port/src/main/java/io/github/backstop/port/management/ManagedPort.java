@@ -5,6 +5,7 @@ import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.MovedMessage;
 import io.github.backstop.port.PortOutages;
 import io.github.backstop.port.PortSnapshot;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageVerb;
@@ -13,7 +14,6 @@ import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.Rejection;
-import io.github.backstop.port.requeue.EngineChoice;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
 import java.time.Duration;
@@ -220,12 +220,12 @@ final class ManagedPort extends ManagedRetries {
 
     @Override
     public String getEngine() {
-        return EngineChoice.of(now().settings()).engine().name();
+        return mode().engine().engine().name();
     }
 
     @Override
     public String getEngineReason() {
-        return EngineChoice.of(now().settings()).reason();
+        return mode().engine().reason();
     }
 
     @Override
@@ -295,12 +295,12 @@ final class ManagedPort extends ManagedRetries {
 
     @Override
     public Map<String, String> getSettings() {
-        return now().settings().asMap();
+        return mode().asMap();
     }
 
     @Override
     public List<OpenSetting> getSettingsInForce() {
-        return Stream.concat(now().settings().inForce().stream(), port.configuration().stream())
+        return Stream.concat(mode().inForce().stream(), port.configuration().stream())
                 .map(OpenSetting::of).toList();
     }
 
@@ -425,6 +425,10 @@ final class ManagedPort extends ManagedRetries {
         } catch (IllegalStateException e) {
             throw new IllegalStateException(e.getMessage()); // a class that every JMX client has
         }
+    }
+
+    private PortMode mode() {
+        return port.outages().mode();
     }
 
     private PortSnapshot now() {

@@ -93,7 +93,7 @@ public final class ModelConsumer implements Delegate {
             putBacks.runDue();
             trial = life.isTrial() ? life.beginTrial().orElse(null) : null;
         }
-        if (!life.isTrial() && life.failures().policy().mode() == PoisonPolicy.Mode.FLOW) {
+        if (!life.isTrial() && life.mode().delaysMessages()) {
             browser = new ModelBrowser(queue, clock, this::putBack);
             chooser = new MessageChooser<>(browser, new MessageChooser.Parts(String.valueOf(queue.hashCode()),
                     life.failures(), life.retryBudget(clock::millis), RedeliveryDelay.of(life.settings()),

@@ -48,7 +48,7 @@ public final class OwnSide {
                 beginTrial(work);
             } else {
                 requeue.connectedTo(own.queueManagerId());
-                activation.queueThreshold(own.origin().rule(own.connections).threshold());
+                activation.queueRule(own.origin().rule(own.connections));
                 checkChannel();
                 read(occupied);
                 new PlacesCheck(own.connections, own.port, own.origin()).run(activation);
@@ -60,7 +60,7 @@ public final class OwnSide {
 
     /** Only a port that uses selectors needs JMS on its own connection. */
     private void checkChannel() throws NoOwnConnectionException {
-        if (activation.settings().outageDetection() || own.selector != null) {
+        if (activation.mode().pauses() || own.selector != null) {
             try (Connection connection = own.connections.connection()) {
                 MigrationMode.warn(own.port, connection);
             } catch (JMSException e) {

@@ -61,12 +61,12 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
                         subject, assumption() + one.text() + "; " + one.remedy(),
                         // such a command is right only together with the change to the port
                         one.remedy().startsWith("set ") ? List.of() : one.mqsc())));
-        if (settings.outageDetection() && found.stream().noneMatch(one -> one.status() == Status.ERROR)) {
+        if (situation.mode().pauses() && found.stream().noneMatch(one -> one.status() == Status.ERROR)) {
             found.addAll(putBacks(subject, name, queue, settings));
         }
         if (found.isEmpty()) {
             found.add(Finding.ok(subject, "with BOTHRESH(" + queue.threshold() + "), a message is moved only after it "
-                    + "has failed for " + settings.retryFor().toSeconds() + " s"));
+                    + "has failed for " + situation.mode().retryFor().toSeconds() + " s"));
         }
         found.forEach(report);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.check;
 
-import io.github.backstop.port.requeue.EngineChoice;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.RequeueEngine;
 import io.github.backstop.port.settings.StopScope;
@@ -24,9 +24,10 @@ public record ChannelUse(String channel, String user, int connections, boolean s
 
         /** Returns the one that a port on a shareable queue will use, unless it has a nonASFTimeout. */
         public static Consumer expected(PortSettings settings, boolean transacted) {
-            boolean waitsAsAWhole = settings.keepOrder() && transacted
+            PortMode mode = PortMode.requested(settings);
+            boolean waitsAsAWhole = mode.isOrdered() && transacted
                     && settings.messageRetention() && settings.engine() == RequeueEngine.AUTO;
-            return EngineChoice.of(settings).consuming() && !waitsAsAWhole ? BACKSTOP : IBM;
+            return mode.engine().consuming() && !waitsAsAWhole ? BACKSTOP : IBM;
         }
     }
 

@@ -42,7 +42,7 @@ public final class PortFindings {
         List<Warning> warnings = explanation.warnings().stream()
                 .filter(warning -> queuesKnown || OF_SETTINGS_ALONE.contains(warning.kind())).toList();
         warnings.forEach(warning -> found.add(finding(subject, warning, settings)));
-        if (settings.retryFor().isZero() && warnings.stream().map(Warning::kind).noneMatch(OF_COUNTING::contains)) {
+        if (!situation.mode().isTimed() && warnings.stream().map(Warning::kind).noneMatch(OF_COUNTING::contains)) {
             found.add(Rule.COUNTS_FAILURES.of(subject, "the port counts failures, so an outage can stop it, or move "
                     + "good messages to the backout queue", SET_PROFILE));
         }

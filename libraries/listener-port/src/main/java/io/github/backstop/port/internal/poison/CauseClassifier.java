@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.reflection.Getters;
 import io.github.backstop.port.policy.FailureCause;
-import io.github.backstop.port.settings.PortSettings;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,9 +35,9 @@ public record CauseClassifier(Set<String> outageExceptions, Set<String> poisonEx
     }
 
     /** @param triesOthers whether the port can try another message, which with retryFor corrects a wrong guess */
-    public static CauseClassifier of(PortSettings settings, boolean triesOthers) {
-        return new CauseClassifier(settings.outageExceptions(), settings.poisonExceptions(),
-                triesOthers && !settings.retryFor().isZero());
+    public static CauseClassifier of(PortMode mode, boolean triesOthers) {
+        return new CauseClassifier(mode.settings().outageExceptions(), mode.settings().poisonExceptions(),
+                triesOthers && mode.isTimed());
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailedMessages;
@@ -64,6 +65,11 @@ public final class FailureRecord {
         return policy;
     }
 
+    /** Returns the mode of the port's latest start. */
+    public PortMode mode() {
+        return policy.mode();
+    }
+
     public void judgeBy(PoisonPolicy fresh) {
         policy = fresh;
     }
@@ -82,12 +88,12 @@ public final class FailureRecord {
 
     /** Returns the number of failures that sets a message's delay. A put-back has removed some from its count. */
     public int failuresForDelay(String id, int backoutCount) {
-        if (policy.mode() != PoisonPolicy.Mode.FLOW) {
+        if (!mode().delaysMessages()) {
             return 0;
         } else if (backoutCount > 0 && states.ranOutElsewhere(id, backoutCount, policy)) {
             return 1; // only this server can move it, so use the shortest delay to get it first
         }
-        return backoutCount == 0 || !policy.putsBack() ? backoutCount : Math.max(backoutCount, states.tries(id));
+        return backoutCount == 0 || !mode().putsBack() ? backoutCount : Math.max(backoutCount, states.tries(id));
     }
 
     /** Returns whether a message must be put back before its retry, or IBM's client would move it at BOTHRESH. */
@@ -123,7 +129,7 @@ public final class FailureRecord {
     /** The message is to be moved in place of its next delivery. */
     public void moveNext(MessageKey message, Verdict.Move move) {
         putBacks.cancel(message);
-        if (policy.choosesMessages()) {
+        if (mode().choosesMessages()) {
             states.moveAtPresentCount(message.text(), move);
         } else {
             scheduleMove(message.text(), 0, move);
@@ -149,7 +155,7 @@ public final class FailureRecord {
 
     /** Returns whether a lower count proves a resend. With a threshold, another server's put-back also lowers it. */
     boolean countsOnlyRise() {
-        return policy.choosesMessages() && !policy.putsBack();
+        return mode().choosesMessages() && !mode().putsBack();
     }
 
     public MessageStates states() {

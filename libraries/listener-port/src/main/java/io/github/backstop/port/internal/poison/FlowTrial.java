@@ -47,7 +47,7 @@ public final class FlowTrial extends Trial {
     /** Tries are known by id. A lower backout count shows that some were another message's, unless it was reset. */
     private int failures(Found message) {
         int tries = record.states().tries(message.id());
-        return plan.policy().putsBack() ? tries : Math.min(tries, message.backoutCount());
+        return plan.mode().putsBack() ? tries : Math.min(tries, message.backoutCount());
     }
 
     @Override

@@ -118,7 +118,7 @@ public final class MessageChooser<M, E extends Exception> {
                 return afterWait(waited, due == null);
             }
         }
-        if (times.size() > 0 && record.policy().mode() == PoisonPolicy.Mode.ORDERED) {
+        if (times.size() > 0 && record.mode().isOrdered()) {
             retriedAt = -1;
             return new Nothing<>(times.untilDue(LONGEST_WAIT)); // a message that got no thread keeps its turn
         }
@@ -203,7 +203,7 @@ public final class MessageChooser<M, E extends Exception> {
             return false;
         }
         int count = queue.describe(found).backoutCount();
-        if (count > 0 && record.policy().mode() == PoisonPolicy.Mode.FLOW) {
+        if (count > 0 && record.mode().delaysMessages()) {
             waits(found);
         } else {
             presence.seen(queue.key(found), count);
@@ -219,7 +219,7 @@ public final class MessageChooser<M, E extends Exception> {
         Found found = queue.describe(message);
         if (found.backoutCount() > 0) {
             MessageKey key = queue.key(message);
-            if (record.policy().isTimed() && record.policy().mode() == PoisonPolicy.Mode.FLOW) {
+            if (record.mode().isFlow()) {
                 record.states().inherit(key, found.backoutCount());
             }
             presence.seen(key, found.backoutCount());

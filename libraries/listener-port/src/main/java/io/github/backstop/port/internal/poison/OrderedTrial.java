@@ -69,7 +69,7 @@ public final class OrderedTrial extends Trial {
      */
     @Override
     void otherStays(Suspect other) {
-        Duration retryFor = plan.policy().retryFor();
+        Duration retryFor = plan.mode().retryFor();
         Duration failedFor = record.states().of(other.message()).retry().map(Retry::failedFor).orElse(Duration.ZERO);
         if (!plan.policy().isOverdue(failedFor)) {
             record.states().postponeTrial(suspect.message(), before -> Collections.min(List.of(

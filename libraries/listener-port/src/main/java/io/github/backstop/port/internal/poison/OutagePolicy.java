@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.internal.mode.PortMode;
 import java.util.Optional;
 
 /** Counts failures like {@link PoisonPolicy}, except those that an outage has caused. */
@@ -10,8 +10,8 @@ final class OutagePolicy extends PoisonPolicy {
     /** After so many failures of one message, others are tried, even if no limit is near. */
     private static final int MAX_RETRIES_WITHOUT_EVIDENCE = 5;
 
-    OutagePolicy(PortSettings settings, int threshold, boolean chooses, Mode mode) {
-        super(settings, threshold, chooses, mode);
+    OutagePolicy(PortMode mode) {
+        super(mode);
     }
 
     @Override
@@ -23,7 +23,7 @@ final class OutagePolicy extends PoisonPolicy {
         } else if (cause == Blame.ENVIRONMENT && evidence.run() == 0) {
             return Blame.ENVIRONMENT;
         }
-        return choosesMessages() ? Blame.UNKNOWN : Blame.MESSAGE;
+        return mode().choosesMessages() ? Blame.UNKNOWN : Blame.MESSAGE;
     }
 
     @Override
@@ -32,7 +32,7 @@ final class OutagePolicy extends PoisonPolicy {
             case ENVIRONMENT -> new Verdict.Pause(false);
             case UNKNOWN -> undecided(failure, evidence);
             // The kind of an exception is only a hint: a parser also fails on a service's error page.
-            default -> choosesMessages() && !evidence.failsAlone() && severalFail(evidence)
+            default -> mode().choosesMessages() && !evidence.failsAlone() && severalFail(evidence)
                     ? new Verdict.Pause(true) : counted(failure);
         };
     }
@@ -54,7 +54,7 @@ final class OutagePolicy extends PoisonPolicy {
         if (lastChance || severalFail(evidence) || stops(failure)
                 || (rule().threshold() == 0 && count >= MAX_RETRIES_WITHOUT_EVIDENCE)) {
             return new Verdict.Pause(true);
-        } else if (mode() == Mode.IMMEDIATE && givesWay(failure)) {
+        } else if (!mode().delaysMessages() && givesWay(failure)) {
             return Verdict.PUT_BACK;
         }
         return counted(failure);

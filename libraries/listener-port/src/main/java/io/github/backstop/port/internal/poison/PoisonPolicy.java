@@ -1,35 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.policy.DeliveryDecision;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.requeue.RequeueDecision;
 import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.RetryCounting;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides what happens to a message that has failed. It is a pure function, and the only place where thresholds and
- * {@code retryFor} are applied: for every consumer, for wrapped adapters, for the interceptor and for {@code explain}.
- * This class counts every failure against its message, as WebSphere does. {@link #of} chooses among the others.
+ * Decides what happens to a message that has failed. It is a pure function, which serves every consumer, wrapped
+ * adapters, the interceptor and {@code explain}. Two shortcuts apply a limit without it: the stop before a delivery in
+ * {@code Judgement}, and the adapter's {@code MoveShortcut}. This class counts every failure against its message, as
+ * WebSphere does. {@link #of} chooses among the others.
  */
 public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
 
     /** This many failing messages suggest an outage. More would waste calls; fewer are often just poison. */
     static final int SEVERAL = 5;
-
-    /** Who waits before a failed message is delivered again. */
-    public enum Mode {
-        /** Nobody. */
-        IMMEDIATE,
-        /** The message, while others pass it. */
-        FLOW,
-        /** The whole port. */
-        ORDERED
-    }
 
     /**
      * One failed delivery.
@@ -43,47 +34,30 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
 
     private final RetryPolicy retries;
     private final RequeueRule rule;
-    private final boolean chooses;
-    private final Mode mode;
-    private final Duration retryFor;
+    private final PortMode mode;
 
-    PoisonPolicy(PortSettings settings, int threshold, boolean chooses, Mode mode) {
-        this(RetryPolicy.of(settings), new RequeueRule(threshold, ""), chooses, mode, settings.retryFor());
+    PoisonPolicy(PortMode mode) {
+        this(mode.retries(), new RequeueRule(mode.threshold(), ""), mode);
     }
 
-    private PoisonPolicy(RetryPolicy retries, RequeueRule rule, boolean chooses, Mode mode, Duration retryFor) {
+    private PoisonPolicy(RetryPolicy retries, RequeueRule rule, PortMode mode) {
         this.retries = retries;
         this.rule = rule;
-        this.chooses = chooses;
         this.mode = mode;
-        this.retryFor = retryFor;
     }
 
-    /**
-     * @param threshold the lower of the port's and the queue's; 0 if there is none
-     * @param chooses   whether the consumer can fetch a given message in a pause
-     * @param passes    whether it can also let others pass a message while the port runs
-     */
-    public static PoisonPolicy of(PortSettings settings, int threshold, boolean chooses, boolean passes) {
-        if (settings.retryFor().isZero()) {
-            Mode mode = settings.redeliveryDelay().isZero() ? Mode.IMMEDIATE : Mode.FLOW;
-            return settings.outageDetection() ? new OutagePolicy(settings, threshold, chooses, mode)
-                    : new PoisonPolicy(settings, threshold, false, mode);
-        }
-        // A threshold calls for put-backs, with which the order cannot be kept.
-        return !passes || (settings.keepOrder() && threshold == 0)
-                ? new TimedPolicy.Ordered(settings, threshold, chooses)
-                : new TimedPolicy.Flow(settings, threshold, chooses);
+    public static PoisonPolicy of(PortMode mode) {
+        return switch (mode.kind()) {
+            case COUNTED -> new PoisonPolicy(mode);
+            case COUNTED_WITH_OUTAGES -> new OutagePolicy(mode);
+            case FLOW -> new TimedPolicy.Flow(mode);
+            case ORDERED -> new TimedPolicy.Ordered(mode);
+        };
     }
 
     /** Returns a policy that only applies the threshold, for callers without a port. */
     public static PoisonPolicy moving(RequeueRule rule) {
-        return new PoisonPolicy(new RetryPolicy(-1, RetryCounting.DELIVERIES), rule, false, Mode.IMMEDIATE,
-                Duration.ZERO);
-    }
-
-    public RetryPolicy retries() {
-        return retries;
+        return new PoisonPolicy(new RetryPolicy(-1, RetryCounting.DELIVERIES), rule, PortMode.DEFAULT);
     }
 
     /** Returns the rule with the threshold in force, which is 0 if there is none. */
@@ -91,31 +65,8 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
         return rule;
     }
 
-    public Mode mode() {
+    public PortMode mode() {
         return mode;
-    }
-
-    /** Zero if failures are counted instead of timed. */
-    public Duration retryFor() {
-        return retryFor;
-    }
-
-    /**
-     * Returns whether the port fetches chosen messages as evidence of an outage. Otherwise it judges by the exceptions
-     * alone.
-     */
-    public boolean choosesMessages() {
-        return chooses;
-    }
-
-    /** Returns whether time decides, and not the number of failures. */
-    public boolean isTimed() {
-        return !retryFor.isZero();
-    }
-
-    /** Returns whether failures that do not count have to be taken off a message's backout count. */
-    public boolean putsBack() {
-        return chooses && rule.threshold() > 0;
     }
 
     /** See {@link FailureRecord#needsPutBack(int)}. */
@@ -166,11 +117,11 @@ public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
     }
 
     public boolean isOverdue(Duration failedFor) {
-        return failedFor.compareTo(retryFor) >= 0;
+        return failedFor.compareTo(mode.retryFor()) >= 0;
     }
 
     public Verdict.Move overdue() {
-        return Verdict.Move.because("it has failed for " + retryFor.toSeconds() + " s (retryFor)");
+        return Verdict.Move.because("it has failed for " + mode.retryFor().toSeconds() + " s (retryFor)");
     }
 
     /**

@@ -31,7 +31,7 @@ public final class PresenceCheck {
         this.record = record;
         this.queue = queue;
         this.millis = millis;
-        hasClocks = record.policy().isTimed();
+        hasClocks = record.mode().isTimed();
         lastMillis = millis.getAsLong();
     }
 

@@ -56,7 +56,7 @@ public final class RetryBudget {
 
     /** A port that counts deliveries makes only a few retries, and needs no budget. */
     boolean applies() {
-        return record.policy().isTimed();
+        return record.mode().isTimed();
     }
 
     /** An inherited message counts as slow, because the duration of its failures is unknown. */
@@ -81,7 +81,7 @@ public final class RetryBudget {
         } else {
             rank = states.isRetriedElsewhere(id) ? LAST_RANK : 1;
         }
-        return record.policy().retryFor().toMillis() * rank / LAST_RANK;
+        return record.mode().retryFor().toMillis() * rank / LAST_RANK;
     }
 
     synchronized boolean allowsRetry(boolean quick) {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.internal.mode.PortMode;
 import java.time.Duration;
 
 /** Time decides: a message waits for its retries until it has failed for {@code retryFor}. */
 abstract sealed class TimedPolicy extends PoisonPolicy {
 
-    private TimedPolicy(PortSettings settings, int threshold, boolean chooses, Mode mode) {
-        super(settings, threshold, chooses, mode);
+    private TimedPolicy(PortMode mode) {
+        super(mode);
     }
 
     @Override
@@ -38,9 +38,9 @@ abstract sealed class TimedPolicy extends PoisonPolicy {
         /** How long several messages must fail before the port pauses. */
         private final Duration outagePause;
 
-        Flow(PortSettings settings, int threshold, boolean chooses) {
-            super(settings, threshold, chooses, Mode.FLOW);
-            outagePause = settings.outagePause();
+        Flow(PortMode mode) {
+            super(mode);
+            outagePause = mode.settings().outagePause();
         }
 
         @Override
@@ -65,14 +65,14 @@ abstract sealed class TimedPolicy extends PoisonPolicy {
      */
     static final class Ordered extends TimedPolicy {
 
-        Ordered(PortSettings settings, int threshold, boolean chooses) {
-            super(settings, threshold, chooses, Mode.ORDERED);
+        Ordered(PortMode mode) {
+            super(mode);
         }
 
         @Override
         Verdict moveOrWait(boolean timeIsUp, Evidence evidence) {
             boolean mayMove = evidence.succeededSince() || evidence.overruled()
-                    || (!choosesMessages() && evidence.moved() + 1 < SEVERAL);
+                    || (!mode().choosesMessages() && evidence.moved() + 1 < SEVERAL);
             return timeIsUp && mayMove ? overdue() : Verdict.WAIT;
         }
     }

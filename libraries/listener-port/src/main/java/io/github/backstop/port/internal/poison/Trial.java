@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,7 +42,11 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
      * @param suspect the message whose failure began the pause, or at which an ordered port now waits
      * @param failed  how many different messages have failed in this pause
      */
-    public record Plan(int attempt, Suspect suspect, int failed, PoisonPolicy policy) { }
+    public record Plan(int attempt, Suspect suspect, int failed, PoisonPolicy policy) {
+        PortMode mode() {
+            return policy.mode();
+        }
+    }
 
     final Plan plan;
     final FailureRecord record;
@@ -130,7 +135,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
 
     private List<Choice> choicesOfStep(List<String> urgent) {
         // IBM's client would move a message at the threshold. While put-backs are refused, keep messages below it.
-        int limit = plan.policy().rule().threshold();
+        int limit = plan.mode().threshold();
         int safe = limit > 0 && !record.putBacks().problem().isEmpty() ? Math.max(1, limit - 1) : limit;
         String id = suspect.message().id();
         return switch (step) {
@@ -173,10 +178,10 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
             int limit = sameId ? Math.min(chosen.backoutCount() + 1, suspectsCount()) : chosen.backoutCount() + 1;
             Choice named = Choice.withId(chosen.id(), tried || sameId ? lower(below, limit) : below);
             Choice fresh = Choice.fresh(sameId ? Set.of() : Set.of(id));
-            choices.addAll(sameId || (tried && !plan.policy().putsBack()) ? List.of(fresh, named)
+            choices.addAll(sameId || (tried && !plan.mode().putsBack()) ? List.of(fresh, named)
                     : List.of(named, fresh));
         });
-        if (!plan.policy().putsBack()) { // otherwise a failed message goes to the end, and the next has its turn
+        if (!plan.mode().putsBack()) { // otherwise a failed message goes to the end, and the next has its turn
             sample.backoutCounts().forEach(count -> choices.add(
                     new Choice(Optional.empty(), Map.of(id, suspectsCount()), lower(below, count + 1))));
         }
@@ -186,7 +191,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
 
     boolean mayBeSuspect(Found message) {
         return message.id().equals(suspect.message().id())
-                && (plan.policy().putsBack() || message.backoutCount() >= suspectsCount());
+                && (plan.mode().putsBack() || message.backoutCount() >= suspectsCount());
     }
 
     /** Returns the backout count that the suspect has at least, unless it was put back. */

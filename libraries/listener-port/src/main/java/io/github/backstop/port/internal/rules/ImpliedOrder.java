@@ -1,25 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.rules;
 
-import io.github.backstop.port.internal.poison.PoisonPolicy;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.port.internal.mode.PortMode;
 import java.util.Optional;
 
 /** What it costs that a port waits as a whole, although nobody has asked it to keep the order. */
 public record ImpliedOrder(String cost, String remedy) {
 
-    /** @param passes whether the port's consumer could let other messages pass one that waits */
-    public static Optional<ImpliedOrder> of(PortSettings settings, PoisonPolicy policy, boolean passes) {
-        if (policy.mode() != PoisonPolicy.Mode.ORDERED
-                || settings.source(PortProperties.KEEP_ORDER) != SettingSource.DEFAULT) {
+    public static Optional<ImpliedOrder> of(PortMode mode) {
+        if (!mode.isOrderImplied()) {
             return Optional.empty();
         }
+        boolean passes = mode.canPassMessages();
         String why = passes ? "with one session the port keeps the order"
                 : "on a topic or behind a wrapped adapter no message can pass one that waits";
         return Optional.of(new ImpliedOrder(why + ", so each poison message holds up all others for at least "
-                + settings.retryFor().toSeconds() + " s (retryFor), and these waits add up",
+                + mode.retryFor().toSeconds() + " s (retryFor), and these waits add up",
                 shorterWait(passes) + (passes ? ", or keepOrder=true if the order matters" : "")));
     }
 

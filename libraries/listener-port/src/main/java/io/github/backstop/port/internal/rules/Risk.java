@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.rules;
 
-import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.settings.PortSettings;
 import java.util.Map;
 import java.util.Set;
@@ -18,19 +18,18 @@ public enum Risk {
     WAITS_WITH_PUT_BACKS,
     STOPS_BEFORE_RETRY_FOR;
 
-    public static Set<Risk> of(PortSettings settings, PoisonPolicy policy) {
-        int threshold = policy.rule().threshold();
-        boolean moves = threshold > 0 && threshold < policy.retries().deliveriesBeforeStop().orElse(Long.MAX_VALUE);
-        Map<Risk, Boolean> possible;
-        if (policy.isTimed()) {
-            possible = Map.of(WAITS_WITH_PUT_BACKS, policy.putsBack(),
+    public static Set<Risk> of(PortMode mode) {
+        PortSettings settings = mode.settings();
+        int threshold = mode.movesAt();
+        boolean moves = threshold > 0 && threshold < mode.retries().deliveriesBeforeStop().orElse(Long.MAX_VALUE);
+        Map<Risk, Boolean> possible = switch (mode.kind()) {
+            case FLOW, ORDERED -> Map.of(WAITS_WITH_PUT_BACKS, mode.putsBack(),
                     STOPS_BEFORE_RETRY_FOR, !failureLimits(settings).isEmpty());
-        } else if (settings.outageDetection()) {
-            possible = Map.of(PARTIAL_OUTAGE_MOVES, moves, ONLY_KNOWN_CAUSES_PAUSE, !policy.choosesMessages(),
-                    PUT_BACKS_REORDER, policy.putsBack() && settings.maximumSessions() == 1);
-        } else {
-            possible = Map.of(OUTAGE_MOVES_ALL, moves && settings.maxSequentialDeliveryFailures() < 0);
-        }
+            case COUNTED_WITH_OUTAGES -> Map.of(PARTIAL_OUTAGE_MOVES, moves,
+                    ONLY_KNOWN_CAUSES_PAUSE, !mode.choosesMessages(),
+                    PUT_BACKS_REORDER, mode.putsBack() && settings.maximumSessions() == 1);
+            case COUNTED -> Map.of(OUTAGE_MOVES_ALL, moves && settings.maxSequentialDeliveryFailures() < 0);
+        };
         return possible.keySet().stream().filter(possible::get).collect(Collectors.toSet());
     }
 

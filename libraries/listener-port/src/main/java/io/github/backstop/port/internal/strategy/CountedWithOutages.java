@@ -31,7 +31,7 @@ final class CountedWithOutages extends PausingStrategy {
     @Override
     public int number(String id, Map<String, String> traits, int counted) {
         // Where nothing resets the provider's count, it may stem from an outage before the server's start.
-        boolean ownOnly = !policy.choosesMessages();
+        boolean ownOnly = !mode.choosesMessages();
         if (!states.hasId(id)) {
             return ownOnly ? 1 : counted;
         }
@@ -88,8 +88,8 @@ final class CountedWithOutages extends PausingStrategy {
 
     @Override
     public Trial trial(Trial.Plan plan, Supplier<Object> entered) {
-        return new CountingTrial(plan, settings.redeliveryDelay().isZero() && settings.maximumSessions() == 1
-                && policy.rule().threshold() == 0, record, entered);
+        return new CountingTrial(plan, !mode.delaysMessages() && settings.maximumSessions() == 1
+                && mode.threshold() == 0, record, entered);
     }
 
     @Override

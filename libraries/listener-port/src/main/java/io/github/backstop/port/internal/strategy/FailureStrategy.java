@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.strategy;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.Blame;
 import io.github.backstop.port.internal.poison.CauseClassifier;
 import io.github.backstop.port.internal.poison.Evidence;
@@ -33,7 +34,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
      *
      * @param chooses whether the port's consumer can fetch a given message
      */
-    public record Parts(PortSettings settings, FailureRecord record, RecentOutcomes recent, BooleanSupplier chooses) { }
+    public record Parts(FailureRecord record, RecentOutcomes recent, BooleanSupplier chooses) { }
 
     /**
      * One failed delivery.
@@ -45,6 +46,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
             boolean othersRunning) { }
 
     final PoisonPolicy policy;
+    final PortMode mode;
     final PortSettings settings;
     final FailureRecord record;
     final MessageStates states;
@@ -52,21 +54,23 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
     private final BooleanSupplier chooses;
 
     FailureStrategy(Parts parts) {
-        settings = parts.settings();
         record = parts.record();
         recent = parts.recent();
         chooses = parts.chooses();
         policy = record.policy();
+        mode = policy.mode();
+        settings = mode.settings();
         states = record.states();
     }
 
-    /** Returns the strategy for the record's present policy. */
+    /** Returns the strategy for the record's present mode. */
     public static FailureStrategy of(Parts parts) {
-        PoisonPolicy policy = parts.record().policy();
-        if (!policy.isTimed()) {
-            return parts.settings().outageDetection() ? new CountedWithOutages(parts) : new Counted(parts);
-        }
-        return policy.mode() == PoisonPolicy.Mode.ORDERED ? new OrderedStrategy(parts) : new FlowStrategy(parts);
+        return switch (parts.record().mode().kind()) {
+            case COUNTED -> new Counted(parts);
+            case COUNTED_WITH_OUTAGES -> new CountedWithOutages(parts);
+            case FLOW -> new FlowStrategy(parts);
+            case ORDERED -> new OrderedStrategy(parts);
+        };
     }
 
     /**
@@ -83,7 +87,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
 
     /** Returns what the exception alone says; see {@link CauseClassifier#classify}. */
     public Blame hint(Throwable thrown, FailureCause reported) {
-        return CauseClassifier.of(settings, chooses()).classify(thrown, reported);
+        return CauseClassifier.of(mode, chooses()).classify(thrown, reported);
     }
 
     public abstract Outcome failed(Failed failed);
@@ -119,7 +123,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
         Suspect suspect = failed.suspect();
         Verdict verdict = failure.rejection().<Verdict>map(rejection -> new Verdict.Move(1, rejection.queue()))
                 .orElseGet(() -> policy.afterFailure(new PoisonPolicy.Failure(failure.deliveryCount(), suspect.hint(),
-                        policy.choosesMessages() && states.of(suspect.message()).own(), failedFor),
+                        mode.choosesMessages() && states.of(suspect.message()).own(), failedFor),
                         evidence));
         // A wrapped adapter has recorded a rejection before the rollback, and may have moved the message since.
         if (verdict instanceof Verdict.Move move && (chooses() || failure.rejection().isEmpty())) {

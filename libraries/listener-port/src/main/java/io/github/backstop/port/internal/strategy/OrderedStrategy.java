@@ -20,11 +20,6 @@ final class OrderedStrategy extends Timed {
     }
 
     @Override
-    public boolean isOrdered() {
-        return true;
-    }
-
-    @Override
     public Trial trial(Trial.Plan plan, Supplier<Object> entered) {
         return new OrderedTrial(plan, record, entered);
     }

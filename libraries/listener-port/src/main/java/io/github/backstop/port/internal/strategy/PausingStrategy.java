@@ -39,14 +39,9 @@ public abstract sealed class PausingStrategy extends FailureStrategy permits Cou
      */
     public abstract boolean blame(Trial trial, Optional<FailedDelivery> checked, Collection<Suspect> excused);
 
-    /** Returns whether the whole port waits when a message has to. */
-    public boolean isOrdered() {
-        return false;
-    }
-
     /** The failure belongs to an outage. */
     public void excuse(Suspect suspect) {
-        if (policy.putsBack()) { // even if one was made: another server may have failed it in between
+        if (mode.putsBack()) { // even if one was made: another server may have failed it in between
             owePutBack(suspect.message(), suspect.providerCount(), PutBacks.Reason.OUTAGE);
         }
     }
@@ -54,7 +49,7 @@ public abstract sealed class PausingStrategy extends FailureStrategy permits Cou
     @Override
     public final void interrupted(MessageKey message, DeliveryOutcome end, int providerCount, int number) {
         states.record(message, count -> count.failed(0, providerCount).recounted(number - 1));
-        if (policy.putsBack() && policy.isLastDelivery(providerCount)) {
+        if (mode.putsBack() && policy.isLastDelivery(providerCount)) {
             owePutBack(message, providerCount, PutBacks.Reason.OUTAGE);
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.microsoft.sqlserver.jdbc.SQLServerException;
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SettingSource;
@@ -77,8 +78,8 @@ class CauseClassifierTest {
     @ParameterizedTest
     @CsvSource({"900, true, ENVIRONMENT", "900, false, UNKNOWN", "0, true, UNKNOWN"})
     void likelyOutagesCountOnlyWhereAWrongGuessIsCorrected(String retryFor, boolean triesOthers, Blame expected) {
-        CauseClassifier classifier = CauseClassifier.of(PortSettings.builder()
-                .set("retryFor", retryFor, SettingSource.ADMIN_OBJECT).build(), triesOthers);
+        CauseClassifier classifier = CauseClassifier.of(PortMode.requested(PortSettings.builder()
+                .set("retryFor", retryFor, SettingSource.ADMIN_OBJECT).build()), triesOthers);
 
         assertThat(classifier.classify(wrapped(new SQLException("read-only", "25006")), FailureCause.NONE))
                 .isEqualTo(expected);
@@ -107,9 +108,9 @@ class CauseClassifierTest {
 
     @Test
     void theyCanNameAStateOrAVendorCode() {
-        CauseClassifier classifier = CauseClassifier.of(PortSettings.builder()
+        CauseClassifier classifier = CauseClassifier.of(PortMode.requested(PortSettings.builder()
                 .set("outageExceptions", "state:23514", SettingSource.ADMIN_OBJECT)
-                .set("poisonExceptions", "code:-302, shop.BadOrder", SettingSource.ADMIN_OBJECT).build(), false);
+                .set("poisonExceptions", "code:-302, shop.BadOrder", SettingSource.ADMIN_OBJECT).build()), false);
 
         assertThat(Stream.of(new SQLException("no partition", "23514"), new SQLException("too long", "22001", -302),
                 new SQLException("duplicate", "23505", 302)).map(cause -> classifier.classify(wrapped(cause),

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.policy.Fingerprint;
+import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SettingSource;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -53,6 +56,7 @@ final class Examples {
         PortSettings.Builder values = PortSettings.builder();
         Stream.of(settings.split(" ")).map(pair -> pair.split("="))
                 .forEach(pair -> values.set(pair[0], pair[1], SettingSource.ADMIN_OBJECT));
-        return PoisonPolicy.of(values.build(), threshold, true, true);
+        return PoisonPolicy.of(new PortMode(values.build(), PortMode.Access.ANY,
+                Optional.of(new RequeueRule(threshold, ""))));
     }
 }

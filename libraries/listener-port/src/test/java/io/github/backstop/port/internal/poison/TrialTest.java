@@ -29,7 +29,7 @@ class TrialTest {
     private Trial trial(int attempt, boolean keepsOrder, PoisonPolicy policy) {
         record.states().record(first.message(), count -> count);
         Trial.Plan plan = new Trial.Plan(attempt, first, 1, policy);
-        return policy.isTimed() ? new FlowTrial(plan, record, () -> "entered")
+        return policy.mode().isTimed() ? new FlowTrial(plan, record, () -> "entered")
                 : new CountingTrial(plan, keepsOrder, record, () -> "entered");
     }
 

@@ -3,6 +3,7 @@ package io.github.backstop.port.internal.strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.poison.Blame;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.MessageKey;
@@ -20,6 +21,7 @@ import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.policy.RedeliveryDelay;
 import io.github.backstop.port.policy.Rejection;
+import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.port.support.VirtualTime;
@@ -52,8 +54,9 @@ class FailureStrategyTest {
         PortSettings.Builder values = PortSettings.builder();
         Stream.of(settings.split(" ")).map(pair -> pair.split("="))
                 .forEach(pair -> values.set(pair[0], pair[1], SettingSource.ADMIN_OBJECT));
-        record.judgeBy(PoisonPolicy.of(values.build(), threshold, chooses, chooses));
-        strategy = FailureStrategy.of(new FailureStrategy.Parts(values.build(), record, recent, () -> chooses));
+        record.judgeBy(PoisonPolicy.of(new PortMode(values.build(),
+                chooses ? PortMode.Access.ANY : PortMode.Access.NEXT, Optional.of(new RequeueRule(threshold, "")))));
+        strategy = FailureStrategy.of(new FailureStrategy.Parts(record, recent, () -> chooses));
     }
 
     private PausingStrategy pausing() {
