@@ -10,9 +10,10 @@ FIRST_MODULES = ["mq-formats", "listener-port", "queue-manager", "queue-manager-
 SECOND_MODULES = FIRST_MODULES + ["mq-connector", "command", "sample-bean", "orders"]
 THIRD_MODULES = SECOND_MODULES + ["postgresql"]
 FOURTH_MODULES = THIRD_MODULES + ["spring-boot-starter", "spring-boot-fleet"]
+FIFTH_MODULES = FOURTH_MODULES + ["jdbc"]
 # Oldest first, with the modules that each published. The console is not listed because its classes may change freely.
 RELEASES = {"acf054e": FIRST_MODULES, "1ec70a2e": SECOND_MODULES, "c18caf97": THIRD_MODULES,
-            "d5d2f5ad": FOURTH_MODULES, "2b354823": FOURTH_MODULES}
+            "d5d2f5ad": FOURTH_MODULES, "2b354823": FOURTH_MODULES, "29b144cf": FIFTH_MODULES}
 CHECKS = Path(__file__).resolve().parent
 ROOT = CHECKS.parent.parent
 WORK = ROOT / "target" / "checks"

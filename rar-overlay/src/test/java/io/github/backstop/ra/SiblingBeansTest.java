@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,17 @@ class SiblingBeansTest {
 
         new StateFile(directory, CLASS).write(start);
         assertThat(activate(CLASS, "Orders").read()).contains(start);
+    }
+
+    @Test
+    void theStopsThatAReleaseDividedStillHold() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/released/29b144cf/state"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(file.getFileName()));
+            }
+        }
+
+        assertThat(QUEUES.keySet()).allSatisfy(bean -> assertThat(activate(CLASS, bean).read()).contains(STOP));
     }
 
     @Test

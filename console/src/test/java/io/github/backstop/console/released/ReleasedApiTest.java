@@ -26,7 +26,7 @@ class ReleasedApiTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823"})
+    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf"})
     void aReleasedProgramGetsTheAnswersThatItGotFromItsOwnConsole(String release) throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);
@@ -42,14 +42,14 @@ class ReleasedApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad"})
+    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823"})
     @Tag("console")
     void aScriptOfAnEarlierReleaseStillWorks(String release) throws Exception {
         aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(release);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "2b354823")
+    @ValueSource(strings = "29b144cf")
     void aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(String release) throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);

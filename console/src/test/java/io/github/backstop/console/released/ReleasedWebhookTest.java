@@ -29,7 +29,7 @@ class ReleasedWebhookTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d5d2f5ad", "2b354823"})
+    @ValueSource(strings = {"d5d2f5ad", "2b354823", "29b144cf"})
     void eachTroubleBeginsAndEndsAsInTheRelease(String release) throws Exception {
         assertThat(Files.readAllLines(FILES.resolve(release + "/webhook.jsonl"))).isNotEmpty().allSatisfy(line -> {
             JsonObject recorded = Json.createReader(new StringReader(line)).readObject();

@@ -24,7 +24,7 @@ import javax.management.MBeanServerFactory;
 
 /** Records what the code on the class path sends to a webhook: {@code WebhookRecorder RELEASE/webhook.jsonl}. */
 public final class WebhookRecorder {
-    private static final int TROUBLES = 6;
+    private static final int TROUBLES = 7;
 
     private WebhookRecorder() { }
 
@@ -41,7 +41,8 @@ public final class WebhookRecorder {
         FakePort paused = FakePort.paused("LP.REFUNDS").in(jmx);
         FakePort stalled = new FakePort("LP.RETURNS", "STARTED").with("Stalled", true).in(jmx);
         FakePort failing = new FakePort("LP.CLAIMS", "STARTED").with("Condition", "FAILING").with("FailingCount", 1)
-                .with("FirstMove", "2026-01-02T03:19:02Z").in(jmx);
+                .with("FirstMove", "2026-01-02T03:19:02Z").with("FailingCause", "shop.NoStock: sold out")
+                .with("QueueDepths", inputQueue(8)).in(jmx);
         new RefusedPorts(jmx).add(new RefusedPorts.Refusal("LP.INVOICES", "InvoiceBean", "INVOICES", "no such queue"));
         try (TestServer server = new TestServer(jmx, Journal.inDirectory(directory, jmx), directory);
                 WebhookReceiver chat = new WebhookReceiver(); Watch watch = server.watch(chat.settings(0))) {
@@ -50,7 +51,8 @@ public final class WebhookRecorder {
             stopped.with("State", "STARTED").with("StoppedBy", "").with("QueueDepths", backoutQueue(0));
             paused.with("State", "STARTED").with("Paused", false);
             stalled.with("Stalled", false);
-            failing.with("Condition", "STARTED").with("FailingCount", 0).with("FirstMove", "");
+            failing.with("Condition", "STARTED").with("FailingCount", 0).with("FirstMove", "").with("FailingCause", "")
+                    .with("QueueDepths", inputQueue(0));
             new FakePort("LP.INVOICES", "STARTED").in(jmx);
             // The end of failing messages is reported only after minutes.
             awaitNotifications(watch, chat, 2 * TROUBLES, Duration.ofMinutes(1));
@@ -64,6 +66,11 @@ public final class WebhookRecorder {
             watch.runAt(Instant.now().plus(step.multipliedBy(steps.getAndIncrement())));
             return chat.events();
         }, events -> events.size() >= count);
+    }
+
+    private static PortMXBean.Depth[] inputQueue(long depth) {
+        return new PortMXBean.Depth[] {FakePort.of(PortMXBean.Depth.class,
+                Map.of("Place", "INPUT", "Queue", "CLAIMS", "Depth", depth, "Capacity", 10L, "OldestPutTime", ""))};
     }
 
     private static PortMXBean.Depth[] backoutQueue(long depth) {

@@ -3,6 +3,7 @@ package io.github.backstop.console.testing;
 
 import io.github.backstop.port.management.OpenWaitingGroup;
 import java.lang.reflect.Array;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Collections;
@@ -63,7 +64,8 @@ public final class FakePort {
     /** An object of the interface whose getters answer these values. */
     public static <T> T of(Class<T> type, Map<String, Object> values) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (self, method, arguments) -> values.get(method.getName().replaceFirst("get|is", ""))));
+                (self, method, arguments) -> values.getOrDefault(method.getName().replaceFirst("get|is", ""),
+                        method.isDefault() ? InvocationHandler.invokeDefault(self, method) : null)));
     }
 
     public FakePort with(String attribute, Object value) {

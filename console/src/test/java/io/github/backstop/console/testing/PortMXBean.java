@@ -172,6 +172,10 @@ public interface PortMXBean {
         long getDepth();
 
         String getOldestPutTime();
+
+        default long getCapacity() {
+            return -1;
+        }
     }
 
     interface Message {

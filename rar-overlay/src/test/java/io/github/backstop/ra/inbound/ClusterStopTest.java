@@ -13,6 +13,8 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -160,6 +162,21 @@ class ClusterStopTest {
 
         endings.add(activateUnnamed("shop.Reader::Orders"));
         endings.add(activateUnnamed("shop.Reader::Refunds"));
+        awaitStoppedAsMember("shop.Reader::Refunds");
+        Ports.awaitState("shop.Reader::Orders", "STARTED");
+    }
+
+    /** Under that release, Orders had taken over the stop of its former name and was then started. */
+    @Test
+    void aStopThatWasTakenOverAndLiftedUnderAReleaseStaysLifted() throws Exception {
+        for (String topic : List.of("shop.Reader", "shop.Reader_003A_003AOrders")) {
+            site.publishRetained("Backstop/Ports/" + topic,
+                    Files.readString(Path.of("src/test/resources/released/29b144cf", topic + ".txt")));
+        }
+
+        endings.add(activateUnnamed("shop.Reader::Orders"));
+        endings.add(activateUnnamed("shop.Reader::Refunds"));
+
         awaitStoppedAsMember("shop.Reader::Refunds");
         Ports.awaitState("shop.Reader::Orders", "STARTED");
     }

@@ -13,7 +13,10 @@ import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,17 @@ class PortFormTest {
 
         await().until(() -> Ports.port(NAME).getCommitted() == 1);
         assertThat(site.adapter().getXAResources(new ActivationSpec[] {spec})).hasSize(1);
+    }
+
+    @Test
+    void aPortThatWasConfiguredForAReleaseKeepsItsSettings() throws Exception {
+        form.giveAll(Files.readAllLines(Path.of("src/test/resources/released/29b144cf/listener-port.properties"))
+                .stream().filter(line -> !line.startsWith("#")).map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
+        activate();
+
+        assertThat(Ports.awaitState(NAME, "STARTED").getSettings()).containsAllEntriesOf(Map.of("maximumRetries", "-1",
+                "maximumSessions", "2", "retryFor", "60", "poisonExceptions", "state:23505", "stateRetention", "NONE"));
     }
 
     @Test

@@ -17,22 +17,30 @@ import java.util.Hashtable;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A message without JMS headers, as 2b354823 moved it from Q1 behind IBM's adapter. Never change its files. */
+/** A message without JMS headers, as each release moved it from Q1 behind IBM's adapter. Never change its files. */
+@ParameterizedClass
+@ValueSource(strings = {"2b354823", "29b144cf"})
 class ReleasedIbmMoveTest extends IbmSite {
-    private static final Path FILES = Path.of("src/test/resources/moved-messages/2b354823");
+    private final Path files;
+
+    ReleasedIbmMoveTest(String release) {
+        files = Path.of("src/test/resources/moved-messages", release);
+    }
 
     @BeforeEach
     void putOnTheBackoutQueue() throws Exception {
         queues("BOTHRESH(0)");
         MessageDescriptor stored =
-                MessageDescriptor.read(StructureInput.of(Files.readAllBytes(FILES.resolve("copy.mqmd"))));
+                MessageDescriptor.read(StructureInput.of(Files.readAllBytes(files.resolve("copy.mqmd"))));
         MQMessage copy = new MQMessage();
         copy.messageId = stored.messageId();
         copy.format = stored.format();
         copy.encoding = stored.encoding();
         copy.characterSet = stored.codedCharSetId();
-        copy.write(Files.readAllBytes(FILES.resolve("copy.data")));
+        copy.write(Files.readAllBytes(files.resolve("copy.data")));
         MQQueueManager manager = new MQQueueManager("", new Hashtable<>(Map.of(CMQC.HOST_NAME_PROPERTY, "127.0.0.1",
                 CMQC.PORT_PROPERTY, site.queueManager().port(), CMQC.CHANNEL_PROPERTY, "SYSTEM.DEF.SVRCONN")));
         try {

@@ -4,20 +4,15 @@ package io.github.backstop.fleet.internal.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.SharedPostgres;
 import io.github.backstop.fleet.internal.journal.Sql;
 import io.github.backstop.fleet.internal.watch.Watch;
 import io.github.backstop.fleet.internal.watch.WebhookReceiver;
 import io.github.backstop.port.internal.status.Condition;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.zip.GZIPInputStream;
-import javax.management.MBeanServer;
-import javax.management.MBeanServerFactory;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,14 +31,7 @@ class FailingTablesTest {
 
     @Test
     void opensOnH2() throws Exception {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(FILES.resolve("h2.mv.db.gz")))) {
-            Files.copy(in, directory.resolve("journal.mv.db"));
-        }
-        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
-        Journal journal = Journal.inDirectory(directory, jmx);
-        await().until(journal::flush);
-
-        try (TestServer later = new TestServer(jmx, journal, directory)) {
+        try (TestServer later = TestServer.onReleasedH2(FILES, directory)) {
             assertSendsTheAlertAndItsEnd(later);
         }
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.member;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.failures.BulkJobs;
@@ -28,8 +30,11 @@ import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.fleet.internal.watch.Watch;
 import io.github.backstop.fleet.internal.watch.WatchSettings;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.zip.GZIPInputStream;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.glassfish.jersey.internal.inject.AbstractBinder;
@@ -76,6 +81,17 @@ public final class TestServer implements AutoCloseable {
     public static TestServer start(String name, SharedPostgres postgres, Path directory) {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
         return new TestServer(jmx, postgres.journal(name, jmx, directory), directory);
+    }
+
+    /** Starts a server on a copy of the H2 file that is among a release's files. */
+    static TestServer onReleasedH2(Path release, Path directory) throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(release.resolve("h2.mv.db.gz")))) {
+            Files.copy(in, directory.resolve("journal.mv.db"));
+        }
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        Journal journal = Journal.inDirectory(directory, jmx);
+        await().until(journal::flush);
+        return new TestServer(jmx, journal, directory);
     }
 
     public FakePort deploy(String port, long committed) throws Exception {

@@ -3,6 +3,8 @@ package io.github.backstop.jdbc.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
@@ -13,10 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DriverSettingsTest {
     @Test
-    void eachKindOfValueReachesTheDriver() throws SQLException {
+    void eachKindOfValueReachesTheDriver() throws IOException, SQLException {
         DriverSettings settings = new DriverSettings(OracleXADataSource.class.getName(), Map.of("portNumber", "1522"),
-                "description=a;;b=c; implicitCachingEnabled = true;connectionProperties.oracle.jdbc.ReadTimeout=9;",
-                null);
+                Files.readString(Path.of("src/test/resources/released/29b144cf/xaProperties.txt")).strip(), null);
 
         OracleXADataSource driver = (OracleXADataSource) settings.driver();
 

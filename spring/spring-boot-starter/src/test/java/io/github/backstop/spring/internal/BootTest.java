@@ -107,7 +107,7 @@ class BootTest {
         await().until(() -> meters.scrape().contains(expected.get(4)) && meters.scrape().contains(expected.get(0)));
         assertThat(meters.scrape()).contains(expected)
                 .contains("backstop_port_condition{condition=\"started\",port=\"ORDERS\"} 1");
-        for (String release : List.of("d5d2f5ad", "2b354823")) {
+        for (String release : List.of("d5d2f5ad", "2b354823", "29b144cf")) {
             List<String> series = Files.readAllLines(RELEASED.resolve(release + "/series.txt"));
             await().untilAsserted(() -> assertThat(meters.scrape()).contains(series));
         }

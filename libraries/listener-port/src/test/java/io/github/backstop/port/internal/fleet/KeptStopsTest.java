@@ -3,6 +3,7 @@ package io.github.backstop.port.internal.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.state.PortIdentity;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeptStopsTest {
@@ -23,6 +25,15 @@ class KeptStopsTest {
     @Test
     void readsTheFirstFormat() {
         assertHasTheStops(new KeptStops(FIRST_FORMAT));
+    }
+
+    /** Orders and Refunds had taken over the stop of their former name, and Orders was then started. */
+    @ParameterizedTest
+    @CsvSource({"shop/Reader::Orders, ''", "shop/Reader::Refunds, olga", "shop/Reader::Returns, olga"})
+    void readsTheStopsThatPortsTookOverUnderARelease(String port, String operator) {
+        KeptStops stops = new KeptStops(Path.of("src/test/resources/released/29b144cf"));
+
+        assertThat(FormerNames.stoppedBy(new PortIdentity(port, port, "Q"), stops::stoppedBy)).isEqualTo(operator);
     }
 
     @ParameterizedTest
