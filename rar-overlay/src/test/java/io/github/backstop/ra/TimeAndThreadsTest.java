@@ -30,9 +30,9 @@ class TimeAndThreadsTest {
                 "SidePool", "RepeatedWarnings", "ClientLog", "FinderThreads", "WaitingEndpoints", "LeftPort",
                 "Attempts", "BranchGuard", "CompleterStatus", "Completion", "UnpreparedBranches",
                 "UndecidedBranches", "BackstopManagedConnectionFactory",
-                // compared with the clock of a broker, a transaction manager or a file system
+                // compared with the clock of a broker, a transaction manager, a data source or a file system
                 "MqQueueProbe", "JmsQueueProbe", "LadderRoute", "JmsMessages", "TransactionTrace", "CrashNotes",
-                "Lifetimes",
+                "Lifetimes", "RollbackCause",
                 // what is left of a wait on a lock or in a receive
                 "Drain", "Deliveries", "PutBacks", "ConsumerHandle");
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.internal.cause.RootCauses;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.internal.strategy.FailureStrategy;
@@ -196,9 +197,7 @@ final class Deliveries {
         if (delivery.rejection != null) {
             return FailedDelivery.rejected(messageId, delivery.deliveryCount, delivery.rejection, now);
         }
-        // what the interceptor saw in the bean is nearer to the cause than what the container made of it
-        FailureCause cause = delivery.reported.isKnown() ? delivery.reported.withChainOf(thrown)
-                : delivery.details.diagnosis().isKnown() ? delivery.details.diagnosis() : FailureCause.of(thrown);
+        FailureCause cause = RootCauses.of(thrown, delivery.reported, delivery.details.diagnosis());
         return new FailedDelivery(messageId, delivery.deliveryCount, shown(cause, delivery), now);
     }
 

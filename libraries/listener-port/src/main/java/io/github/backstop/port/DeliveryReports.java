@@ -4,6 +4,7 @@ package io.github.backstop.port;
 import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.cause.RootCauses;
 import io.github.backstop.port.internal.poison.CrashNotes;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.MessageKey;
@@ -114,7 +115,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         }
         if (excused) {
             notices.write(PortMessage.ROLLED_BACK_BY_UNDEPLOYMENT, delivery.messageId, delivery.messageId,
-                    guarded.deliveries.shown(delivery.reported.isKnown() ? delivery.reported : FailureCause.of(thrown),
+                    guarded.deliveries.shown(RootCauses.of(thrown, delivery.reported, delivery.details.diagnosis()),
                             delivery).line());
         }
         if (failure.isPresent()) { // a lambda would be allocated for every delivery
@@ -138,7 +139,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         }
         guarded.deliveries.counts.failed(failure);
         guarded.release(() -> JournalRecorder.OF_THIS_SERVER.failed(notices.port(), port.identity().destination(),
-                delivery.beanClass(port.identity()), failure, delivery.traceParent()));
+                delivery.beanClass(port.identity()), failure, delivery.traceParent(), delivery.thread()));
     }
 
     private void logRetry(FailedDelivery failure, Delivery delivery) {

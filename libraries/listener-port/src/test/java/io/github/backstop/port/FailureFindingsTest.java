@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.internal.check.FailureFindings;
 import io.github.backstop.port.internal.poison.CommitFailure;
+import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.support.SimulatedQueue;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ class FailureFindingsTest extends RetryForFixture {
         queue.slow.put("bad", Duration.ofSeconds(1));
         queue.put("bad");
         queue.settle();
-        queue.port().reportFailure("bad", failure.cause("see the log"));
+        queue.port().reportFailure("bad", failure.cause("it failed", FailureCause.NONE));
         queue.runFor(1);
         assertThat(rule(queue)).isEqualTo(rule);
     }

@@ -9,7 +9,6 @@ import io.github.backstop.port.internal.platform.ServerFailures;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
-import io.github.backstop.ra.internal.sending.LossNotice;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;
@@ -34,6 +33,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     private final ListenerPort port;
     private final GatedEndpointFactory bean; // what the port tells its beans apart by
     private final BackoutRequeue requeue;
+    private final RollbackCause cause;
 
     private MessageEndpoint endpoint; // null after an attempt to begin has failed
     private TransactedBegin begin; // null if the adapter checks the transaction itself, or needs none
@@ -47,7 +47,6 @@ final class ObservedEndpoint implements GatedEndpoint {
     private boolean commitsEmpty; // IBM's client may have moved a message in a get that returned none
     private Throwable thrown;
     private Predicate<Throwable> outage; // null if the adapter cannot tell
-    private RollbackDiagnosis diagnosis; // null unless the bean has returned in a transaction
     private BackoutRequeue.Move move; // null unless the message was kept from the bean
     private Optional<FailedDelivery> failure = Optional.empty();
 
@@ -58,6 +57,7 @@ final class ObservedEndpoint implements GatedEndpoint {
         this.port = port;
         this.bean = bean;
         this.requeue = requeue;
+        cause = new RollbackCause(resource);
     }
 
     @Override
@@ -74,7 +74,7 @@ final class ObservedEndpoint implements GatedEndpoint {
         late = false;
         undone = false;
         thrown = null;
-        diagnosis = null;
+        cause.deliveryBegins();
         move = null;
         if (resource != null) {
             resource.reset(port.identity().name());
@@ -263,7 +263,7 @@ final class ObservedEndpoint implements GatedEndpoint {
             resource.watchForTimeout(null);
         }
         if (isInTransaction()) {
-            diagnosis = RollbackDiagnosis.begin(bean.registry(), resource.secondsSinceStart());
+            cause.beanReturned(bean.registry());
         }
     }
 
@@ -406,13 +406,9 @@ final class ObservedEndpoint implements GatedEndpoint {
         boolean excused = seen == DeliveryOutcome.ROLLED_BACK && outage != null && ended.rejection().isEmpty()
                 && outage.test(thrown);
         DeliveryOutcome outcome = excused ? DeliveryOutcome.CONNECTION_BROKEN : seen;
-        if (diagnosis != null && outcome == DeliveryOutcome.ROLLED_BACK) {
-            thrown = thrown != null ? thrown : diagnosis.unthrown().orElse(null);
-            ended.diagnosed(diagnosis.cause(resource, thrown));
-        }
         if (move == null) {
             failure = ended.completed(late ? DeliveryOutcome.REFUSED_BY_GATE : outcome,
-                    outcome == DeliveryOutcome.ROLLED_BACK && outage != null ? LossNotice.explain(thrown) : thrown);
+                    outcome == DeliveryOutcome.ROLLED_BACK ? cause.explain(ended, thrown, outage != null) : thrown);
             if (failure.isPresent()) {
                 requeue.failed(failure.get());
             }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.port.internal.cause.RootCauses;
 import io.github.backstop.port.internal.platform.PayaraInvocation;
 import io.github.backstop.port.internal.platform.ServerTransactions;
 import io.github.backstop.port.internal.poison.CommitFailure;
@@ -80,35 +81,56 @@ final class RollbackDiagnosis implements Synchronization {
     @Override
     public void afterCompletion(int status) { }
 
-    /** Returns why the commit failed before prepare, if the server knows that and has not thrown it. */
+    /** Returns why the commit failed, if the server knows that and has not thrown it. */
     Optional<Throwable> unthrown() {
-        return progress == Progress.RETURNED ? invocation.flatMap(PayaraInvocation::failure) : Optional.empty();
+        return invocation.flatMap(PayaraInvocation::failure)
+                .filter(failure -> progress == Progress.RETURNED || RootCauses.givesReason(failure));
+    }
+
+    boolean wasMarked() {
+        return progress == Progress.MARKED_FOR_ROLLBACK;
+    }
+
+    /** Returns where the commit failed; nothing if the transaction had timed out or was marked for rollback. */
+    Optional<CommitFailure> failedStep(TransactionTrace branch, Throwable thrown) {
+        if (branch.wasPrepared() || progress == Progress.FLUSHED) {
+            return Optional.of(CommitFailure.PREPARE_REFUSED);
+        }
+        return progress == Progress.RETURNED && !hasTimedOut(branch, thrown) ? Optional.of(CommitFailure.BEFORE_PREPARE)
+                : Optional.empty();
+    }
+
+    private boolean hasTimedOut(TransactionTrace branch, Throwable thrown) {
+        return branch.isPastTimeout(seconds) || ServerTransactions.isExpired(transaction)
+                || ServerTransactions.reportsTimeout(thrown);
     }
 
     /**
      * Returns the cause of the rollback, or {@link FailureCause#NONE} if nothing is known.
      *
      * @param thrown by the server when it ended the transaction, or null
+     * @param noted  what a resource gives as the reason, or null
      */
-    FailureCause cause(TransactionTrace branch, Throwable thrown) {
+    FailureCause cause(TransactionTrace branch, Throwable thrown, Throwable noted) {
+        FailureCause reason = FailureCause.of(noted == null ? thrown : noted);
         String returned = "the bean returned after " + seconds + " s, ";
-        String detail = thrown == null ? "; see the server's log" : "; " + FailureCause.of(thrown).line();
-        if (branch.wasPrepared() || progress == Progress.FLUSHED) {
-            return CommitFailure.PREPARE_REFUSED.cause(returned + "then " + (branch.hasFailed() ? "the message provider"
-                    : "another resource of the transaction") + " refused to commit" + detail);
+        Optional<CommitFailure> step = failedStep(branch, thrown);
+        if (step.isPresent()) {
+            String refuser = branch.hasFailed() ? "the message provider" : "another resource of the transaction";
+            return step.get().cause(returned + "then " + (step.get() == CommitFailure.PREPARE_REFUSED
+                    ? refuser + " refused to commit" : "a JPA flush or another beforeCompletion callback failed"),
+                    reason);
         }
-        if (branch.isPastTimeout(seconds) || ServerTransactions.isExpired(transaction)
-                || ServerTransactions.reportsTimeout(thrown)) {
+        if (hasTimedOut(branch, thrown)) {
             return timeout(seconds);
         }
-        if (progress == Progress.RETURNED) {
-            return CommitFailure.BEFORE_PREPARE.cause(returned + "then a JPA flush or another "
-                    + "beforeCompletion callback failed" + detail);
+        if (noted != null) {
+            return reason;
         }
         // Timeouts are whole seconds, so a quicker bean has asked for the rollback itself.
-        return progress == Progress.MARKED_FOR_ROLLBACK && seconds > 0
+        return wasMarked() && seconds > 0
                 ? new FailureCause("marked for rollback", returned + "and had either called setRollbackOnly or "
-                        + "exceeded the transaction timeout" + detail, "")
+                        + "exceeded the transaction timeout" + CommitFailure.detail(reason), "")
                 : FailureCause.NONE;
     }
 }

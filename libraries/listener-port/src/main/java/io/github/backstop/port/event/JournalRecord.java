@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
+import io.github.backstop.port.internal.cause.RootCauses;
 import io.github.backstop.port.policy.ExceptionChain;
 import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.text.SafeText;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,19 +26,25 @@ record JournalRecord(List<String> fields, int rows, boolean bulk) {
     private static final Pattern TRACE_PARENT =
             Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}(?:-.*)?");
 
-    static JournalRecord failure(String port, String queue, String bean, FailedDelivery failure, String traceParent) {
+    static JournalRecord failure(String port, String queue, String bean, FailedDelivery failure, String traceParent,
+            String thread) {
         Matcher context = TRACE_PARENT.matcher(traceParent.strip());
         // As a line of the trace, the id also reaches the consoles and databases of earlier releases.
         String traceId = context.matches() ? "\nTrace id: " + context.group(1) : "";
         ExceptionChain chain = failure.cause().shownFor(port).chain();
+        String root = chain.root().map(ExceptionChain.Link::exceptionClass).orElse("");
+        String trace = chain.trace();
+        if (!thread.isEmpty() && failure.rejection().isEmpty() && !RootCauses.isReason(root)) {
+            trace = (trace.isEmpty() ? failure.cause().text() : trace) + "\nSee the server's log before "
+                    + failure.at().truncatedTo(ChronoUnit.MILLIS) + " for the thread " + SafeText.line(thread);
+        }
         return new JournalRecord(List.of("kind", "FAILURE", "at", failure.at().toString(), "port", port,
                 "code", PortMessage.DELIVERY_FAILED.id(),
                 "text", failure.cause().isKnown() ? chain.summary() : failure.cause().text(),
                 "messageId", Objects.requireNonNullElse(failure.messageId(), ""),
                 "fingerprint", failure.fingerprint().text(), "queue", queue, "bean", bean,
                 "deliveryCount", Integer.toString(failure.deliveryCount()),
-                "exceptionClass", chain.root().map(ExceptionChain.Link::exceptionClass).orElse(""),
-                "frame", chain.applicationFrame(bean), "trace", chain.trace() + traceId), 1, true);
+                "exceptionClass", root, "frame", chain.applicationFrame(bean), "trace", trace + traceId), 1, true);
     }
 
     static JournalRecord of(String port, HistoryEntry entry, List<String> messageIds) {

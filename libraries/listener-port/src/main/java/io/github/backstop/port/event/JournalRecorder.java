@@ -36,7 +36,15 @@ public final class JournalRecorder {
 
     /** The same, with the message's W3C trace context. An invalid one is left out. */
     public void failed(String port, String origin, String beanClass, FailedDelivery failure, String traceParent) {
-        offer(port, () -> JournalRecord.failure(port, origin, beanClass, failure, traceParent));
+        offer(port, () -> JournalRecord.failure(port, origin, beanClass, failure, traceParent, ""));
+    }
+
+    /** The same, with the bean's thread. If the cause is unknown, that leads an operator to the bean's own log. */
+    public void failed(String port, String origin, String beanClass, FailedDelivery failure, String traceParent,
+            Thread thread) {
+        // Open Liberty's log has only the id, in this form
+        offer(port, () -> JournalRecord.failure(port, origin, beanClass, failure, traceParent,
+                String.format("%.200s (id %08x)", thread.getName(), thread.getId())));
     }
 
     /** Records a move, an event or, if the entry names an operator, an action. */

@@ -103,8 +103,10 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         if (!isKnown()) {
             return NO_EXCEPTION;
         }
-        // The interceptor reports the outermost exception, with its causes in the message.
-        boolean isRoot = chain.root().filter(root -> root.message().equals(message)).isPresent();
+        // A failed commit and the interceptor's report have their causes in the message.
+        boolean isRoot = chain.root()
+                .filter(root -> root.exceptionClass().equals(exceptionClass) && root.message().equals(message))
+                .isPresent();
         return exceptionClass + (message.isEmpty() ? "" : ": " + message)
                 + (frames.isEmpty() ? "" : FRAME + frames) + (isRoot ? chain.wrappers() : "");
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.metrics;
 
-import io.github.backstop.port.policy.ExceptionChain;
 import io.github.backstop.port.policy.FailureCause;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -35,7 +34,7 @@ public final class DeliveryStatistics {
     }
 
     public synchronized void failed(FailureCause cause) {
-        String name = cause.chain().root().map(ExceptionChain.Link::exceptionClass).orElse(NONE);
+        String name = cause.isKnown() ? cause.exceptionClass() : NONE;
         failures.merge(failures.containsKey(name) || failures.size() < MAX_CLASSES + 2 ? name : OTHER, 1L, Long::sum);
     }
 

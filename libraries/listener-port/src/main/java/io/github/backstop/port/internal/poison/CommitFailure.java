@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.cause.RootCauses;
+import io.github.backstop.port.policy.ExceptionChain;
 import io.github.backstop.port.policy.FailureCause;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** How a commit fails after the bean has returned. The code stands in place of an exception's class, and is stable. */
 public enum CommitFailure {
@@ -14,8 +18,18 @@ public enum CommitFailure {
         this.code = code;
     }
 
-    public FailureCause cause(String detail) {
-        return new FailureCause(code, detail, "");
+    /** Returns a cause that is named by the code, and whose chain goes on to the reason, which groups it. */
+    public FailureCause cause(String story, FailureCause reason) {
+        if (!RootCauses.isReason(reason.exceptionClass())) {
+            return new FailureCause(code, story + detail(reason), "");
+        }
+        return new FailureCause(code, story + detail(reason), "", new ExceptionChain(Stream.concat(
+                Stream.of(new ExceptionChain.Link(code, story, List.of())), reason.chain().links().stream()).toList()));
+    }
+
+    /** Returns the end of a sentence about a rollback. */
+    public static String detail(FailureCause reason) {
+        return "; " + (reason.isKnown() ? reason.line() : "see the server's log");
     }
 
     public boolean is(FailureCause cause) {

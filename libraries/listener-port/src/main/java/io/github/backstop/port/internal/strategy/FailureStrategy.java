@@ -12,6 +12,7 @@ import io.github.backstop.port.internal.poison.Outcome;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
 import io.github.backstop.port.internal.poison.RecentOutcomes;
 import io.github.backstop.port.internal.poison.Suspect;
+import io.github.backstop.port.internal.poison.UnthrownFailure;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
@@ -87,7 +88,8 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
 
     /** Returns what the exception alone says; see {@link CauseClassifier#classify}. */
     public Blame hint(Throwable thrown, FailureCause reported) {
-        return CauseClassifier.of(mode, chooses()).classify(thrown, reported);
+        CauseClassifier classifier = CauseClassifier.of(mode, chooses());
+        return UnthrownFailure.blame(thrown, exception -> classifier.classify(exception, reported));
     }
 
     public abstract Outcome failed(Failed failed);

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.overlay;
+
+import io.github.backstop.port.Delivery;
+import io.github.backstop.port.internal.cause.RootCauses;
+import io.github.backstop.port.internal.database.DataSources;
+import io.github.backstop.port.internal.database.DataSources.Note;
+import io.github.backstop.port.internal.database.DatabaseFault;
+import io.github.backstop.port.internal.poison.CommitFailure;
+import io.github.backstop.port.internal.poison.UnthrownFailure;
+import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.ra.internal.sending.LossNotice;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds why an endpoint's delivery rolled back: from what was thrown, then from the commit, and last from what
+ * Backstop's own resources saw on the thread. Used by one thread at a time.
+ */
+final class RollbackCause {
+    private final TransactionTrace branch; // null without a transaction
+    private long began; // by the data sources' clock
+    private RollbackDiagnosis diagnosis; // null unless the bean has returned in a transaction
+
+    RollbackCause(TransactionTrace branch) {
+        this.branch = branch;
+    }
+
+    void deliveryBegins() {
+        began = System.nanoTime();
+        diagnosis = null;
+    }
+
+    /** Call it in the transaction. The registry may be null. */
+    void beanReturned(TransactionSynchronizationRegistry registry) {
+        diagnosis = RollbackDiagnosis.begin(registry, branch.secondsSinceStart());
+    }
+
+    /**
+     * Gives the delivery the cause to show, and returns the exception by which the port is to judge it, or null.
+     *
+     * @param thrown      by the container, or null
+     * @param ownConsumer whether the {@link LossNotice} was cleared for this delivery
+     */
+    Throwable explain(Delivery delivery, Throwable thrown, boolean ownConsumer) {
+        Throwable failure = thrown != null || diagnosis == null ? thrown : diagnosis.unthrown().orElse(null);
+        Optional<CommitFailure> commit = diagnosis == null ? Optional.empty() : diagnosis.failedStep(branch, failure);
+        boolean caught = diagnosis != null && commit.isEmpty();
+        // after the bean and its flush, a server's exception only follows from what a resource has seen
+        boolean fromServer = diagnosis != null && !commit.equals(Optional.of(CommitFailure.BEFORE_PREPARE));
+        boolean hasReason = RootCauses.givesReason(failure);
+        Note note = hasReason && !fromServer ? null : DataSources.failureSince(began)
+                .or(() -> hasReason || caught ? Optional.empty() : suppressedRefusal(failure)).orElse(null);
+
+        Throwable noted = note == null ? null : note.failure();
+        delivery.diagnosed(diagnosis == null ? FailureCause.of(noted) : diagnosis.cause(branch, failure, noted));
+
+        boolean refused = note != null && note.fault() == DatabaseFault.REFUSED;
+        // the server's exception may only repeat the loss of a connection, or that the bean has asked for a rollback
+        boolean repeats = hasReason ? note != null && !refused : caught && diagnosis.wasMarked();
+        Throwable own = repeats ? null : failure;
+        Throwable judged = ownConsumer ? LossNotice.explain(own) : own;
+        // a refusal that the bean has caught was another transaction's, so it is only shown
+        return note == null || (caught && refused) ? judged : new UnthrownFailure(note, judged);
+    }
+
+    /** WildFly attaches the answer of any driver in this way. */
+    private static Optional<Note> suppressedRefusal(Throwable thrown) {
+        return RootCauses.chain(thrown).stream().flatMap(link -> Stream.of(link.getSuppressed()))
+                .filter(RootCauses::givesReason).findFirst().map(answer -> new Note(DatabaseFault.REFUSED, answer));
+    }
+}
