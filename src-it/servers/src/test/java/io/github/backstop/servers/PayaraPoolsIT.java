@@ -25,6 +25,7 @@ class PayaraPoolsIT {
     /** A commit that waits for a standby is already durable, so ending its session loses only the answer. */
     private static final String FAULTS = """
             alter role ledger set synchronous_commit = local;
+            create table stock as select 0 as sold;
             create sequence cuts;
             create sequence waits;
             create function at_commit() returns trigger language plpgsql as $$
@@ -61,7 +62,7 @@ class PayaraPoolsIT {
                 cutCommitsAreRetried(queues, database);
                 aRefusedCommitIsMovedAndOthersPass(queues, database);
                 assertThat(server.output()).containsPattern("BSTP5050W port LP.ORDERS, message ID:\\w+: .*may have")
-                        .doesNotContain("BSTP5051E");
+                        .contains("BSTP6300W wrapped").doesNotContain("BSTP5051E");
                 theCheckJudgesThePoolsInForce();
                 aDatabasesDecisionShows();
             }
@@ -72,6 +73,9 @@ class PayaraPoolsIT {
         queues.send("ORDERS", List.of("cut"));
         awaitCommitted(1);
         assertThat(database.rows()).containsExactly("cut");
+        assertThat(database.query("select sold from stock")).as("the retry finds the XA database's row free")
+                .containsExactly("1");
+        assertThat(database.inDoubt()).isEmpty();
 
         queues.send("ORDERS", List.of("unanswered"));
         await().until(() -> !database.query("select pg_terminate_backend(pid) from pg_stat_activity "

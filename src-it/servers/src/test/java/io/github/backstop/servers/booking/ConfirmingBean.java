@@ -15,7 +15,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Books a message's text, and confirms it on the queue REPLIES. */
+/** Books a message's text, and confirms it on the queue REPLIES. One text is also counted in an XA database. */
 @MessageDriven(activationConfig = {
     @ActivationConfigProperty(propertyName = "listenerPortJndi", propertyValue = "lp/orders"),
     @ActivationConfigProperty(propertyName = "resourceAdapter", propertyValue = "backstop")})
@@ -23,6 +23,9 @@ public class ConfirmingBean implements MessageListener {
 
     @Resource(lookup = "jdbc/shop")
     private DataSource shop;
+
+    @Resource(lookup = "jdbc/wrapped")
+    private DataSource stock;
 
     @Resource(lookup = "jms/backstop")
     private ConnectionFactory factory;
@@ -33,6 +36,12 @@ public class ConfirmingBean implements MessageListener {
                 PreparedStatement insert = connection.prepareStatement("insert into booking (input) values (?)")) {
             insert.setString(1, message.getBody(String.class));
             insert.executeUpdate();
+            if (message.getBody(String.class).equals("cut")) {
+                try (Connection xa = stock.getConnection();
+                        PreparedStatement update = xa.prepareStatement("update stock set sold = sold + 1")) {
+                    update.executeUpdate();
+                }
+            }
             jms.createProducer().send(jms.createQueue("REPLIES"), message.getBody(String.class));
         } catch (JMSException | SQLException e) {
             throw new EJBException(e);
