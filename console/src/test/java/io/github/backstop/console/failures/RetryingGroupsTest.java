@@ -8,6 +8,8 @@ import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
+import io.github.backstop.fleet.internal.journal.HistoryQuery;
+import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.member.TestServer;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenWaitingMessage;
@@ -16,7 +18,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +95,19 @@ class RetryingGroupsTest extends Incident {
 
         assertThat(list(MessageQuery.of(PORT, groups.get(0)))).hasSize(3);
         assertThat(list(MessageQuery.of(PORT, groups.get(1)))).hasSize(2);
+    }
+
+    @Test
+    void withoutACauseTheHistoryNamesTheBeansThread() throws Exception {
+        AtomicReference<String> thread = new AtomicReference<>();
+        failure = body -> {
+            thread.set(Thread.currentThread().getName());
+            return new IllegalStateException(new XAException());
+        };
+        retrying("1");
+
+        await().untilAsserted(() -> assertThat(journal.history(HistoryQuery.latest(1).kinds(JournalEntry.Kind.FAILURE)))
+                .anyMatch(entry -> entry.failure().orElseThrow().trace().contains("for the thread " + thread.get())));
     }
 
     @Test
