@@ -53,9 +53,9 @@ public class BackstopXADataSource extends PGXADataSource implements ObjectFactor
         PostgresLogin login = new PostgresLogin(getUrl(), user, password,
                 DecisionFiles.of(stateDirectory, "postgresql", System.getProperties()));
         BranchCompleter.resume(login);
-        CrashRecoveryGate gate = CrashRecoveryGate.forCaller(System.getProperties());
+        CrashRecoveryGate gate = CrashRecoveryGate.forCaller(login);
         try {
-            return gate.repeat(login, () -> connect(login, gate));
+            return gate.connect(() -> connect(login, gate));
         } catch (SQLException e) {
             throw FailureNotes.unreachable(login.account(), e);
         }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.enterprise.transaction.spi.RecoveryResourceHandler;
 import io.github.backstop.jdbc.internal.BranchId;
 import io.github.backstop.testing.database.Network.Mode;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -17,7 +18,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +39,7 @@ class CrashRecoveryGateTest extends DatabaseFixture {
 
     @BeforeEach
     void startAfterACrashWithTheDatabaseDown(@TempDir Path server) throws Exception {
+        // all that a crash under 0.6.0 leaves
         marker = Files.createFile(Files.createDirectory(server.resolve("backstop")).resolve("QM1.active"));
         System.setProperty(PAYARA, server.toString());
         network.set(Mode.REFUSING);
@@ -50,7 +51,7 @@ class CrashRecoveryGateTest extends DatabaseFixture {
     }
 
     @Test
-    void recoveryWaitsForItsConnectionAndForItsScan() throws Exception {
+    void recoveryWaitsForItsConnectionAndItsScanSurvivesAnotherOutage() throws Exception {
         BranchId branch = new BranchId(1, "AQ==", "AQ==");
         database.sql("set role shop; begin; prepare transaction '" + branch + "'");
 
@@ -59,18 +60,18 @@ class CrashRecoveryGateTest extends DatabaseFixture {
         XAResource resource = connection.get().getXAResource();
         network.set(Mode.REFUSING);
         network.cutAll();
-        Future<Xid[]> scan = untilItWaits(() -> resource.recover(XAResource.TMSTARTRSCAN));
-        network.set(Mode.OPEN);
 
-        assertThat(scan.get()).containsExactly(branch);
+        assertThat(resource.recover(XAResource.TMSTARTRSCAN)).containsExactly(branch);
     }
 
     @Test
     void anAdministratorEndsTheWaitByDeletingTheMarker() throws Exception {
         Future<XAConnection> connection = untilItWaits(new Recovery());
-        assertThat(log.lines()).anyMatch(line -> line.contains(marker.toString()));
+        File[] own = marker.getParent().toFile().listFiles(file -> file.getName().endsWith(".database"));
+        assertThat(own).hasSize(1);
+        assertThat(log.lines()).anyMatch(line -> line.contains("delete [" + own[0] + "]"));
 
-        Files.delete(marker);
+        Files.delete(own[0].toPath());
 
         assertThatThrownBy(connection::get).hasCauseInstanceOf(SQLException.class);
     }
@@ -87,10 +88,8 @@ class CrashRecoveryGateTest extends DatabaseFixture {
     }
 
     @Test
-    void nobodyElseWaits() throws Exception {
-        assertThatThrownBy(source::getXAConnection).as("an application").isInstanceOf(SQLException.class);
-        Files.delete(marker);
-        assertThatThrownBy(new Recovery()::call).as("after an orderly stop").isInstanceOf(SQLException.class);
+    void anApplicationDoesNotWait() {
+        assertThatThrownBy(source::getXAConnection).isInstanceOf(SQLException.class);
 
         assertThat(log.lines()).noneMatch(line -> line.startsWith("BSTP2816W"));
     }

@@ -112,7 +112,9 @@ public final class BranchCompleter {
             adapters.remove(adapter).ifPresent(store::withdraw);
             if (adapters.isEmpty()) {
                 status.unregister();
-                gate.stop();
+                if (!store.hasUnsaved()) {
+                    gate.stop();
+                }
                 wakeUp.release();
             }
         }

@@ -5,6 +5,7 @@ import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.XAConnection;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -15,7 +16,7 @@ public final class BranchGuard {
     private final ConnectionSettings settings;
     private final String qmid;
     private final String owner;
-    private final Runnable marking;
+    private final Optional<CrashMarkers.Marking> marking;
     private final OpenBranches open = new OpenBranches();
     private volatile Consumer<XAException> brokenListener = failure -> { };
     private volatile Consumer<XAException> unansweredListener = failure -> { };
@@ -84,8 +85,14 @@ public final class BranchGuard {
     }
 
     /** Leaves the crash marker, before the branch can be in doubt. */
-    void preparing() {
-        marking.run();
+    void preparing(BranchId branch) {
+        marking.ifPresent(marker -> marker.preparing(branch));
+    }
+
+    /** The branch is over, or the completer has it. */
+    void release(BranchId branch) {
+        marking.ifPresent(marker -> marker.settled(branch));
+        open.remove(branch);
     }
 
     OpenBranches branches() {

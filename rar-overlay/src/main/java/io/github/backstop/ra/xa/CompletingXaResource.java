@@ -125,7 +125,7 @@ public final class CompletingXaResource implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         BranchId branch = BranchId.of(xid);
-        guard.preparing();
+        guard.preparing(branch);
         try {
             int vote = resource.prepare(xid);
             if (vote == XA_RDONLY) {
@@ -247,7 +247,7 @@ public final class CompletingXaResource implements XAResource {
         prepared.remove(branch);
         open.remove(branch);
         if (!joined.remove(branch)) {
-            guard.branches().remove(branch);
+            guard.release(branch);
         }
     }
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import java.io.FileOutputStream;
+import io.github.backstop.port.internal.recovery.CrashMarker;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,35 +14,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * A file for each queue manager that may hold prepared branches. It is written before the first prepare and deleted
- * when the adapter stops, so one that exists at the start tells of a crash. Each line is a name by which the queue
- * manager was reached, such as its group's. Earlier versions wrote empty files.
+ * The {@link CrashMarker} of each queue manager. Its lines are the names by which the queue manager was reached, such
+ * as its group's. Earlier versions wrote empty files.
  */
 final class CrashMarkers {
-    private static final String SUFFIX = ".active";
+    private static final String SUFFIX = CrashMarker.OF_QUEUE_MANAGER;
     /** A QMID has room for this much of the name. */
     private static final int NAME_LENGTH = 28;
-    private static final int LARGEST = 1 << 20;
 
     private final Path directory;
     private final Map<Path, List<String>> left = new ConcurrentHashMap<>();
-    private final Set<Path> own = ConcurrentHashMap.newKeySet();
-    private final Map<List<String>, Path> written = new ConcurrentHashMap<>();
+    private final Map<Path, CrashMarker> markers = new ConcurrentHashMap<>();
+    private final Set<Path> unwritable = ConcurrentHashMap.newKeySet();
 
     CrashMarkers(Path directory) {
         this.directory = directory;
         try (Stream<Path> files = DecisionFile.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-            files.filter(file -> file.toString().endsWith(SUFFIX)).forEach(file -> left.put(file, lines(file)));
+            files.filter(file -> file.toString().endsWith(SUFFIX))
+                    .forEach(file -> left.put(file, CrashMarker.lines(file)));
         } catch (IOException e) {
             XaMessage.MARKER_FAILED.log(directory, e);
-        }
-    }
-
-    private static List<String> lines(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(LARGEST), StandardCharsets.US_ASCII).lines().toList();
-        } catch (IOException e) {
-            return List.of(); // its name still counts
         }
     }
 
@@ -65,47 +55,48 @@ final class CrashMarkers {
                 + SUFFIX);
     }
 
-    /** Returns when the marker is on disk. */
-    void mark(String qmid, String reachedBy) {
-        List<String> key = List.of(qmid, reachedBy);
-        if (!written.containsKey(key)) {
-            written.computeIfAbsent(key, absent -> append(of(qmid), encode(reachedBy)));
+    CrashMarker at(Path file) {
+        return markers.computeIfAbsent(file, absent -> new CrashMarker(file, left.containsKey(file)));
+    }
+
+    /** What the branches of one connection do to their queue manager's marker. */
+    final class Marking {
+        private final CrashMarker marker;
+        private final String line;
+
+        Marking(String qmid, String reachedBy) {
+            marker = at(of(qmid));
+            line = encode(reachedBy);
         }
-    }
 
-    private Path append(Path marker, String line) {
-        own.add(marker);
-        try {
-            if (!lines(marker).contains(line)) {
-                DecisionFile.create(directory);
-                try (FileOutputStream out = new FileOutputStream(marker.toFile(), true)) {
-                    // the line feed comes first, in case a crash cut the line before
-                    out.write(('\n' + line).getBytes(StandardCharsets.US_ASCII));
-                    out.getFD().sync();
-                }
-                DecisionFile.sync(directory);
-            }
-        } catch (IOException e) {
-            XaMessage.MARKER_FAILED.log(marker, e);
-        }
-        return marker;
-    }
-
-    /** Recovery has reached its queue manager, so an orderly stop deletes it like this run's own. */
-    void adopt(Path marker) {
-        own.add(marker);
-    }
-
-    void deleteOwn() {
-        for (Path marker : own) {
+        /** Returns when the marker is on disk. */
+        void preparing(BranchId branch) {
+            marker.keepFor(branch);
             try {
-                Files.deleteIfExists(marker);
+                if (!marker.awaitsRecovery()) {
+                    marker.write(CrashMarker.STANDS_ALONE);
+                }
+                marker.write(line);
             } catch (IOException e) {
-                XaMessage.MARKER_FAILED.log(marker, e);
+                if (unwritable.add(marker.file())) {
+                    XaMessage.MARKER_FAILED.log(marker.file(), e);
+                }
             }
         }
-        own.clear();
-        written.clear();
+
+        void settled(BranchId branch) {
+            marker.settled(branch);
+        }
+    }
+
+    void deleteUnlessNeeded() {
+        for (CrashMarker marker : markers.values()) {
+            try {
+                marker.deleteUnlessNeeded();
+            } catch (IOException e) {
+                XaMessage.MARKER_FAILED.log(marker.file(), e);
+            }
+        }
     }
 
     private static String encode(String text) {

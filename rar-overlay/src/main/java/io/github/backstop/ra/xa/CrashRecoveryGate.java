@@ -2,6 +2,8 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.port.internal.platform.PayaraRecovery;
+import io.github.backstop.port.internal.recovery.CrashMarker;
+import io.github.backstop.port.internal.recovery.RecoveryWait;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader.Call;
 import io.github.backstop.ra.mq.MqConnections;
@@ -15,8 +17,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -31,7 +31,6 @@ import javax.transaction.xa.Xid;
  * there the gate waits. Other servers ask again, so they get an error while a member of a group is missing.
  */
 public final class CrashRecoveryGate {
-    private static final int ATTEMPTS_PER_WARNING = 60;
     private static final CrashRecoveryGate SHARED = of(System.getProperties());
 
     /** Empty on a server that is not known. */
@@ -88,7 +87,6 @@ public final class CrashRecoveryGate {
             throws E {
         T connection = repeat(settings, attempt,
                 () -> unreached.stream().filter(file -> !isOneName(settings) || hasName(file, settings)));
-        mark(qmid.apply(connection), settings);
         answeredBy(settings, qmid.apply(connection)).forEach(unreached::remove);
         return connection;
     }
@@ -108,9 +106,11 @@ public final class CrashRecoveryGate {
             }
             found = repeat(settings, () -> rescan(settings, qmid), answered::stream);
         }
+        boolean empty = found == null || found.length == 0;
         // the other servers take several scans to finish a branch
-        if (waits || found == null || found.length == 0) {
-            answered.forEach(markers.orElseThrow()::adopt);
+        if (waits || empty) {
+            answered.stream().map(markers.orElseThrow()::at)
+                    .forEach(empty ? CrashMarker::recovered : CrashMarker::scanned);
             answered.forEach(unscanned::remove);
             answered.forEach(unreached::remove);
         }
@@ -171,37 +171,18 @@ public final class CrashRecoveryGate {
 
     private static <T, E extends Exception> T repeat(ConnectionSettings settings, Call<T, E> call,
                                                      Supplier<Stream<Path>> awaited) throws E {
-        for (int attempt = 0;; attempt++) {
-            try {
-                return call.call();
-            } catch (Exception e) {
-                List<Path> left = awaited.get().filter(CrashRecoveryGate::mayExist).toList();
-                if (left.isEmpty() || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                if (attempt % ATTEMPTS_PER_WARNING == 0) {
-                    XaMessage.RECOVERY_WAITS.log(settings, XaErrors.describe(e), left);
-                }
-            }
-            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-        }
+        return RecoveryWait.forQueueManager(name(settings)).repeat(call::call,
+                () -> awaited.get().filter(CrashRecoveryGate::mayExist).toList(), XaErrors::describe,
+                (reason, left) -> XaMessage.RECOVERY_WAITS.log(settings, reason, left));
     }
 
-    /** Notes that this queue manager may hold prepared branches from now on. */
-    void mark(String qmid, ConnectionSettings settings) {
-        marking(qmid, settings).run();
-    }
-
-    /** As {@link #mark}, for a connection that does it at each prepare. */
-    Runnable marking(String qmid, ConnectionSettings settings) {
-        if (markers.isEmpty() || !(waits || settings.mayHaveMembers())) {
-            return () -> { };
-        }
-        String name = name(settings);
-        return () -> markers.get().mark(qmid, name);
+    /** Empty if this server's recovery needs no marker for the queue manager. */
+    Optional<CrashMarkers.Marking> marking(String qmid, ConnectionSettings settings) {
+        return markers.filter(known -> waits || settings.mayHaveMembers())
+                .map(known -> known.new Marking(qmid, name(settings)));
     }
 
     void stop() {
-        markers.ifPresent(CrashMarkers::deleteOwn);
+        markers.ifPresent(CrashMarkers::deleteUnlessNeeded);
     }
 }

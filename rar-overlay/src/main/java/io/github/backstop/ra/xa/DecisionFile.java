@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.port.internal.recovery.Directories;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -82,7 +81,7 @@ final class DecisionFile {
         }
         StringWriter text = new StringWriter();
         values.store(text, "Backstop deletes this file when the queue manager has confirmed the outcome.");
-        create(directory.toAbsolutePath());
+        Directories.create(directory.toAbsolutePath());
         Path draft = Files.createTempFile(directory, "draft", ".tmp");
         try {
             // not a channel: that would fail on a thread that the server has interrupted
@@ -91,7 +90,7 @@ final class DecisionFile {
                 out.getFD().sync();
             }
             Files.move(draft, directory.resolve(name(decision.branch())), StandardCopyOption.ATOMIC_MOVE);
-            sync(directory);
+            Directories.sync(directory);
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -108,27 +107,6 @@ final class DecisionFile {
                 return false;
             }
             throw e;
-        }
-    }
-
-    static void create(Path directory) throws IOException {
-        if (!Files.isDirectory(directory) && directory.getParent() != null) {
-            create(directory.getParent());
-            Files.createDirectories(directory);
-            sync(directory.getParent());
-        }
-    }
-
-    static void sync(Path directory) {
-        boolean interrupted = Thread.interrupted();
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        } catch (IOException unsupported) {
-            // Windows cannot open a directory
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 }

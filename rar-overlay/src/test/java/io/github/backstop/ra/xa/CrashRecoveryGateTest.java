@@ -39,7 +39,10 @@ class CrashRecoveryGateTest {
     @BeforeEach
     void theLastRunPreparedABranchAndTheChannelIsDown() {
         lastRun = new CrashRecoveryGate(Optional.of(directory));
-        lastRun.mark("QM1_2026-01-02_03.04.05", settings("QM1"));
+        CrashMarkers.Marking marking = lastRun.marking("QM1_2026-01-02_03.04.05", settings("QM1")).orElseThrow();
+        BranchId branch = BranchId.parse("1:01:01");
+        marking.preparing(branch);
+        marking.settled(branch);
         queueManager.mqsc("STOP CHANNEL(SYSTEM.DEF.SVRCONN)");
     }
 

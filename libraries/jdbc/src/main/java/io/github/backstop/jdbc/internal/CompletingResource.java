@@ -10,7 +10,6 @@ import static javax.transaction.xa.XAException.XAER_PROTO;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -38,7 +37,8 @@ public final class CompletingResource implements XAResource {
     /** What the database listed for the server's last scan. */
     private volatile Set<BranchId> recovered = Set.of();
 
-    public CompletingResource(XAResource driver, Session session, Login login, CrashRecoveryGate gate) {
+    public CompletingResource(XAResource driver, Session session, Login login, CrashRecoveryGate gate)
+            throws SQLException {
         this.driver = driver;
         this.session = session;
         this.login = login;
@@ -46,6 +46,7 @@ public final class CompletingResource implements XAResource {
         account = login.account();
         database = account.database();
         completer = BranchCompleter.of(login, true);
+        gate.connected(driver);
     }
 
     @Override
@@ -81,10 +82,23 @@ public final class CompletingResource implements XAResource {
         }
     }
 
-    /** A failed prepare is a vote against, so rolling back is no guess. Not every server asks for it. */
     @Override
     public int prepare(Xid xid) throws XAException {
         BranchId branch = branch(xid);
+        gate.preparing(branch);
+        try {
+            int vote = vote(xid, branch);
+            if (vote == XA_RDONLY) {
+                gate.settled(branch);
+            }
+            return vote;
+        } catch (XAException e) {
+            throw gate.failed(branch, e);
+        }
+    }
+
+    /** A failed prepare is a vote against, so rolling back is no guess. Not every server asks for it. */
+    private int vote(Xid xid, BranchId branch) throws XAException {
         try {
             lastPrepared = branch;
             int vote = driver.prepare(xid);
@@ -130,7 +144,7 @@ public final class CompletingResource implements XAResource {
         BranchId branch = branch(xid);
         if (!onePhase) {
             UndecidedBranches.remove(branch);
-            commitPrepared(xid, branch);
+            gate.ending(branch, () -> commitPrepared(xid, branch));
             return;
         }
         try {
@@ -184,7 +198,12 @@ public final class CompletingResource implements XAResource {
         UndecidedBranches.remove(branch);
         if (branch.equals(undetermined)) {
             throw unavailable("the one-phase commit of transaction branch " + branch + " may have succeeded", null);
-        } else if (branch.equals(running)) {
+        }
+        gate.ending(branch, () -> rollBackUnlessCommitted(xid, branch));
+    }
+
+    private void rollBackUnlessCommitted(Xid xid, BranchId branch) throws XAException {
+        if (branch.equals(running)) {
             rollBackRunning(xid, branch);
         } else if (BranchCompleter.all().anyMatch(any -> any.holds(branch, Outcome.COMMIT))
                 || login.files().hasCommit(branch)) {
@@ -201,7 +220,8 @@ public final class CompletingResource implements XAResource {
      */
     private void commitInstead(BranchId branch) throws XAException {
         LogMessage.COMMIT_STANDS.log(database, branch);
-        if (!completer.holds(branch, Outcome.COMMIT) && !recovered.contains(branch) && !scan().contains(branch)) {
+        if (!completer.holds(branch, Outcome.COMMIT) && !recovered.contains(branch)
+                && !gate.scan(driver).contains(branch)) {
             throw unavailable("transaction branch " + branch + " is to be committed in another database", null);
         }
         completer.takeOver(branch, Outcome.COMMIT, login, login.ofPreparedBranch()).await(null);
@@ -251,32 +271,8 @@ public final class CompletingResource implements XAResource {
         if ((flags & TMSTARTRSCAN) == 0) {
             return new Xid[0];
         }
-        recovered = scan();
+        recovered = gate.scan(driver);
         return Stream.concat(recovered.stream(), completer.unacknowledged().stream()).distinct().toArray(Xid[]::new);
-    }
-
-    private Set<BranchId> scan() throws XAException {
-        try {
-            return XaCalls.scan(driver);
-        } catch (XAException e) {
-            if (!gate.waits()) {
-                throw unavailable(database + " cannot list its prepared branches: " + login.reason(e), e);
-            }
-            return gate.repeat(login, this::scanOnNewConnection);
-        }
-    }
-
-    private Set<BranchId> scanOnNewConnection() throws XAException {
-        try {
-            XAConnection connection = login.connect();
-            try {
-                return XaCalls.scan(connection.getXAResource());
-            } finally {
-                XaCalls.close(connection);
-            }
-        } catch (SQLException e) {
-            throw unavailable(e.getMessage(), e);
-        }
     }
 
     @Override

@@ -156,6 +156,7 @@ final class Completion {
 
     private void finish(String remark) {
         files.delete(decision);
+        DatabaseMarker.of(database(), System.getProperties()).ifPresent(marker -> marker.settled(decision.branch()));
         LogMessage.COMPLETED.log(database(), decision.outcome(), decision.branch(), remark);
         state = State.FINISHED;
         attempted.countDown();

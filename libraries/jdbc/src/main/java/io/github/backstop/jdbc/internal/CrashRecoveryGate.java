@@ -2,56 +2,107 @@
 package io.github.backstop.jdbc.internal;
 
 import io.github.backstop.port.internal.platform.PayaraRecovery;
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+import io.github.backstop.port.internal.recovery.CrashMarker;
+import io.github.backstop.port.internal.recovery.RecoveryWait;
+import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
+import java.util.Set;
+import javax.sql.XAConnection;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
 
 /**
  * Keeps Payara's recovery after a crash from concluding without the database. Payara asks each pool once, forgets its
- * decisions if that fails, and rolls the branches back at the following start. Other servers ask again.
- *
- * @param markers the adapter's files that tell of a crash; empty for a caller that must not wait
+ * decisions if that fails, and rolls the branches back at the following start. Other servers ask again. Each connection
+ * has a gate, through which its branches keep the database's marker.
  */
-public record CrashRecoveryGate(List<Path> markers) {
-    private static final int ATTEMPTS_PER_WARNING = 60;
-
-    public interface Attempt<T, E extends Exception> {
-        T run() throws E;
+public final class CrashRecoveryGate {
+    public interface Connect {
+        XAConnection open() throws SQLException;
     }
 
-    public static CrashRecoveryGate forCaller(Properties system) {
-        String payara = system.getProperty("com.sun.aas.instanceRoot");
-        File[] found = payara == null || !PayaraRecovery.isAnyHandlerCaller() ? null
-                : new File(payara, "backstop").listFiles(file -> file.getName().endsWith(".active"));
-        return new CrashRecoveryGate(found == null ? List.of() : Stream.of(found).map(File::toPath).toList());
+    private final Login login;
+    private final Optional<DatabaseMarker> marker;
+    /** Present if this is the connection of a recovery after a crash. */
+    private final Optional<CrashMarker> crash;
+    /** What the database listed when recovery connected. */
+    private volatile Optional<Set<BranchId>> listed = Optional.empty();
+
+    private CrashRecoveryGate(Login login, Properties system) {
+        this.login = login;
+        marker = DatabaseMarker.of(login.account().database(), system);
+        crash = marker.map(DatabaseMarker::state)
+                .filter(state -> state.awaitsRecovery() && PayaraRecovery.isAnyHandlerCaller());
     }
 
-    boolean waits() {
-        return markers.stream().anyMatch(Files::exists);
+    public static CrashRecoveryGate forCaller(Login login) {
+        return new CrashRecoveryGate(login, System.getProperties());
     }
 
     /**
-     * Repeats the attempt until it succeeds or an administrator deletes the markers. Payara forgets its decisions
+     * Repeats recovery's attempt until it succeeds or an administrator deletes the marker. Payara forgets its decisions
      * whatever the failure was, a changed password included.
      */
-    public <T, E extends Exception> T repeat(Login login, Attempt<T, E> attempt) throws E {
-        for (int failures = 0;; failures++) {
+    public XAConnection connect(Connect attempt) throws SQLException {
+        String database = login.account().database();
+        return RecoveryWait.forDatabase(database).repeat(attempt::open,
+                () -> crash.filter(CrashMarker::awaitsRecovery).map(CrashMarker::file).stream().toList(), login::reason,
+                (reason, left) -> LogMessage.RECOVERY_WAITS.log(database, reason, left));
+    }
+
+    /**
+     * Makes a scan part of recovery's attempt to connect. The wait cannot be left to Payara's own scan: two minutes
+     * into that, it closes every pool's connection, and would lose the commits of resources that are not Backstop's.
+     */
+    void connected(XAResource driver) throws SQLException {
+        if (crash.isPresent()) {
             try {
-                return attempt.run();
-            } catch (Exception e) {
-                if (!waits() || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                if (failures % ATTEMPTS_PER_WARNING == 0) {
-                    LogMessage.RECOVERY_WAITS.log(login.account().database(), login.reason(e), markers);
-                }
+                listed = Optional.of(XaCalls.scan(driver));
+            } catch (XAException e) {
+                throw new SQLException("it cannot list its prepared branches: " + login.reason(e));
             }
-            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         }
+    }
+
+    /** If the database has gone since recovery connected, the earlier list has the crash's branches too. */
+    Set<BranchId> scan(XAResource driver) throws XAException {
+        Set<BranchId> found;
+        try {
+            found = XaCalls.scan(driver);
+        } catch (XAException e) {
+            found = listed.orElseThrow(() -> XaCalls.unavailable(
+                    login.account().database() + " cannot list its prepared branches: " + login.reason(e), e));
+        }
+        crash.ifPresent(CrashMarker::scanned);
+        return found;
+    }
+
+    /** Leaves the marker, before the branch can be in doubt. */
+    void preparing(BranchId branch) {
+        marker.ifPresent(present -> present.preparing(branch));
+    }
+
+    /** Makes a call that ends the branch. The marker stays unless the outcome is then done or saved. */
+    void ending(BranchId branch, XaCalls.Call call) throws XAException {
+        marker.ifPresent(present -> present.state().keepFor(branch));
+        try {
+            call.run();
+        } catch (XAException e) {
+            throw failed(branch, e);
+        }
+        settled(branch);
+    }
+
+    /** Notes what the server is told of a prepare or an outcome, and returns it. */
+    XAException failed(BranchId branch, XAException failure) {
+        if (failure.errorCode != XAException.XAER_RMFAIL || login.files().has(branch)) {
+            settled(branch);
+        }
+        return failure;
+    }
+
+    void settled(BranchId branch) {
+        marker.ifPresent(present -> present.settled(branch));
     }
 }

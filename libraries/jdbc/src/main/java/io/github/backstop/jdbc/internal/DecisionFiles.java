@@ -98,6 +98,10 @@ public record DecisionFiles(Path directory) {
         }
     }
 
+    boolean has(BranchId branch) {
+        return hasCommit(branch) || Files.exists(file(branch, Outcome.ROLLBACK));
+    }
+
     public boolean hasCommit(BranchId branch) {
         return Files.exists(file(branch, Outcome.COMMIT));
     }

@@ -16,8 +16,8 @@ public record DriverLogin(String name, DriverSettings settings, String user, Str
     /** Opens a connection for the server. */
     public XAConnection open() throws SQLException {
         BranchCompleter.resume(this);
-        CrashRecoveryGate gate = CrashRecoveryGate.forCaller(System.getProperties());
-        return gate.repeat(this, () -> {
+        CrashRecoveryGate gate = CrashRecoveryGate.forCaller(this);
+        return gate.connect(() -> {
             XAConnection connection = connect();
             try {
                 return new WrappedConnection(connection, this, gate);

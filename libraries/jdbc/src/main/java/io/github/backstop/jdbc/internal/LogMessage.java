@@ -36,6 +36,8 @@ enum LogMessage {
             + "it back"),
     NO_CHANNEL("BSTP6301W", "listener ports cannot reach the data sources, so they miss an outage that a bean "
             + "catches: %s"),
+    MARKER_FAILED("BSTP6000W", "%s: cannot update %s: %s; make the directory writable, and until then start the "
+            + "database before the server"),
     NO_MXBEAN("BSTP5004W", "the databases' pending transaction branches appear only in the log: %s");
 
     /** In the jar for PostgreSQL, relocation makes this the name of that jar's package. */

@@ -9,6 +9,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -20,6 +25,11 @@ import javax.management.openmbean.CompositeData;
 public final class RecoveryWait implements RecoveryWaitMXBean, AutoCloseable {
     /** In a domain of its own, so that each port can ask without a search through the MXBeans of all ports. */
     private static final String NAME = "io.github.backstop.recovery:type=Wait,id=";
+    private static final int ATTEMPTS_PER_WARNING = 60;
+
+    public interface Attempt<T, E extends Exception> {
+        T run() throws E;
+    }
 
     private final String resource;
     private final String repair;
@@ -37,6 +47,29 @@ public final class RecoveryWait implements RecoveryWaitMXBean, AutoCloseable {
 
     public static RecoveryWait forQueueManager(String name) {
         return new RecoveryWait("queue manager " + name, "make it reachable, with a valid login");
+    }
+
+    /** Repeats the attempt every second, until it succeeds or no marker is left. Then it closes this wait. */
+    public <T, E extends Exception> T repeat(Attempt<T, E> attempt, Supplier<List<Path>> markers,
+            Function<Exception, String> describe, BiConsumer<String, List<Path>> warn) throws E {
+        try (this) {
+            for (int failures = 0;; failures++) {
+                try {
+                    return attempt.run();
+                } catch (Exception e) {
+                    List<Path> left = markers.get();
+                    if (left.isEmpty() || Thread.currentThread().isInterrupted()) {
+                        throw e;
+                    }
+                    String reason = describe.apply(e);
+                    failed(reason, left);
+                    if (failures % ATTEMPTS_PER_WARNING == 0) {
+                        warn.accept(reason, left);
+                    }
+                }
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            }
+        }
     }
 
     /** @param markers the files whose deletion ends the wait */

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.recovery;
+
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import javax.transaction.xa.Xid;
+
+/**
+ * A file that says that one resource may hold prepared branches of this server. It is written before the first prepare
+ * and deleted at an orderly stop, so one that exists at the start tells of a crash. That one stays until the crash has
+ * been recovered, however often the server stops meanwhile. See docs/design/transactions.md. Thread-safe.
+ */
+public final class CrashMarker {
+    public static final String OF_QUEUE_MANAGER = ".active";
+    /** Up to 0.6.0 a queue manager's marker lacked this line, and stood for the databases too. */
+    public static final String STANDS_ALONE = "format=2";
+    private static final int LARGEST = 1 << 20;
+
+    private final Path file;
+
+    // guarded by this
+    private final Set<String> written = new HashSet<>();
+    private final Set<Xid> undecided = new HashSet<>();
+    private final Set<Thread> recoveries = new HashSet<>();
+    private boolean crashed;
+    private boolean own;
+
+    public CrashMarker(Path file, boolean leftByCrash) {
+        this.file = file;
+        crashed = leftByCrash;
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    /** Returns no lines for a marker that cannot be read. Its name still counts. */
+    public static List<String> lines(Path file) {
+        try (InputStream in = Files.isRegularFile(file) ? new FileInputStream(file.toFile())
+                : InputStream.nullInputStream()) {
+            return new String(in.readNBytes(LARGEST), StandardCharsets.US_ASCII).lines().toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns whether a crash is still to be recovered. An operator gives the resource up by deleting the file. */
+    public synchronized boolean awaitsRecovery() {
+        if (crashed && Files.notExists(file)) {
+            written.clear();
+            recovered();
+        } else if (crashed && !recoveries.isEmpty() && recoveries.stream().noneMatch(thread -> thread.isAlive())) {
+            recovered();
+        }
+        return crashed;
+    }
+
+    /**
+     * Notes that the calling thread has scanned for Payara's recovery, which is over when that thread has ended.
+     * Nothing else tells: a listed branch may be another server's, and after two minutes Payara closes recovery's
+     * connections and admits transactions, finished or not.
+     */
+    public synchronized void scanned() {
+        if (crashed) {
+            recoveries.add(Thread.currentThread());
+        }
+    }
+
+    /** From now on, an orderly stop deletes the file like this run's own. */
+    public synchronized void recovered() {
+        crashed = false;
+        own = true;
+        recoveries.clear();
+    }
+
+    /** Keeps the file until the branch, which must compare by value, is {@link #settled}. */
+    public synchronized void keepFor(Xid branch) {
+        undecided.add(branch);
+    }
+
+    /** Notes that the branch's outcome is done or saved. */
+    public synchronized void settled(Xid branch) {
+        undecided.remove(branch);
+    }
+
+    /** Returns when the file is on disk with this line. Only the first call for a line touches the disk. */
+    public synchronized void write(String line) throws IOException {
+        // an operator may have deleted a crash's file since this run wrote to it
+        awaitsRecovery();
+        if (!written.contains(line)) {
+            own = true;
+            if (!lines(file).contains(line)) {
+                append(line);
+            }
+            written.add(line);
+        }
+    }
+
+    private void append(String line) throws IOException {
+        Directories.create(file.toAbsolutePath().getParent());
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException("it is not a regular file");
+        }
+        // not a channel: that would fail on a thread that the server has interrupted
+        try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
+            // the line feed comes first, in case a crash cut the line before
+            out.write(('\n' + line).getBytes(StandardCharsets.US_ASCII));
+            out.getFD().sync();
+        }
+        Directories.sync(file.toAbsolutePath().getParent());
+    }
+
+    /** For an orderly stop. */
+    public synchronized void deleteUnlessNeeded() throws IOException {
+        if (!isNeeded() && own) {
+            own = false;
+            written.clear();
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private boolean isNeeded() {
+        return awaitsRecovery() || !undecided.isEmpty();
+    }
+}
