@@ -76,7 +76,7 @@
     <argLine>${test.jvm}</argLine>
     <next-client.phase>none</next-client.phase>
     <!-- The tags that take a test out of "mvn verify". .ci/run reads this line, and runs each as a part. -->
-    <parts>adapter,alerts,applications,chaos,console,databases,domains,providers,queue-manager,recovery,servers,spring,tools</parts>
+    <parts>adapter,alerts,applications,beans,chaos,console,databases,domains,providers,queue-manager,recovery,servers,spring,tools</parts>
     <excludedGroups>external,${parts}</excludedGroups>
 
     <!-- What Backstop runs on -->

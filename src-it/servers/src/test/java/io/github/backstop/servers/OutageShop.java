@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Payara Micro 7 with PostgreSQL and a {@link ShopBean} on each port. A port reads the queue of its own name. */
 final class OutageShop {
@@ -66,42 +65,11 @@ final class OutageShop {
     }
 
     private void writeApplication(Path file) throws IOException {
-        new Archive().classes("", ShopBean.class, Entities.class).text("META-INF/ejb-jar.xml", settings.keySet()
-                .stream().map(this::bean).collect(joining("", """
-                        <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0"><enterprise-beans>""",
-                        "</enterprise-beans></ejb-jar>")))
-                .text("META-INF/glassfish-ejb-jar.xml", settings.keySet().stream().map("""
-                        <ejb>
-                          <ejb-name>%s</ejb-name>
-                          <mdb-resource-adapter>
-                            <resource-adapter-mid>backstop</resource-adapter-mid>
-                          </mdb-resource-adapter>
-                        </ejb>"""::formatted).collect(joining("", "<glassfish-ejb-jar><enterprise-beans>",
-                        "</enterprise-beans></glassfish-ejb-jar>")))
-                .text("META-INF/persistence.xml", """
-                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-                          <persistence-unit name="shop">
-                            <jta-data-source>jdbc/shop</jta-data-source>
-                            <shared-cache-mode>NONE</shared-cache-mode>
-                          </persistence-unit>
-                        </persistence>""").write(file);
-    }
-
-    private String bean(String port) {
-        String all = "listenerPort=%1$s %2$s".formatted(port, settings.get(port));
-        return """
-                <message-driven>
-                  <ejb-name>%s</ejb-name>
-                  <ejb-class>%s</ejb-class>
-                  <messaging-type>jakarta.jms.MessageListener</messaging-type>
-                  <activation-config>%s</activation-config>
-                </message-driven>""".formatted(port, ShopBean.class.getName(),
-                Stream.of((all.contains(" destination=") ? all : all + " queueName=" + port).split(" ", -1))
-                        .map(pair -> """
-                        <activation-config-property>
-                          <activation-config-property-name>%s</activation-config-property-name>
-                          <activation-config-property-value>%s</activation-config-property-value>
-                        </activation-config-property>""".formatted((Object[]) pair.split("=", 2))).collect(joining()));
+        new Archive().classes("", ShopBean.class, Entities.class)
+                .text("META-INF/ejb-jar.xml", BeanDescriptors.ejbJar(settings.keySet().stream()
+                        .map(port -> BeanDescriptors.bean(port, ShopBean.class, "Container", settings.get(port)))))
+                .text("META-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(settings.keySet()))
+                .text("META-INF/persistence.xml", BeanDescriptors.persistence("jdbc/shop")).write(file);
     }
 
     ServerPort port(String name) {

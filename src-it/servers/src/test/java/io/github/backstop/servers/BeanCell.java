@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import io.github.backstop.servers.styles.InterceptedBean;
+import io.github.backstop.servers.styles.Invoice;
+import io.github.backstop.servers.styles.InvoiceBean;
+import io.github.backstop.servers.styles.InvoiceBean.Style;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One style of bean with one fault. It has a port and queues of its own, so that it fails no other cell. */
+record BeanCell(Style style, Fault fault, boolean batches) {
+
+    static final Duration RETRY_FOR = Duration.ofSeconds(3);
+
+    /** What goes wrong, and the text by which an operator knows its root cause. */
+    enum Fault {
+        BAD("duplicate key"), COMMIT("foreign key"), OUTAGE("java.net.ConnectException");
+
+        final String cause;
+
+        Fault(String cause) {
+            this.cause = cause;
+        }
+    }
+
+    static Stream<BeanCell> all() {
+        return Stream.of(Style.values()).flatMap(style -> Stream.of(Fault.values()).flatMap(fault ->
+                Stream.of(new BeanCell(style, fault, false), new BeanCell(style, fault, true))));
+    }
+
+    /** Of the bean, the port and the queue, such as CDI_NEW.OUTAGE.BATCH. */
+    String name() {
+        return style + "." + fault + (batches ? ".BATCH" : ".SINGLY");
+    }
+
+    String backoutQueue() {
+        return name() + ".BOQ";
+    }
+
+    String descriptor() {
+        return BeanDescriptors.bean(name(), style == Style.BACKSTOPPED ? InterceptedBean.class : InvoiceBean.class,
+                style == Style.BEAN_MANAGED ? "Bean" : "Container", "profile=production keepOrder=false "
+                + "redeliveryDelay=500 maximumRedeliveryDelay=2000 outagePause=2 outagePauseLimit=2 "
+                + "poisonExceptions=state:23505,state:23503 retryFor=" + RETRY_FOR.toSeconds()
+                + " maximumMessages=" + (batches ? 10 : 1));
+    }
+
+    /** It comes before the fault, and shows that the bean works. */
+    String firstMessage() {
+        return name() + " first";
+    }
+
+    /** An outage has too few to be recognised by their number. */
+    List<String> messages() {
+        return (switch (fault) {
+            case BAD -> Stream.of("a", Invoice.DUPLICATE, "b", "c");
+            case COMMIT -> Stream.of("a", Invoice.ORPHAN, "b", "c");
+            case OUTAGE -> Stream.of("a", "b");
+        }).map(word -> name() + " " + word).toList();
+    }
+
+    List<String> bad() {
+        return fault == Fault.OUTAGE ? List.of() : messages().subList(1, 2);
+    }
+
+    List<String> good() {
+        return Stream.concat(Stream.of(firstMessage()), messages().stream()).filter(text -> !bad().contains(text))
+                .toList();
+    }
+
+    /** The rollback of a batch does not undo what the bean has committed separately. */
+    boolean mayRepeatRows() {
+        return batches && (style == Style.EJB_NEW || style == Style.CDI_NEW);
+    }
+
+    /** Only the bean sees the failure of a statement, so the message waits for retryFor. */
+    boolean hidesCause() {
+        return fault == Fault.BAD && (style == Style.CATCH || style == Style.CATCH_EJB);
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import io.github.backstop.servers.BeanCell.Fault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Judges each cell of the table by the same rules, and collects what is wrong. */
+final class BeanLedger {
+
+    private final ClientQueues queues;
+    private final ServerPorts ports;
+    private final List<String> violations = new ArrayList<>();
+
+    BeanLedger(ClientQueues queues, ServerPorts ports) {
+        this.queues = queues;
+        this.ports = ports;
+    }
+
+    void judgeDuringOutage(BeanCell cell) {
+        String condition = ports.port(cell.name()).text("Condition");
+        require(cell, Set.of("FAILING", "PAUSED").contains(condition), "condition in the outage", condition);
+        judgeCause(cell);
+    }
+
+    /** @param allRows of every cell */
+    void judgeAtEnd(BeanCell cell, List<String> allRows) {
+        ServerPort port = ports.port(cell.name());
+        Stream<String> own = allRows.stream().filter(row -> row.startsWith(cell.name() + " ")).sorted();
+        List<String> rows = (cell.mayRepeatRows() ? own.distinct() : own).toList();
+        require(cell, rows.equals(cell.good().stream().sorted().toList()), "rows", rows);
+        List<String> moved = queues.texts(cell.backoutQueue());
+        require(cell, moved.equals(cell.bad()), "moved", moved);
+        require(cell, queues.depth(cell.name()) == 0, "waiting or locked", queues.depth(cell.name()));
+        require(cell, port.number("Committed") == cell.good().size(), "commits", port.number("Committed"));
+        require(cell, port.text("Condition").equals("STARTED"), "condition", port.text("Condition"));
+        if (cell.fault() != Fault.OUTAGE) {
+            judgeCause(cell);
+            // poisonExceptions moves the bad message at once, and no good one fails
+            require(cell, cell.hidesCause() || port.number("RolledBack") == 1, "failures", port.number("RolledBack"));
+        }
+    }
+
+    private void judgeCause(BeanCell cell) {
+        ServerPort port = ports.port(cell.name());
+        String cause = port.text("LastFailure");
+        boolean right = cell.hidesCause()
+                ? cause.startsWith("no exception left the bean") || cause.startsWith("marked for rollback")
+                : cause.contains(cell.fault().cause) && !cause.startsWith("jakarta.");
+        require(cell, right, "cause", cause);
+    }
+
+    void require(BeanCell cell, boolean holds, String what, Object seen) {
+        if (!holds) {
+            violations.add(cell.name() + ", " + what + ": " + String.valueOf(seen).replace('\n', ' '));
+        }
+    }
+
+    List<String> violations() {
+        return violations.stream().sorted().toList();
+    }
+}

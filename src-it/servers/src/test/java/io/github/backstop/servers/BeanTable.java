@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.servers.BeanCell.Fault;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Runs cells side by side in one start of a server: first the bad messages, and then one outage for all. */
+record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queues, ServerPorts ports,
+                 BeanLedger ledger) {
+
+    static void run(BeanServer product, List<BeanCell> cells) throws Exception {
+        assertThat(cells).isNotEmpty();
+        try (ChaosDatabase database = new ChaosDatabase();
+                ClientQueues queues = new ClientQueues("QM1", cells.stream().map(cell ->
+                        "DEFINE QLOCAL(%1$s) BOTHRESH(0) BOQNAME(%2$s)\nDEFINE QLOCAL(%2$s)\n"
+                                .formatted(cell.name(), cell.backoutQueue())).collect(joining()));
+                ServerProcess server = product.start(cells, queues.port(), database.port());
+                ServerPorts ports = ServerPorts.of(server.java())) {
+            BeanLedger ledger = new BeanLedger(queues, ports);
+            new BeanTable(cells, database, queues, ports, ledger).play();
+
+            assertThat(ledger.violations()).withFailMessage(() -> String.join("\n", ledger.violations())).isEmpty();
+            assertThat(database.inDoubt()).isEmpty();
+            assertThat(database.query("select query from pg_stat_activity where state like 'idle in%'"))
+                    .as("open transactions").isEmpty();
+            assertThat(server.output().lines().filter(line -> line.contains("BSTP6201W")))
+                    .as("transactions that the server has not ended").isEmpty();
+            assertThat(server.output().contains("BSTP2800W") || cells.stream().noneMatch(BeanCell::batches))
+                    .as("batches have formed").isTrue();
+        }
+    }
+
+    private void play() throws SQLException {
+        database.execute("""
+                create table customer (id text primary key);
+                create table invoice (id text primary key, body text,
+                    customer text references customer deferrable initially deferred);
+                insert into customer values ('known');
+                insert into invoice values ('taken', '', 'known')""");
+        cells.forEach(cell -> queues.send(cell.name(), List.of(cell.firstMessage())));
+        awaitEach(cells, "its first commit", cell -> port(cell).number("Committed") == 1);
+        assertThat(ledger.violations()).isEmpty();
+
+        List<BeanCell> poisoned = cells.stream().filter(cell -> cell.fault() != Fault.OUTAGE).toList();
+        poisoned.forEach(cell -> queues.send(cell.name(), cell.messages()));
+        awaitEach(poisoned, "an empty queue", this::isDone);
+        playOutage(cells.stream().filter(cell -> cell.fault() == Fault.OUTAGE).toList());
+
+        List<String> rows = database.query("select body from invoice");
+        cells.forEach(cell -> ledger.judgeAtEnd(cell, rows));
+    }
+
+    private void playOutage(List<BeanCell> quiet) throws SQLException {
+        database.stop("fast");
+        try {
+            quiet.forEach(cell -> queues.send(cell.name(), cell.messages()));
+            Map<BeanCell, Instant> firstFailures = new HashMap<>();
+            awaitEach(quiet, "a retry long after retryFor", cell -> {
+                if (port(cell).number("RolledBack") < cell.messages().size()) {
+                    return false;
+                }
+                Instant last = Instant.parse(port(cell).text("LastFailureTime"));
+                Instant first = firstFailures.computeIfAbsent(cell, any -> last);
+                return last.isAfter(first.plus(BeanCell.RETRY_FOR.multipliedBy(2))) || isDone(cell);
+            });
+            quiet.forEach(ledger::judgeDuringOutage);
+        } finally {
+            database.start();
+        }
+        awaitEach(quiet, "an empty queue", this::isDone);
+    }
+
+    private boolean isDone(BeanCell cell) {
+        return queues.depth(cell.name()) == 0 && port(cell).number("ActiveSessions") == 0
+                && port(cell).text("Condition").equals("STARTED");
+    }
+
+    /** A cell that is stuck must not hide the results of the others. */
+    private void awaitEach(List<BeanCell> some, String what, Predicate<BeanCell> condition) {
+        List<BeanCell> open = new ArrayList<>(some);
+        try {
+            await().pollInSameThread().pollInterval(Duration.ofMillis(300)).until(() -> {
+                open.removeIf(condition);
+                return open.isEmpty();
+            });
+        } catch (ConditionTimeoutException stuck) {
+            open.forEach(cell -> ledger.require(cell, false, "waited in vain for " + what, port(cell).state()));
+        }
+    }
+
+    private ServerPort port(BeanCell cell) {
+        return ports.port(cell.name());
+    }
+}
