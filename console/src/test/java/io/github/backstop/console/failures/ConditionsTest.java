@@ -32,6 +32,10 @@ class ConditionsTest extends WatchedOrders {
 
     static Stream<Case> cases() {
         return Stream.of(new Case("a good message", Condition.STARTED, "", site -> site.deploy(FLOW, "good")),
+                new Case("idle non-ASF sessions", Condition.STARTED, "",
+                        site -> site.deploy("nonASFTimeout=3600000 maximumSessions=3")),
+                new Case("a hang beside them", Condition.NOT_FLOWING, "stalled",
+                        site -> site.deploy("nonASFTimeout=3600000 maximumSessions=3", "hang")),
                 new Case("an exclusive queue", Condition.STANDBY, "", site -> {
                     site.queueManager.mqsc("ALTER QLOCAL(ORDERS) DEFSOPT(EXCL)");
                     site.sender.connection().accessQueue("ORDERS", CMQC.MQOO_INPUT_EXCLUSIVE);

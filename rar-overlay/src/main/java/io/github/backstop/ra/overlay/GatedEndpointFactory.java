@@ -25,6 +25,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     private volatile BackoutRequeue requeue = BackoutRequeue.NONE;
     private volatile TransactionSynchronizationRegistry registry;
     private volatile boolean ownBranches;
+    private volatile boolean receivesInside;
 
     /** @param port asked at each endpoint, as port and factory need each other */
     public GatedEndpointFactory(MessageEndpointFactory factory, Supplier<ListenerPort> port) {
@@ -101,6 +102,11 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
         ownBranches = true;
     }
 
+    /** Says whether sessions begin a delivery and then wait for its message, as with nonASFTimeout. */
+    public void receiveInside(boolean waiting) {
+        receivesInside = waiting;
+    }
+
     /** Whether the endpoints' transactions never have a second resource. */
     public boolean isLocal() {
         return factory instanceof LocalEndpointFactory;
@@ -158,7 +164,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
 
     @Override
     public boolean waitsInside() {
-        return isLocal();
+        return receivesInside || isLocal();
     }
 
     @Override

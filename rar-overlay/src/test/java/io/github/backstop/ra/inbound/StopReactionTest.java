@@ -96,7 +96,9 @@ class StopReactionTest {
         }
         awaitTheEnd();
 
-        assertThat(starts.afterStopping()).as("after STOPPING").isLessThanOrEqualTo(starts.couldStart());
+        // a non-ASF session shows as active only once it has its message
+        assertThat(starts.afterStopping()).as("after STOPPING")
+                .isLessThanOrEqualTo(how.way() == Way.NON_ASF ? SESSIONS : starts.couldStart());
         assertThat(starts.afterStopped()).as("after STOPPED").isZero();
         assertThat(site.depth("Q1")).as("left").isPositive();
     }
