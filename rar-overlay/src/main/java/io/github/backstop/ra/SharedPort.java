@@ -4,6 +4,7 @@ package io.github.backstop.ra;
 import io.github.backstop.port.Delegate;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.event.PortEventListener;
+import io.github.backstop.ra.internal.xa.UndecidedBranches;
 
 /**
  * A listener port with the beans that are bound to it: one, or several whose port has the same name, as in WebSphere. A
@@ -20,6 +21,7 @@ final class SharedPort {
     /** With its first bean. */
     SharedPort(ListenerPort port) {
         this.port = port;
+        port.health().watchLockedMessages(() -> UndecidedBranches.SHARED.problemOf(port.identity().name()));
     }
 
     ListenerPort port() {

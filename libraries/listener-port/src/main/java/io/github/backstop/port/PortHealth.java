@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ public final class PortHealth {
     /** Null unless work of the port has waited too long for a thread of the server. */
     private final AtomicReference<String> queuedWork = new AtomicReference<>();
 
+    private volatile Supplier<String> lockedMessages = () -> "";
     // guarded by the port's lock; one timer serves all deliveries, and an idle port has none
     private PortScheduler.Timer timer;
 
@@ -91,13 +93,18 @@ public final class PortHealth {
 
     /**
      * Describes a lost broker, beans that cannot be created, deliveries that hang, work that gets no thread, an
-     * unsaved state and refused put-backs; empty if there are none.
+     * unsaved state, locked messages and refused put-backs; empty if there are none.
      */
     public String problem() {
         return guarded.read(() -> Stream.of(obstacles().stream(), hung().map(this::describe),
-                Stream.of(saved.problem()),
+                Stream.of(saved.problem(), lockedMessages.get()),
                 Stream.ofNullable(queuedWork.get()), Stream.of(guarded.deliveries.record.putBacks().problem()))
                 .flatMap(problems -> problems).filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));
+    }
+
+    /** Adds the messages that abandoned transactions hold to the port's problems. The text is empty without any. */
+    public void watchLockedMessages(Supplier<String> description) {
+        lockedMessages = description;
     }
 
     /** The server has given the port's work no thread for that long. It is a problem until {@link #workRuns}. */

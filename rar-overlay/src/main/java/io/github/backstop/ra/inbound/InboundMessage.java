@@ -39,8 +39,8 @@ public enum InboundMessage {
             + "most one message per network round trip; fix the cause, or set nonASFTimeout or directReceive=false"),
     FAULTY_SELECTORS("BSTP5275W", "the queue manager %s; the port finds failed messages by browsing instead, which "
             + "is slower and cannot pass a message with the same MsgId; run backstop doctor --scratch"),
-    BATCH_ROLLED_BACK("BSTP2800W", "a batch of %s messages timed out or could not be committed; no failure is counted, "
-            + "and each is delivered again by itself; if this repeats, see the server's log or lower maximumMessages"),
+    BATCH_ROLLED_BACK("BSTP2800W", "a batch of %s messages was rolled back; each is delivered again by itself, and "
+            + "blamed only if it fails then; if this repeats, see the server's log or lower maximumMessages"),
     NO_LOCAL_TRANSACTION("BSTP2801W", "localTransaction=true has no effect, because %s; the port delivers as it would "
             + "without it; remove the property, or that cause"),
     UNKNOWN_THREAD("BSTP1672W", "IBM's client calls from thread '%s', which Backstop cannot watch, so the port may "

@@ -57,6 +57,10 @@ final class UnitsOfWork {
             return Optional.of("the queue's BOTHRESH cannot be inquired");
         } else if (threshold().getAsInt() == 1) {
             return Optional.of("with a backout threshold of 1, another's rollback would move a good message");
+        } else if (threshold().getAsInt() == 2 && loop.mode().pauses()) {
+            // They would count as new again, so the same batch could fail for ever.
+            return Optional.of("with a backout threshold of 2 and retryFor or outageDetection, another's rollback "
+                    + "would put good messages back at the end of the queue");
         } else if (settings.stopBeforeDelivery() && RetryPolicy.of(settings).deliveriesBeforeStop().orElse(2) < 2) {
             return Optional.of("with stopBeforeDelivery and a limit of one delivery, another's rollback would stop the "
                     + "port at a good message");

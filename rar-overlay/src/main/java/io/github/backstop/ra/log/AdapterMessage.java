@@ -83,7 +83,12 @@ public enum AdapterMessage {
     ABANDONED_BRANCH_UNDONE("BSTP5050W", "%s: the transaction has failed, but the server left its branch %s prepared; "
             + "Backstop rolls it back; a database without XA may have committed all the same, so look for a row that "
             + "the retry doubles, and use an XA data source"),
-    ABANDONED_BRANCH_PENDING("BSTP5051E", "%s: transaction branch %s stays prepared, and its messages locked: %s"),
+    ABANDONED_BRANCH_PENDING("BSTP5051E", "%s: transaction branch %s stays open, and its messages locked: %s"),
+    TRANSACTION_LOST("BSTP6200W", "port %s: the bean has returned from message %s without its transaction, as on "
+            + "Payara after a failed @Transactional(REQUIRES_NEW); the delivery is rolled back; the bean's later work "
+            + "may have committed outside the transaction, and will repeat"),
+    OPEN_BRANCH_UNDONE("BSTP6201W", "%s: the delivery is over, but the server has not ended its transaction; Backstop "
+            + "rolls back the message's branch; other resources may keep their locks, so see the server's log"),
     CLUSTER_STOP_INHERITED("BSTP5158W", "port %s: takes over the cluster's stop on topic %s, whose name did not tell "
             + "the beans of this class apart; start the port everywhere if the stop was meant for another bean"),
     FORMER_TOPIC_REFUSED("BSTP5159W", "port %s: cannot look for a stop under its former name, on topic %s: %s; give "

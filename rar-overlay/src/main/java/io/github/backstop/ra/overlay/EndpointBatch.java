@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.internal.platform.ServerTransactions;
+import io.github.backstop.port.policy.DeliveryOutcome;
 import jakarta.resource.ResourceException;
 import jakarta.transaction.Status;
-import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,19 +14,18 @@ import java.util.function.Predicate;
  * {@code beforeDelivery}, so each further message has its own, without a resource, whose bean joins the thread's
  * transaction. The server still coordinates, and recovery is unchanged. Used by one thread.
  *
- * <p>A rollback counts only against the message after which the transaction could not commit any more. A timeout or a
- * failed commit names none.
+ * <p>A rollback is a failure of no message, unless the bean has rejected one. The messages share a persistence context,
+ * so the bean can fail on one for the work of another.
  */
 public final class EndpointBatch {
 
-    /** A batch takes no message after this, and a later failure may be a timeout that the others have caused. */
+    /** A batch takes no message after this, so that it stays well within the transaction timeout. */
     private static final int LONGEST_SECONDS = 5;
 
     private final GatedEndpointFactory factory;
     private final ObservedEndpoint first;
     private final Predicate<Throwable> outage;
     private final List<ObservedEndpoint> further = new ArrayList<>();
-    private ObservedEndpoint culprit; // null if there is none
     private boolean shared;
 
     /**
@@ -73,9 +71,6 @@ public final class EndpointBatch {
     @SuppressWarnings("ReturnValueIgnored") // the rollback is excused either way
     private boolean excuse(Throwable thrown) {
         outage.test(thrown); // it reports one
-        if (ServerTransactions.reportsTimeout(thrown)) {
-            culprit = null;
-        }
         return true;
     }
 
@@ -86,19 +81,11 @@ public final class EndpointBatch {
         if (last.branch().isVetoed()) {
             first.forbidCommit();
         }
-        if (!canCommit() && !hasTimedOut()) {
-            culprit = last;
+        if (!canCommit()) {
+            last.endedBatch();
             first.forbidCommit(); // so that the rollback is not logged as an error of the first message
         }
         last.releaseServersEndpoint(); // Payara's holds an instance of the bean's pool
-    }
-
-    private boolean hasTimedOut() {
-        TransactionSynchronizationRegistry registry = factory.registry();
-        int status = registry.getTransactionStatus();
-        return isOld() || (status != Status.STATUS_ACTIVE && status != Status.STATUS_MARKED_ROLLBACK)
-                || first.branch().isPastTimeout(first.branch().secondsSinceStart())
-                || ServerTransactions.isExpired(registry.getTransactionKey());
     }
 
     /** Tells the port how each further delivery has ended. Call it once, after the first endpoint's transaction. */
@@ -107,10 +94,10 @@ public final class EndpointBatch {
         for (ObservedEndpoint endpoint : further) {
             if (outcome.wasCommitted()) {
                 endpoint.branch().committed();
-            } else if (outcome.wasBroken() && !outcome.wasRolledBack()) {
+            } else if (outcome.outcome() == DeliveryOutcome.CONNECTION_BROKEN) {
                 endpoint.branch().broken();
             }
-            endpoint.excuseRollbacks(endpoint == culprit ? outage : thrown -> true);
+            endpoint.excuseRollbacks(this::excuse);
             endpoint.release();
         }
     }
@@ -122,6 +109,7 @@ public final class EndpointBatch {
 
     /** Whether it was undone on a working connection, and no message accounts for that. */
     public boolean isUnexplained() {
-        return wasUndone() && culprit == null && !first.branch().wasBroken();
+        return wasUndone() && !first.branch().wasBroken()
+                && further.stream().allMatch(endpoint -> endpoint.failure().isEmpty());
     }
 }

@@ -16,6 +16,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
+import jakarta.transaction.Transaction;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     private boolean commitsEmpty; // IBM's client may have moved a message in a get that returned none
     private Throwable thrown;
     private Predicate<Throwable> outage; // null if the adapter cannot tell
+    private DeliveryOutcome excusedAs = DeliveryOutcome.CONNECTION_BROKEN;
     private BackoutRequeue.Move move; // null unless the message was kept from the bean
     private Optional<FailedDelivery> failure = Optional.empty();
 
@@ -180,6 +182,11 @@ final class ObservedEndpoint implements GatedEndpoint {
         outage = test;
     }
 
+    /** The rollback is no failure of this message, but stays in its count of deliveries. */
+    void endedBatch() {
+        excusedAs = DeliveryOutcome.BATCH_ROLLED_BACK;
+    }
+
     @Override
     public boolean hasResourceFailed() {
         return resource != null && resource.hasFailed();
@@ -248,6 +255,7 @@ final class ObservedEndpoint implements GatedEndpoint {
         }
         resource.watchForEnd(bean.registry());
         resource.watchForTimeout(delivery);
+        Transaction transaction = LostTransaction.current(bean.registry());
         try {
             ((MessageListener) endpoint).onMessage(message);
         } catch (RuntimeException | Error e) {
@@ -261,6 +269,11 @@ final class ObservedEndpoint implements GatedEndpoint {
             throw e;
         } finally {
             resource.watchForTimeout(null);
+            if (transaction != null && !transaction.equals(LostTransaction.current(bean.registry()))) {
+                AdapterMessage.TRANSACTION_LOST.log(port.identity().name(), messageId);
+                forbidCommit();
+                LostTransaction.takeBack(transaction, port.identity().name());
+            }
         }
         if (isInTransaction()) {
             cause.beanReturned(bean.registry());
@@ -351,6 +364,7 @@ final class ObservedEndpoint implements GatedEndpoint {
                 endpoint.afterDelivery();
             }
         } catch (ResourceException | RuntimeException | Error e) {
+            rollBackIfOpen();
             logFailedEnd(e);
             if (thrown == null) {
                 thrown = e;
@@ -358,10 +372,17 @@ final class ObservedEndpoint implements GatedEndpoint {
             complete(reached ? failed() : DeliveryOutcome.MESSAGE_GONE);
             throw e;
         }
+        rollBackIfOpen();
         if (reached && isInTransaction() && resource.isCommitUnconfirmed()) {
             AdapterMessage.OUTCOME_UNKNOWN.log(port.identity().name(), messageId, "its commit was not confirmed");
         }
         complete(reached ? outcome() : DeliveryOutcome.MESSAGE_GONE);
+    }
+
+    private void rollBackIfOpen() {
+        if (resource != null) {
+            resource.rollBackIfOpen();
+        }
     }
 
     private void logFailedEnd(Throwable e) {
@@ -371,7 +392,7 @@ final class ObservedEndpoint implements GatedEndpoint {
             AdapterMessage.DELIVERY_NOT_ENDED.debug(name, reached ? messageId : "that was not there", e);
         } else if (failed() == DeliveryOutcome.COMMITTED) {
             AdapterMessage.DELIVERY_PARTLY_COMMITTED.log(name, messageId, e);
-        } else if (resource != null && (resource.isUndecided() || resource.isCommitUnconfirmed())) {
+        } else if (resource != null && resource.isOutcomeUnknown()) {
             AdapterMessage.OUTCOME_UNKNOWN.log(name, messageId, e);
         } else {
             AdapterMessage.DELIVERY_NOT_ENDED.log(name, messageId, e);
@@ -405,7 +426,7 @@ final class ObservedEndpoint implements GatedEndpoint {
         }
         boolean excused = seen == DeliveryOutcome.ROLLED_BACK && outage != null && ended.rejection().isEmpty()
                 && outage.test(thrown);
-        DeliveryOutcome outcome = excused ? DeliveryOutcome.CONNECTION_BROKEN : seen;
+        DeliveryOutcome outcome = excused ? excusedAs : seen;
         if (move == null) {
             failure = ended.completed(late ? DeliveryOutcome.REFUSED_BY_GATE : outcome,
                     outcome == DeliveryOutcome.ROLLED_BACK ? cause.explain(ended, thrown, outage != null) : thrown);
@@ -420,10 +441,16 @@ final class ObservedEndpoint implements GatedEndpoint {
 
     @Override
     public void release() {
-        // an adapter that forgets afterDelivery must not leave the port waiting for ever
-        complete(reached ? failed() : DeliveryOutcome.MESSAGE_GONE);
-        if (endpoint != null) {
-            endpoint.release();
+        try {
+            if (endpoint != null) {
+                endpoint.release();
+            }
+        } finally {
+            // An adapter that forgets afterDelivery must not leave the port waiting, nor its message locked.
+            if (delivery != null && delivery.isOnCurrentThread()) {
+                rollBackIfOpen();
+            }
+            complete(reached ? failed() : DeliveryOutcome.MESSAGE_GONE);
         }
     }
 }

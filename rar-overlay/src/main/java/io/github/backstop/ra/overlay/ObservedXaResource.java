@@ -3,6 +3,7 @@ package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.Delivery;
 import io.github.backstop.ra.internal.xa.UndecidedBranches;
+import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import javax.transaction.xa.XAException;
@@ -82,6 +83,29 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         }
     }
 
+    /** Frees the message if the server has left its branch running. One that was never prepared may always go back. */
+    void rollBackIfOpen() {
+        synchronized (this) { // a later vote must see the veto
+            if (!isOpen()) {
+                return;
+            }
+            veto();
+        }
+        AdapterMessage.OPEN_BRANCH_UNDONE.log(owner());
+        try {
+            resource.end(branch, TMFAIL);
+        } catch (XAException | RuntimeException e) {
+            // It may have been ended before, and XA_RB* is a usual answer. The rollback decides.
+        }
+        try {
+            rollback(branch);
+        } catch (XAException | RuntimeException e) {
+            if (isOpen()) {
+                UndecidedBranches.SHARED.leftOpen(branch, owner(), e);
+            }
+        }
+    }
+
     /** The server has ended the delivery, perhaps without telling the transaction's final status. */
     void deliveryEnded() {
         if (branch != null && isUndecided()) {
@@ -97,6 +121,7 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     }
 
     private void rollBackIfVetoed(Xid xid) throws XAException {
+        voting();
         if (vetoed) {
             rollback(xid);
             throw new XAException(XAException.XA_RBROLLBACK);
@@ -112,6 +137,9 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
         }
         try {
             resource.start(xid, flags);
+            if (flags == TMNOFLAGS) {
+                opened();
+            }
         } catch (XAException e) {
             throw refused(e);
         }

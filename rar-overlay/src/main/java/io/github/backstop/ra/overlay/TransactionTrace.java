@@ -9,6 +9,7 @@ import javax.transaction.xa.XAException;
 abstract class TransactionTrace {
     // guarded by this
     private boolean started;
+    private boolean open; // the resource has the branch, and was asked neither to prepare nor to commit it
     private boolean committed;
     private boolean rolledBack;
     private boolean broken;
@@ -28,6 +29,7 @@ abstract class TransactionTrace {
     /** Adapters keep a resource for many deliveries, and the server may begin one without a branch. */
     synchronized void reset() {
         started = false;
+        open = false;
         committed = false;
         rolledBack = false;
         broken = false;
@@ -35,6 +37,19 @@ abstract class TransactionTrace {
         failed = false;
         askedToCommit = false;
         askedToRollBack = false;
+    }
+
+    synchronized void opened() {
+        open = true;
+    }
+
+    synchronized boolean isOpen() {
+        return open;
+    }
+
+    /** The manager is about to prepare or commit the branch, so only it may roll back from now on. */
+    synchronized void voting() {
+        open = false;
     }
 
     synchronized void timeout(int seconds) {
@@ -75,6 +90,7 @@ abstract class TransactionTrace {
     }
 
     synchronized void rolledBack() {
+        open = false;
         rolledBack = true;
     }
 
@@ -83,6 +99,8 @@ abstract class TransactionTrace {
     }
 
     synchronized void failed(XAException e) {
+        // These codes mean that nothing has changed. After others, the provider or the completer ends the branch.
+        open &= e.errorCode == XAException.XAER_PROTO || e.errorCode == XAException.XAER_INVAL;
         failed = true;
         if ((e.errorCode >= XAException.XA_RBBASE && e.errorCode <= XAException.XA_RBEND)
                 || e.errorCode == XAException.XA_HEURRB) {
@@ -104,15 +122,18 @@ abstract class TransactionTrace {
         return askedToCommit && !committed && !rolledBack && (prepared || broken);
     }
 
-    /** Only a commit that was seen counts as one. An outcome that is not known does not count against the message. */
+    synchronized boolean isOutcomeUnknown() {
+        return open || isUndecided() || isCommitUnconfirmed();
+    }
+
+    /** Only the resource's answers count. An outcome that is not known does not count against the message. */
     synchronized DeliveryOutcome outcome() {
         if (rolledBack) {
             return DeliveryOutcome.ROLLED_BACK;
         } else if (committed) {
             return DeliveryOutcome.COMMITTED;
         }
-        return broken || isUndecided() || isCommitUnconfirmed() ? DeliveryOutcome.CONNECTION_BROKEN
-                : DeliveryOutcome.ROLLED_BACK;
+        return broken || isOutcomeUnknown() ? DeliveryOutcome.CONNECTION_BROKEN : DeliveryOutcome.ROLLED_BACK;
     }
 
     synchronized boolean wasStarted() {

@@ -120,9 +120,13 @@ class AbandonedBranchTest extends ReplyingSite {
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP5051E")).singleElement().asString()
                 .contains(ids);
 
+        assertThat(port.getCondition()).isEqualTo("PROBLEM");
+        assertThat(port.getProblem()).contains(ids).contains("locked");
+
         ManagedConnection recovery = managed.createManagedConnection(null, null);
         TransactionLog.recover(recovery.getXAResource());
         recovery.destroy();
+        assertThat(port.getProblem()).isEmpty();
         assertThat(pending()).isEmpty();
     }
 

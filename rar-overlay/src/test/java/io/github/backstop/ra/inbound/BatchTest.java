@@ -83,7 +83,7 @@ class BatchTest extends ReplyingSite {
 
         await().until(() -> port.getCommitted() == 5 && site.bodies("BOQ").size() == 1);
         assertThat(bean.bodies()).containsExactly("0", "1", "2", "3", "4", "0", "1", "2", "3", "4", "4", "5");
-        assertThat(port.getRolledBack()).isEqualTo(3);
+        assertThat(port.getRolledBack()).as("the failures alone").isEqualTo(2);
         assertBooked("0", "1", "2", "3", "5");
     }
 
@@ -96,10 +96,9 @@ class BatchTest extends ReplyingSite {
         ListenerPortMXBean port = startBatches(bean, spec -> spec.setMaximumRetries(String.valueOf(retries)));
 
         await().until(() -> port.getRolledBack() > 0 && port.getState().equals("STOPPED"));
-        assertThat(bean.bodies()).filteredOn("4"::equals).hasSize(Math.max(1, retries));
-        assertThat(port.getRolledBack()).isEqualTo(Math.max(1, retries));
-        assertThat(site.backoutCounts("Q1")).isEqualTo(retries == 0 ? Arrays.asList(1, 1, 1, 1, 1, 0)
-                : Arrays.asList(2, 0));
+        assertThat(bean.bodies()).filteredOn("4"::equals).as("in the batch, and alone").hasSize(2);
+        assertThat(port.getRolledBack()).isEqualTo(1);
+        assertThat(site.backoutCounts("Q1")).containsExactly(2, 0);
     }
 
     @ParameterizedTest
@@ -209,7 +208,7 @@ class BatchTest extends ReplyingSite {
         await().until(() -> port.getCommitted() == 90 && site.bodies("BOQ").size() == 10);
         assertThat(site.bodies("BOQ")).allMatch(body -> body.endsWith("7"));
         assertThat(site.bodies("OUT")).hasSize(90).doesNotHaveDuplicates();
-        assertThat(port.getRolledBack()).isEqualTo(20);
+        assertThat(bean.bodies()).filteredOn(body -> body.endsWith("7")).hasSize(20);
     }
 
     @ParameterizedTest

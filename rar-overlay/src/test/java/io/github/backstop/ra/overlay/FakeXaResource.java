@@ -9,6 +9,7 @@ import javax.transaction.xa.Xid;
 final class FakeXaResource implements XAResource {
     private int starts;
     private int commitError;
+    private int rollbackError;
     private boolean broken;
 
     int starts() {
@@ -17,6 +18,10 @@ final class FakeXaResource implements XAResource {
 
     void failCommit(int error) {
         commitError = error;
+    }
+
+    void failRollback(int error) {
+        rollbackError = error;
     }
 
     /** From now on every call fails, as IBM's does when its connection has broken. */
@@ -54,6 +59,9 @@ final class FakeXaResource implements XAResource {
     @Override
     public void rollback(Xid xid) throws XAException {
         failIfBroken();
+        if (rollbackError != 0) {
+            throw new XAException(rollbackError);
+        }
     }
 
     @Override

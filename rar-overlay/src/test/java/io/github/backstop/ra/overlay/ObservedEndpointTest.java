@@ -18,6 +18,7 @@ import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.ra.internal.xa.UndecidedBranches;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.ApplicationException;
 import io.github.backstop.ra.server.TestBean;
@@ -194,6 +195,23 @@ class ObservedEndpointTest {
         deliver(FakeMessages.text("ID:1", 1));
         assertThat(port.snapshot()).extracting(PortSnapshot::committed, PortSnapshot::rolledBack)
                 .containsExactly(committed, rolledBack);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, 0", XAException.XAER_NOTA + ", 1, 0", XAException.XAER_RMFAIL + ", 0, 0",
+        XAException.XAER_PROTO + ", 0, 1", XAException.XAER_INVAL + ", 0, 1"})
+    void aBranchThatTheServerLeavesOpenCountsOnlyIfItsRollbackIsSeen(int error, long rolledBack, int pending)
+            throws Exception {
+        resource.failRollback(error);
+        handler = (message, transaction) -> transaction.lose();
+
+        deliver(FakeMessages.text("ID:1", 1));
+
+        assertThat(port.snapshot().rolledBack()).isEqualTo(rolledBack);
+        assertThat(UndecidedBranches.SHARED.abandoned())
+                .filteredOn(branch -> branch.owner().equals("port observed, message ID:1")).hasSize(pending);
+        resource.failRollback(0);
+        assertThatThrownBy(bean.transactions().get(0)::commitAll).hasMessageContaining("not completed");
     }
 
     @Test

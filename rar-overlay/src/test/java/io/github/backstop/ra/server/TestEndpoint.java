@@ -72,7 +72,9 @@ final class TestEndpoint implements MessageEndpoint, MessageListener {
         TestTransaction ending = transaction;
         transaction = null;
         try {
-            ending.complete();
+            if (!ending.isLost()) {
+                ending.complete();
+            }
         } catch (XAException e) {
             throw new ResourceException("the transaction was not completed: " + e.errorCode, e);
         }

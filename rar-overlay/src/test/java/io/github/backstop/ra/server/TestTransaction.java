@@ -28,6 +28,7 @@ public final class TestTransaction {
     private int finalStatus = Status.STATUS_UNKNOWN;
     private boolean abandons;
     private boolean hidesFailure;
+    private boolean lost;
     private TestTransaction suspended;
     private boolean timedOut;
     private boolean rollbackOnly;
@@ -61,6 +62,16 @@ public final class TestTransaction {
     public void abandonWith(int status) {
         abandons = true;
         finalStatus = status;
+    }
+
+    /** Takes it off its thread for good, so that the container finds nothing to end. */
+    public void lose() {
+        lost = true;
+        CURRENT.remove();
+    }
+
+    boolean isLost() {
+        return lost;
     }
 
     /** Payara tells the adapter nothing of a commit that failed. */

@@ -97,7 +97,7 @@ public final class UndecidedBranches {
             if (status == Status.STATUS_ROLLEDBACK) {
                 rollBack(left);
             } else {
-                report(left, "the server has not said that it was rolled back");
+                report(left.id(), left.owner().get(), "the server has not said that it was rolled back");
             }
         }
     }
@@ -110,23 +110,36 @@ public final class UndecidedBranches {
             boolean undone = e.errorCode == XAException.XAER_NOTA || e.errorCode == XAException.XA_HEURRB
                     || (e.errorCode >= XAException.XA_RBBASE && e.errorCode <= XAException.XA_RBEND);
             if (!undone) {
-                report(branch, "the branch's rollback failed with XA error " + e.errorCode);
+                leftOpen(branch.xid(), branch.owner().get(), e);
             }
         } catch (RuntimeException e) {
-            report(branch, "the branch's rollback failed with " + e.getClass().getName());
+            leftOpen(branch.xid(), branch.owner().get(), e);
         }
     }
 
-    private void report(Prepared branch, String reason) {
-        String owner = branch.owner().get();
+    /** Reports a branch that the server has left, prepared or not, and whose rollback has failed. */
+    public void leftOpen(Xid xid, String owner, Exception failure) {
+        report(id(xid), owner, "the branch's rollback failed with "
+                + (failure instanceof XAException xa ? "XA error " + xa.errorCode : failure.getClass().getName()));
+    }
+
+    private void report(String id, String owner, String reason) {
         String explanation = "its transaction is over, but " + reason + "; restart the server, so that its recovery "
                 + "ends the branch, and compare the database with the queues";
-        abandoned.put(branch.id(), new Abandoned(branch.id(), owner, Instant.now(), explanation));
-        AdapterMessage.ABANDONED_BRANCH_PENDING.log(owner, branch.id(), explanation);
+        abandoned.put(id, new Abandoned(id, owner, Instant.now(), explanation));
+        AdapterMessage.ABANDONED_BRANCH_PENDING.log(owner, id, explanation);
     }
 
     public List<Abandoned> abandoned() {
         return List.copyOf(abandoned.values());
+    }
+
+    /** Names the port's oldest locked message. Returns an empty string if the server has abandoned none. */
+    public String problemOf(String port) {
+        String prefix = "port " + port + ", ";
+        return abandoned.values().stream().filter(branch -> branch.owner().startsWith(prefix))
+                .min(Comparator.comparing(Abandoned::since)).map(branch -> branch.owner().substring(prefix.length())
+                        + " is locked: " + branch.explanation()).orElse("");
     }
 
     private static String transaction(Xid xid) {

@@ -16,8 +16,7 @@ enum Loss {
     ROLE_GROUPS("a user who leaves a group without a role must also log in to the console again"),
     LISTED_GROUPS("the console learns of a password login's groups only through its roles; map each group to a role of "
             + "the same name"),
-    TIMEOUTS("a transaction timeout is reported as another kind of rollback, and in a batch it can count against a "
-            + "good message; set maximumMessages=1"),
+    TIMEOUTS("a transaction timeout is reported as another kind of rollback"),
     COMMIT_CAUSE("a JPA flush that fails at the commit has no known cause, so an outage can look like poison; call "
             + "flush() in the bean"),
     CLIENT_LOG("a message that IBM's client cannot read is moved without a warning or a journal entry; watch "
