@@ -10,6 +10,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -98,18 +99,19 @@ class RetryForTest extends RetryForFixture {
         assertThat(queue.port().outages().count()).isEqualTo(1);
     }
 
-    @Test
-    void aDeepQueueIsLeftAloneAfterTwoHundredFailuresAndIsReadOnlyOnce() {
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 100"})
+    void aDeepQueueIsLeftAloneAfterTwoHundredFailuresAndIsReadOnlyOnce(boolean known, int swept) {
         SimulatedQueue queue = unordered();
-        outage = UNKNOWN;
+        outage = known ? KNOWN : UNKNOWN;
         queue.put("good", 5000);
 
         queue.settle();
-        assertThat(queue.calls).hasSize(200 + 3);
+        assertThat(queue.calls).hasSize(200 + 3 + swept);
         int toTheEnd = queue.model.browsed();
         queue.runFor(5 + 10);
 
-        assertThat(queue.calls).hasSize(200 + 3 + 4 + 4);
+        assertThat(queue.calls).hasSize(200 + 3 + 4 + 4 + 3 * swept);
         assertThat(queue.model.browsed() - toTheEnd).isEqualTo(2 * (100 + 31));
     }
 

@@ -61,19 +61,84 @@ class StarvationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, 0.9", "3, 0.9", "1, 0.99", "3, 0.99"})
+    void healthyMessagesAreFoundWhileMostFail(int servers, double share) {
+        start(servers, 0);
+        traffic.failingShare = share;
+
+        traffic.runFor(2700);
+
+        assertAtMost(60, "wait while " + share + " fail", longestWait(traffic.healthy()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2000", "3, 2000", "1, 20000", "3, 20000"})
+    void aHigherPriorityPassesABadBatch(int servers, int batch) {
+        start(servers, 0);
+        traffic.quiet();
+        traffic.send(Fault.BAD, batch);
+        traffic.runFor(30);
+        traffic.urgentShare = 1;
+
+        assertDoneWithin(60, "ahead of " + batch, traffic.send(Fault.NONE, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 250", "3, 250", "1, 377", "3, 377", "1, 500", "3, 500"})
+    void aGoodMessageIsFoundAmidABadBatch(int servers, int ahead) {
+        start(servers, 0);
+        traffic.quiet();
+        traffic.send(Fault.BAD, ahead);
+        List<Sent> good = traffic.send(Fault.NONE, 1);
+        traffic.send(Fault.BAD, 800 - ahead);
+
+        assertDoneWithin(120, "behind " + ahead + " of 800", good);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void aSettledOutageCostsLittleAndMovesNothing(int servers) {
+    void aGoodMessagePassesABadBatchWithItsId(int servers) {
+        start(servers, 0);
+        traffic.sharedIds = 1;
+        traffic.perSecond = 0.2;
+        traffic.send(Fault.BAD, 600);
+        traffic.runFor(30);
+
+        assertDoneWithin(120, "behind 600 with its id", traffic.send(Fault.NONE, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void messagesOfAnotherSelectorDoNotHideGoodOnes(int servers) {
+        start(servers, 0);
+        traffic.quiet();
+        traffic.send(Fault.BAD, 1000);
+        traffic.foreign = 40;
+
+        assertDoneWithin(400, "among those of another selector", traffic.send(Fault.NONE, 18));
+    }
+
+    private void assertDoneWithin(int seconds, String where, List<Sent> good) {
+        traffic.runFor(seconds + 1);
+        assertAtMost(seconds, "done " + where, longestUntilDone(good));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true, 5", "3, true, 5", "1, false, 110", "3, false, 110"})
+    void aSettledOutageCostsLittleAndMovesNothing(int servers, boolean known, int perMinute) {
         start(servers, 0);
         QueueModel queue = traffic.queues.get(0);
-        traffic.outage = Fault.PARTNER;
+        traffic.outage = new Fault(Fault.ALWAYS, Fault.QUICK, known ? Fault.REFUSED : Fault.UNKNOWN, true);
         traffic.send(Fault.NONE, 20_000);
         traffic.runFor(600);
         long deliveries = traffic.deliveries;
+        long repeats = traffic.redeliveries;
         int browsed = queue.browsed();
 
         traffic.runFor(20 * 60);
 
-        assertAtMost(5, "deliveries a minute", (traffic.deliveries - deliveries) / 20.0 / servers);
+        assertAtMost(5, "repeats a minute", (traffic.redeliveries - repeats) / 20.0 / servers);
+        assertAtMost(perMinute, "deliveries a minute", (traffic.deliveries - deliveries) / 20.0 / servers);
         assertAtMost(400, "browsed ids a minute", (queue.browsed() - browsed) / 20.0 / servers);
         assertThat(traffic.moved()).isZero();
     }
@@ -124,8 +189,7 @@ class StarvationTest {
         start(servers, 0);
         traffic.send(Fault.BAD, 2000);
         traffic.runFor(120);
-        traffic.perSecond = 1e-9;
-        traffic.runFor(10);
+        traffic.quiet();
         List<Sent> good = traffic.send(Fault.PARTNER, 12);
         for (int waited = 0; good.stream().anyMatch(sent -> sent.failures == 0); waited += 10) {
             assertThat(waited).as("seconds until each good message has failed").isLessThan(3600);

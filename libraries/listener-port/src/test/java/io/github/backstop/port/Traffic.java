@@ -33,7 +33,11 @@ final class Traffic {
         final QueueModel queue;
         final Fault fault;
         final Instant at;
+        int priority;
         Instant firstDelivery;
+        Instant lastFailure;
+        /** The seconds from each failure to the next delivery. */
+        final List<Double> delays = new ArrayList<>();
         Instant processed;
         Instant moved;
         boolean expired;
@@ -75,9 +79,14 @@ final class Traffic {
     final Map<Fault, Double> mix = new LinkedHashMap<>();
     /** The share of the messages that repeat the MsgId of the latest failing one. */
     double sharedIds;
+    /** The share of the messages that have a higher priority. */
+    double urgentShare;
+    /** How many messages of another selector follow each healthy one. */
+    int foreign;
     /** How every delivery fails. */
     Fault outage = Fault.NONE;
     long deliveries;
+    long redeliveries;
     final List<SimulatedServer> servers = new ArrayList<>();
     final List<Sent> inOrder = new ArrayList<>();
 
@@ -117,6 +126,10 @@ final class Traffic {
             Sent message = sent.get(id);
             message.firstDelivery = Objects.requireNonNullElse(message.firstDelivery, time.instant());
             message.failing = faultOf(message);
+            if (message.lastFailure != null) {
+                message.delays.add(seconds(message.lastFailure, null));
+                redeliveries++;
+            }
             message.deliveries++;
             message.rollbacks++;
             deliveries++;
@@ -134,6 +147,7 @@ final class Traffic {
                 return null;
             }
             message.failures++;
+            message.lastFailure = time.instant();
             return message.failing.cause();
         }
     }
@@ -179,7 +193,9 @@ final class Traffic {
         Sent message = new Sent(id, queue, kind, time.instant());
         sent.put(id, message);
         inOrder.add(message);
-        queue.put(id);
+        message.priority = urgentShare > 0 && ids.nextDouble() < urgentShare ? 1 : 0;
+        queue.put(id, message.priority);
+        queue.putForeign(kind.times() == 0 ? foreign : 0);
         if (kind.times() == 0 && !lifetime.isZero()) {
             expiring.add(message);
         }
@@ -192,6 +208,12 @@ final class Traffic {
             queue.backedOut.forEach(id -> send(id, queue, sent.get(id).fault));
             queue.backedOut.clear();
         }
+    }
+
+    /** Ends the steady arrivals, after the one that is already due. */
+    void quiet() {
+        perSecond = 1e-9;
+        runFor(10);
     }
 
     void runFor(int seconds) {

@@ -3,7 +3,6 @@ package io.github.backstop.port.support;
 
 import io.github.backstop.port.support.QueueModel.Queued;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +29,7 @@ final class BrowseMarks {
     /** Opened with MQOO_CO_OP. */
     final class Handle {
         private final Set<Queued> own = new HashSet<>();
-        private final NavigableSet<Queued> unmarked = new TreeSet<>(Comparator.comparingInt(message -> message.place));
+        private final NavigableSet<Queued> unmarked = new TreeSet<>(QueueModel.ORDER);
 
         /** MQGMO_UNMARKED_BROWSE_MSG with MQGMO_MARK_BROWSE_CO_OP. Returns null if all are marked. */
         Queued markFirst(long now) {

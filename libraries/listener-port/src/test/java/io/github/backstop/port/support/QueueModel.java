@@ -18,13 +18,14 @@ import io.github.backstop.port.policy.Fingerprint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** An input queue and its backout queue, with IBM MQ's rules for backout counts, depth and inhibited puts. */
@@ -35,7 +36,10 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
         final String name;
         final String id;
         String token;
-        int place;
+        long place;
+        /** Outside the selector of the ports, whose browsers see it all the same. */
+        boolean foreign;
+        boolean removed;
         int backoutCount;
         /** Got in a unit of work that has not ended. */
         boolean taken;
@@ -54,14 +58,16 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
         }
     }
 
+    static final Comparator<Queued> ORDER = Comparator.comparingLong(message -> message.place);
+
     public final List<String> backedOut = new ArrayList<>();
     /** Messages that another server takes to the backout queue between the browse and the get of their put-back. */
     public final List<String> takenElsewhere = new ArrayList<>();
     /** Messages that IBM's client moves just before the port would, so that the port is not told. */
     public final List<String> movedByClient = new ArrayList<>();
-    final Set<Queued> messages = new LinkedHashSet<>();
+    final Set<Queued> messages = new TreeSet<>(ORDER);
     /** Those that have never been got. */
-    final Set<Queued> fresh = new LinkedHashSet<>();
+    final Set<Queued> fresh = new TreeSet<>(ORDER);
     final BrowseMarks marks = new BrowseMarks();
     final int threshold;
     private final Map<String, List<Queued>> byId = new HashMap<>();
@@ -88,22 +94,43 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
 
     /** Returns false if the queue refuses it. A get frees its place at once, so a rollback can overfill the queue. */
     public boolean put(String id) {
-        Queued message = new Queued(id);
-        return obstacle(true).isEmpty() && add(message) && fresh.add(message);
+        return put(id, 0);
     }
 
-    private boolean add(Queued message) {
-        message.place = ++puts;
+    /** A message goes ahead of all with a lower priority. */
+    public boolean put(String id, int priority) {
+        Queued message = new Queued(id);
+        return obstacle(true).isEmpty() && add(message, priority) && fresh.add(message);
+    }
+
+    /** Adds messages of another selector, which nobody takes. */
+    public void putForeign(int count) {
+        for (int i = 0; i < count; i++) {
+            Queued message = new Queued("foreign" + puts);
+            message.foreign = true;
+            insert(message, 0);
+        }
+    }
+
+    private boolean insert(Queued message, int priority) {
+        message.place = ++puts - (long) priority * Integer.MAX_VALUE;
         message.token = String.valueOf(message.place);
-        marks.appeared(message);
-        byId.computeIfAbsent(message.id, id -> new ArrayList<>(1)).add(message);
         return messages.add(message);
+    }
+
+    private boolean add(Queued message, int priority) {
+        boolean added = insert(message, priority);
+        marks.appeared(message);
+        List<Queued> sameId = byId.computeIfAbsent(message.id, id -> new ArrayList<>(1));
+        sameId.add(message);
+        sameId.sort(ORDER);
+        return added;
     }
 
     /** Adds a message that has failed once. */
     public void putBackedOut(String id) {
         Queued message = new Queued(id);
-        add(message);
+        add(message, 0);
         rollBack(message);
     }
 
@@ -171,7 +198,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     Stream<Queued> available() {
-        return messages.stream().filter(message -> !message.taken);
+        return messages.stream().filter(message -> !message.taken && !message.foreign);
     }
 
     boolean isAtThreshold(Queued message) {
@@ -185,6 +212,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
 
     void remove(Queued message) {
         messages.remove(message);
+        message.removed = true;
         marks.got(message);
         byId.computeIfPresent(message.id, (id, same) -> same.remove(message) && same.isEmpty() ? null : same);
         fresh.remove(message);
@@ -197,7 +225,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     boolean shows(Queued message) {
-        return !message.taken && messages.contains(message);
+        return !message.taken && !message.removed;
     }
 
     void rollBack(Queued message) {
@@ -210,7 +238,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     List<Found> read(Optional<Found> first, int most) {
-        List<Found> read = available()
+        List<Found> read = messages.stream().filter(message -> !message.taken)
                 .dropWhile(message -> first.isPresent() && !message.token.equals(first.get().token())).limit(most)
                 .map(message -> new Found(message.token, message.id, message.backoutCount)).toList();
         browsed += read.size();
@@ -218,7 +246,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     Optional<Queued> select(Choice choice) {
-        return choice.id().map(this::shown).orElseGet(this::available)
+        return choice.id().map(this::shown).orElseGet(choice.below() == 1 ? fresh::stream : this::available)
                 .filter(message -> choice.matches(message.id, message.backoutCount)).findFirst();
     }
 

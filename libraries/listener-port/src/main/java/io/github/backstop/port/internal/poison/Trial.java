@@ -164,29 +164,53 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
     }
 
     /**
-     * Returns several choices, because the sampled message may not match the port's selector, or may have gone.
+     * Returns the choices for a message other than the suspect, the most promising first. There are several, because a
+     * sampled message may not match the port's selector, or may have gone.
      *
-     * <p>A get takes the first message that matches, which could be the same poison at every attempt. So the choices
-     * limit the backout count: each failure raises the poison's count, until the limit excludes it.
+     * @param id    the suspect's
+     * @param below see {@link Choice#below}
      */
     List<Choice> others(String id, int below) {
-        int turn = failedOthers == 0 ? 0 : plan.attempt() * (MAX_FAILED_OTHERS - 1) + failedOthers;
         List<Choice> choices = new ArrayList<>();
-        sample.take(record.states()::wasDeliveredHere, turn).ifPresent(chosen -> {
-            boolean tried = record.states().hasId(chosen.id());
-            boolean sameId = chosen.id().equals(id);
-            int limit = sameId ? Math.min(chosen.backoutCount() + 1, suspectsCount()) : chosen.backoutCount() + 1;
-            Choice named = Choice.withId(chosen.id(), tried || sameId ? lower(below, limit) : below);
-            Choice fresh = Choice.fresh(sameId ? Set.of() : Set.of(id));
-            choices.addAll(sameId || (tried && !plan.mode().putsBack()) ? List.of(fresh, named)
-                    : List.of(named, fresh));
-        });
+        takeFromSample().ifPresent(sampled -> choices.addAll(sampledOrFresh(sampled, id, below)));
         if (!plan.mode().putsBack()) { // otherwise a failed message goes to the end, and the next has its turn
-            sample.backoutCounts().forEach(count -> choices.add(
-                    new Choice(Optional.empty(), Map.of(id, suspectsCount()), lower(below, count + 1))));
+            choices.addAll(leastBackedOut(id, below));
         }
         choices.add(Choice.except(Set.of(id), below));
         return choices;
+    }
+
+    /** Takes the last message first, and then some at places that differ from attempt to attempt. */
+    private Optional<Found> takeFromSample() {
+        int turn = failedOthers == 0 ? 0 : plan.attempt() * (MAX_FAILED_OTHERS - 1) + failedOthers;
+        return sample.take(record.states()::wasDeliveredHere, turn);
+    }
+
+    private List<Choice> sampledOrFresh(Found sampled, String id, int below) {
+        if (sampled.id().equals(id)) { // only a lower count tells it from the suspect
+            return List.of(Choice.fresh(Set.of()), asBrowsed(sampled, lower(below, suspectsCount())));
+        }
+        Choice fresh = Choice.fresh(Set.of(id));
+        if (!record.states().hasId(sampled.id())) {
+            return List.of(Choice.withId(sampled.id(), below), fresh);
+        }
+        // It has failed, so a fresh message is more promising, unless put-backs make failed ones look fresh.
+        Choice failed = asBrowsed(sampled, below);
+        return plan.mode().putsBack() ? List.of(failed, fresh) : List.of(fresh, failed);
+    }
+
+    private List<Choice> leastBackedOut(String id, int below) {
+        return sample.backoutCounts()
+                .mapToObj(count -> new Choice(Optional.empty(), Map.of(id, suspectsCount()), lower(below, count + 1)))
+                .toList();
+    }
+
+    /**
+     * A get takes the first message with the id, which could be the same poison at every attempt. So this also limits
+     * the backout count: each failure raises the poison's count, until the limit excludes it.
+     */
+    static Choice asBrowsed(Found message, int below) {
+        return Choice.withId(message.id(), lower(below, message.backoutCount() + 1));
     }
 
     boolean mayBeSuspect(Found message) {
@@ -200,7 +224,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
     }
 
     /** @param below 0 for no limit */
-    static int lower(int below, int limit) {
+    private static int lower(int below, int limit) {
         return below == 0 ? limit : Math.min(below, limit);
     }
 
@@ -253,6 +277,11 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
 
     void otherStays(Suspect other) {
         otherFailed();
+    }
+
+    /** The current step does not count towards the attempt's limit. */
+    void refundStep() {
+        steps--;
     }
 
     /** The first message has failed again, right after another has succeeded. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TrialTest {
 
     private static final Choice FRESH = Choice.fresh(Set.of("s"));
+    private static final Choice HEAD = Choice.fresh(Set.of());
 
     private final FailureRecord record = new FailureRecord();
     private List<String> queue = List.of("s", "a", "b", "c", "d", "e", "f", "g", "h");
@@ -175,7 +176,47 @@ class TrialTest {
         Examples.fail(record, "m199", 1, 0);
         Trial trial = trial(0, false, timing(0));
         assertThat(failNext(trial)).isEqualTo("m198");
-        assertThat(failNext(trial)).isIn(queue.subList(0, 100));
+    }
+
+    /** Without a sweep, three other messages end an attempt. */
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN, 1, 0, 0, 103", "MESSAGE, 1, 0, 0, 103", "UNKNOWN, 1, 0, 1000, 8", "UNKNOWN, 1, 0, 30000, 3",
+        "ENVIRONMENT, 1, 0, 0, 3", "UNKNOWN, 2, 0, 0, 3", "UNKNOWN, 1, 3, 0, 3"})
+    void itGoesOnThroughFirstDeliveriesOfAnUnknownCause(Blame hint, int number, int threshold, long millis, int tried) {
+        Trial trial = trial(0, false, timing(threshold));
+        record.deliveryFailed(false, millis);
+
+        int failed = 0;
+        while (trial.next("Q", this::browse).isPresent()) {
+            failed++;
+            trial.failed(new Suspect(key("m" + failed), hint, "shop.Failure", number, 1,
+                    Examples.NOON.plusMillis(failed * millis)));
+        }
+
+        assertThat(failed).isEqualTo(tried);
+    }
+
+    @Test
+    void aSweepTakesTheNewestThatWereNeverTriedAndThenTheHead() {
+        queue = List.of("s", "a", "b");
+        Trial trial = trial(0, false, timing(0));
+
+        for (String id : List.of("b", "a")) {
+            assertThat(failNext(trial)).isEqualTo(id);
+            Examples.fail(record, id, 1, 0);
+        }
+
+        assertThat(next(trial)).startsWith(HEAD);
+    }
+
+    @Test
+    void inAKnownOutageItTriesTheNewestTheHeadAndOneOfTheSample() {
+        Trial trial = trial(0, false, timing(0));
+
+        for (Choice expected : List.of(Choice.withId("h", 1), HEAD, Choice.withId("f", 0))) {
+            assertThat(next(trial)).startsWith(expected);
+            trial.failed(suspect("other", Blame.ENVIRONMENT));
+        }
     }
 
     @Test
@@ -190,7 +231,8 @@ class TrialTest {
     }
 
     private List<Choice> afterTheNewest() {
-        return next(trial(0, false, timing(0))).stream().skip(5).toList();
+        return next(trial(0, false, timing(0))).stream().dropWhile(choice -> !choice.equals(HEAD)).skip(1)
+                .toList();
     }
 
     @Test
@@ -216,7 +258,7 @@ class TrialTest {
         queue = List.of("s", "inherited", "once");
         record.states().inherit(key("inherited"), 1);
         Examples.fail(record, "once", 1, 0);
-        assertThat(next(trial(0, false, timing(0))).subList(2, 4))
-                .containsExactly(FRESH, Choice.withId("inherited", 2));
+        assertThat(next(trial(0, false, timing(0))).subList(2, 5))
+                .containsExactly(HEAD, FRESH, Choice.withId("inherited", 2));
     }
 }
