@@ -5,12 +5,15 @@ import static io.github.backstop.port.GeneratedWorkload.RETRY_FOR;
 
 import io.github.backstop.port.Traffic.Sent;
 import io.github.backstop.port.state.PortState;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -24,6 +27,8 @@ final class FlowPromises {
     private static final int INTERVAL = 10;
     /** The longest redelivery delay, and the longest time between two attempts of a paused port. */
     private static final int MINUTE = 60;
+    /** The first redelivery delays. */
+    private static final List<Integer> DELAYS = List.of(1, 2, 4);
 
     /** One message's wait for its next delivery. */
     private static final class Wait {
@@ -67,10 +72,47 @@ final class FlowPromises {
         }
     }
 
+    /** Only healthy messages arrive from now on, and all others must leave. Then the port has nothing else to do. */
+    void finish() {
+        traffic.mix.clear();
+        // A clock may have to start again, and each message needs up to three turns of the retries' share.
+        double bound = 2 * RETRY_FOR + attempt() + 3 * 10 * retriesWork() / sessions / ports.size();
+        for (int waited = 0; waited < bound && firstFailing().isPresent(); waited += INTERVAL) {
+            runFor(INTERVAL);
+        }
+        firstFailing().ifPresentOrElse(sent -> breach("poison stays", sent, traffic.seconds(sent.at, null), bound),
+                this::checkIdleRetries);
+    }
+
+    private Optional<Sent> firstFailing() {
+        return open.stream().map(wait -> wait.sent).filter(sent -> sent.fault.times() > 0).findFirst();
+    }
+
+    private void checkIdleRetries() {
+        traffic.quiet();
+        runFor(2 * MINUTE);
+        for (Duration takes : List.of(Fault.QUICK, Duration.ofSeconds((long) timeout))) {
+            Sent sent = traffic.send(new Fault(DELAYS.size(), takes, Fault.UNKNOWN, false), 1).get(0);
+            runFor(DELAYS.size() * (INTERVAL + (int) takes.toSeconds()));
+            for (int retry = 0; retry < DELAYS.size(); retry++) {
+                double waited = retry < sent.delays.size() ? sent.delays.get(retry) : Double.POSITIVE_INFINITY;
+                if (waited < DELAYS.get(retry) || waited > DELAYS.get(retry) + 0.5) {
+                    breach("idle retry not at its delay", sent, waited, DELAYS.get(retry));
+                }
+            }
+        }
+    }
+
+    private double retriesWork() {
+        return open.stream().filter(wait -> wait.sent.rollbacks > 0)
+                .mapToDouble(wait -> traffic.nextDelivery(wait.sent).toMillis() / 1000.0).sum();
+    }
+
     private void check(int step) {
         while (watched < traffic.inOrder.size()) {
             open.add(new Wait(traffic.inOrder.get(watched++)));
         }
+        open.sort(Comparator.comparingInt(wait -> -wait.sent.priority)); // as on the queue
         outageLasted = traffic.outage.equals(Fault.NONE) ? 0 : outageLasted + step;
         open.stream().map(wait -> wait.sent).filter(sent -> sent.moved != null).forEach(this::checkMove);
         open.removeIf(wait -> wait.sent.hasLeft());
@@ -80,7 +122,9 @@ final class FlowPromises {
         boolean paused = ports.stream().anyMatch(port -> port.state().kind() != PortState.Kind.STARTED);
         if (!ports.isEmpty()) {
             checkWaits(excused > 0 ? 0 : step, paused, restarted);
-            checkLists(paused ? 0 : step, restarted);
+            boolean busy = traffic.servers.stream().allMatch(server -> server.port().isEmpty()
+                    || server.consumers.get(0).running() >= sessions);
+            checkLists(paused || busy ? 0 : step, restarted);
         }
     }
 
@@ -98,8 +142,7 @@ final class FlowPromises {
     }
 
     private void checkWaits(int step, boolean paused, boolean restarted) {
-        double retries = open.stream().filter(wait -> wait.sent.rollbacks > 0)
-                .mapToDouble(wait -> traffic.nextDelivery(wait.sent).toMillis() / 1000.0).sum();
+        double retries = retriesWork();
         double newAhead = 0;
         for (Wait wait : open) {
             Sent sent = wait.sent;

@@ -106,6 +106,23 @@ class FlowTest {
         assertThat(profile.longestRetried()).isBetween(1.0 * RETRY_FOR, 2.0 * RETRY_FOR);
     }
 
+    /** The manual promises this share, so the test does not take it from the code. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void retriesGetUpToAFifthOfAnOverloadedPortsTime(int sessions) {
+        int seconds = 600;
+        Traffic traffic = new Traffic(1, 1, 0, "profile=production keepOrder=false maximumSessions=" + sessions);
+        traffic.work = Duration.ofSeconds(1);
+        traffic.perSecond = 1.5 * sessions;
+        traffic.failingShare = 0.1;
+        traffic.failureTakes = Duration.ofSeconds(3);
+
+        traffic.runFor(seconds);
+
+        assertThat(1.0 * traffic.redeliveries * traffic.failureTakes.toSeconds() / seconds / sessions)
+                .isBetween(0.1, 0.2);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void requestsExpireBehindABadMessageOnlyWhereTheOrderIsKept(boolean keepOrder) {

@@ -35,8 +35,9 @@ class GeneratedFlowTest {
             System.out.println(seed + ": " + profile + "\n  " + profile.traffic + "\n  " + plain.traffic);
         }
 
-        assertThat(promises.broken).as("%s", profile).isEmpty();
         assertThat(goodMoved(profile)).as("good messages moved: %s", profile).isLessThanOrEqualTo(goodMoved(plain));
+        promises.finish();
+        assertThat(promises.broken).as("%s", profile).isEmpty();
     }
 
     @ParameterizedTest

@@ -24,6 +24,8 @@ final class GeneratedWorkload {
     /** How long a slow failure takes. */
     final Duration timeout;
     private final Random random;
+    /** Of the arrivals in a partial outage. */
+    private final double failingShare;
     private final List<String> story = new ArrayList<>();
 
     static GeneratedWorkload withProfile(long seed) {
@@ -50,8 +52,13 @@ final class GeneratedWorkload {
         traffic.mix.put(Fault.BAD, oneOf(List.of(0.0, 0.01)));
         traffic.mix.put(Fault.LOCK, oneOf(List.of(0.0, 0.01, 0.05)));
         traffic.sharedIds = seed % 4 == 3 ? 0.2 : 0;
+        SplittableRandom shape = new SplittableRandom(~seed);
+        traffic.urgentShare = shape.nextInt(3) == 0 ? 0.1 : 0;
+        traffic.foreign = shape.nextInt(4) == 0 ? 2 : 0;
+        failingShare = List.of(0.3, 0.9, 0.99).get(shape.nextInt(3));
         story.add(servers + " servers of " + sessions + " sessions, " + traffic.perSecond + " a second, "
-                + traffic.mix + ", " + traffic.sharedIds + " with a shared id");
+                + traffic.mix + ", " + traffic.sharedIds + " with a shared id, " + traffic.urgentShare + " urgent, "
+                + traffic.foreign + " foreign for each, partial outages of " + failingShare);
     }
 
     private <T> T oneOf(List<T> values) {
@@ -86,8 +93,9 @@ final class GeneratedWorkload {
             }
             case PARTIAL_OUTAGE -> {
                 traffic.fault = true;
-                traffic.mix.put(Fault.PARTNER, 0.3);
-                pass.accept(20 + random.nextInt(100));
+                double healthy = 1 - traffic.mix.values().stream().mapToDouble(share -> share).sum();
+                traffic.mix.put(Fault.PARTNER, failingShare * healthy);
+                pass.accept(20 + random.nextInt(200));
                 traffic.mix.remove(Fault.PARTNER);
                 traffic.fault = false;
             }
