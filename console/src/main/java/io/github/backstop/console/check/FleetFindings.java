@@ -7,6 +7,9 @@ import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.NodeId;
 import io.github.backstop.port.internal.check.Rule;
 import io.github.backstop.port.internal.check.ServerFindings;
+import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.port.settings.PropertyDefinition.Need;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,12 +25,8 @@ import javax.management.openmbean.CompositeData;
 /** What shows only when servers are compared. */
 final class FleetFindings {
 
-    /** These decide what becomes of a message that fails. Sessions and timeouts may well differ between servers. */
-    private static final Set<String> FAILURE_SETTINGS = Set.of("maximumRetries", "retryCounting",
-            "maxSequentialDeliveryFailures", "halfOpenAfter", "halfOpenAttempts", "retryFor", "keepOrder",
-            "outageDetection", "outagePause", "outagePauseLimit", "outageExceptions", "poisonExceptions", "stopScope",
-            "stopTopic", "stopBeforeDelivery", "backoutThreshold", "backoutRequeueQueue", "deadLetterQueue",
-            "discardMessage", "requeueAt", "redeliveryDelay", "redeliveryDelayMultiplier", "maximumRedeliveryDelay");
+    private static final List<String> FAILURE_SETTINGS = PortProperties.TABLE.needing(Need.SAME_ON_ALL_SERVERS).stream()
+            .map(PropertyDefinition::name).toList();
 
     private FleetFindings() { }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.settings;
 
+import io.github.backstop.port.settings.PropertyDefinition.Need;
+
 /** The listener port's own properties: the one table behind ra.xml, consoles, documentation and refusals. */
 public final class PortProperties {
     /** A day: who wants more wants another queue. */
@@ -27,18 +29,21 @@ public final class PortProperties {
                     + "stops (WebSphere: Maximum retries).")
             .withAllowed(AllowedValues.range(0, Integer.MAX_VALUE).orElse(-1, "never stop"))
             .withInteraction("See retryCounting. To move the message instead, give the queue a BOQNAME and a BOTHRESH "
-                    + "above 0 and below maximumRetries.");
+                    + "above 0 and below maximumRetries.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<RetryCounting> RETRY_COUNTING = PropertyDefinition
             .choice("retryCounting", RetryCounting.DELIVERIES, "What maximumRetries counts. DELIVERIES includes the "
-                    + "first delivery, so 0 and 1 both stop at the first failure. RETRIES counts only redeliveries.");
+                    + "first delivery, so 0 and 1 both stop at the first failure. RETRIES counts only redeliveries.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> MAX_SEQUENTIAL_DELIVERY_FAILURES = PropertyDefinition
             .of("maxSequentialDeliveryFailures", Integer.class, -1, "Number of consecutive failures, of any messages, "
                     + "that the port tolerates. The next failure stops it.")
             .withAllowed(new AllowedValues<>(value -> true, "a negative number (never stop) or 0 to 2147483647"))
             .withInteraction("This limit and maximumRetries both apply. A commit or a start resets the count; moving a "
-                    + "message does not. A message that gets no server thread counts as a failure here only.");
+                    + "message does not. A message that gets no server thread counts as a failure here only.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> MAXIMUM_SESSIONS = PropertyDefinition
             .of("maximumSessions", Integer.class, 1, "Number of messages processed concurrently (WebSphere: Maximum "
@@ -76,13 +81,15 @@ public final class PortProperties {
                     + "WebSphere.")
             .withAllowed(AllowedValues.range(0, 86_400)).withUnit("seconds")
             .withInteraction("Applies after failed messages or exhausted recovery. An operator's start or stop cancels "
-                    + "it. Each attempt counts towards the message's backout threshold.");
+                    + "it. Each attempt counts towards the message's backout threshold.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> HALF_OPEN_ATTEMPTS = PropertyDefinition
             .of("halfOpenAttempts", Integer.class, -1, "Number of consecutive failed attempts after which the port "
                     + "stays stopped.")
             .withAllowed(AllowedValues.range(1, Integer.MAX_VALUE).orElse(-1, "no limit"))
-            .withInteraction("Applies only if halfOpenAfter is set.");
+            .withInteraction("Applies only if halfOpenAfter is set.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> RETRY_FOR = PropertyDefinition
             .of("retryFor", Integer.class, 0, "How long a message must fail before the port moves it. Until then it "
@@ -92,42 +99,49 @@ public final class PortProperties {
             .withInteraction("Changes these defaults: outageDetection=true, maximumRetries=-1, redeliveryDelay=1000, "
                     + "redeliveryDelayMultiplier=2, maximumRedeliveryDelay=60000. Give the queue BOTHRESH(0) and a "
                     + "BOQNAME. Refused with backoutThreshold, engine=IBM and nonASFTimeout on a queue, and on a "
-                    + "non-durable subscription.");
+                    + "non-durable subscription.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Boolean> KEEP_ORDER = PropertyDefinition
             .of("keepOrder", Boolean.class, false, "Whether the whole port waits at a failed message, so that no "
                     + "other overtakes it before it has failed for retryFor.")
             .withInteraction("Requires retryFor, one session and BOTHRESH(0), and is then the default. A port on a "
-                    + "topic or behind a wrapped adapter always waits in this way.");
+                    + "topic or behind a wrapped adapter always waits in this way.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Boolean> OUTAGE_DETECTION = PropertyDefinition
             .of("outageDetection", Boolean.class, false, "Whether the port pauses while its environment fails, such "
                     + "as a database, and resumes by itself. Failures in an outage count towards no limit.")
             .withInteraction("With a threshold, failed messages are put back at the end of the queue, which needs +put "
-                    + "and +passall on it. Refused with BOTHRESH(1) and on a non-durable subscription.");
+                    + "and +passall on it. Refused with BOTHRESH(1) and on a non-durable subscription.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> OUTAGE_PAUSE = PropertyDefinition
             .of("outagePause", Integer.class, 5, "Wait before the first attempt in an outage. It doubles with each "
                     + "failed attempt.")
             .withAllowed(AllowedValues.range(1, 86_400)).withUnit("seconds")
-            .withInteraction("Requires outageDetection.");
+            .withInteraction("Requires outageDetection.")
+            .needing(Need.OUTAGE_DETECTION, Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> OUTAGE_PAUSE_LIMIT = PropertyDefinition
             .of("outagePauseLimit", Integer.class, 60, "Longest wait between attempts in an outage.")
             .withAllowed(AllowedValues.range(1, 86_400)).withUnit("seconds")
-            .withInteraction("Requires outageDetection. Must not be less than outagePause.");
+            .withInteraction("Requires outageDetection. Must not be less than outagePause.")
+            .needing(Need.OUTAGE_DETECTION, Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<String> OUTAGE_EXCEPTIONS = PropertyDefinition
             .of("outageExceptions", String.class, "", "Exception classes, SQL states or vendor codes that mean an "
                     + "outage, in addition to the well-known ones. Subclasses and causes count.")
-            .withAllowed(ClassNames.ALLOWED).withInteraction("Requires outageDetection.");
+            .withAllowed(ClassNames.ALLOWED).withInteraction("Requires outageDetection.")
+            .needing(Need.OUTAGE_DETECTION, Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<String> POISON_EXCEPTIONS = PropertyDefinition
             .of("poisonExceptions", String.class, "", "Exception classes, SQL states or vendor codes that move a "
                     + "message to the backout queue at its first failure. Subclasses and causes count.")
             .withAllowed(ClassNames.ALLOWED)
             .withInteraction("Comes before outageExceptions, and works without outageDetection. Refused on a topic of "
-                    + "IBM MQ. With a wrapped adapter it requires backoutThreshold or retryFor.");
+                    + "IBM MQ. With a wrapped adapter it requires backoutThreshold or retryFor.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<StateRetention> STATE_RETENTION = PropertyDefinition
             .choice("stateRetention", StateRetention.NONE, "Which states survive a restart of the application or "
@@ -141,7 +155,8 @@ public final class PortProperties {
                     + "later, until one is started.")
             .withInteraction("An operator's start or stop affects one server unless requested everywhere. The port's "
                     + "user needs +pub and +sub on stopTopic; without them or a connection, the port stops alone. "
-                    + "CLUSTER is refused with delegateClass.");
+                    + "CLUSTER is refused with delegateClass.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<String> STOP_TOPIC = PropertyDefinition
             .of("stopTopic", String.class, "", "Topic string on which ports with stopScope=CLUSTER announce their "
@@ -149,7 +164,8 @@ public final class PortProperties {
             .withAllowed(new AllowedValues<>(text -> text.matches("[^#+?*:]{0,200}") && !text.startsWith("/")
                     && !text.endsWith("/"), "at most 200 characters but # + ? * : and no / at either end"))
             .withInteraction("Defaults to Backstop/Ports/ followed by the port's name. Ports with the same topic stop "
-                    + "together.");
+                    + "together.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> DRAIN_TIMEOUT = PropertyDefinition
             .of("drainTimeout", Integer.class, 30, "How long a stop waits for running deliveries.")
@@ -172,7 +188,8 @@ public final class PortProperties {
                     + "message arrives that has already used up maximumRetries. This ends a restart loop caused by a "
                     + "message that crashes the server.")
             .withInteraction("After an operator starts the port, the message is delivered once more. Has no effect "
-                    + "while maximumRetries is -1.");
+                    + "while maximumRetries is -1.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<RequeueEngine> ENGINE = PropertyDefinition
             .choice("engine", RequeueEngine.AUTO, "Who moves poison messages, and which consumer is used. IBM: "
@@ -187,28 +204,33 @@ public final class PortProperties {
                     + "message. 0 never moves it.")
             .withAllowed(AllowedValues.range(0, 999_999_999).orElse(-1, "the queue's BOTHRESH"))
             .withInteraction("Required for engine=BACKSTOP with a wrapped adapter. If it equals maximumRetries, the "
-                    + "port stops first and moves the message after it is restarted.");
+                    + "port stops first and moves the message after it is restarted.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<String> BACKOUT_REQUEUE_QUEUE = PropertyDefinition
             .of("backoutRequeueQueue", String.class, "", "Queue that the port moves a message to at the backout "
                     + "threshold.")
-            .withInteraction("Defaults to the queue's BOQNAME, then to the dead-letter queue.");
+            .withInteraction("Defaults to the queue's BOQNAME, then to the dead-letter queue.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<String> DEAD_LETTER_QUEUE = PropertyDefinition
             .of("deadLetterQueue", String.class, "", "Queue used when the backout queue is not set or refuses the "
                     + "message.")
-            .withInteraction("For wrapped adapters only. IBM MQ uses the queue manager's DEADQ.");
+            .withInteraction("For wrapped adapters only. IBM MQ uses the queue manager's DEADQ.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Boolean> DISCARD_MESSAGE = PropertyDefinition
             .of("discardMessage", Boolean.class, false, "Whether to discard a message instead of putting it on the "
                     + "dead-letter queue.")
             .withInteraction("For wrapped adapters only. A single message can request this with a non-zero "
-                    + "JMS_IBM_Report_Discard_Msg, like MQRO_DISCARD_MSG on IBM MQ.");
+                    + "JMS_IBM_Report_Discard_Msg, like MQRO_DISCARD_MSG on IBM MQ.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<RequeueAt> REQUEUE_AT = PropertyDefinition
             .choice("requeueAt", RequeueAt.FAILURE, "When the port moves a message. FAILURE: right after the last "
                     + "rollback. NEXT_DELIVERY: when it would be delivered again, as IBM's client does.")
-            .withInteraction("Always NEXT_DELIVERY with a wrapped adapter.");
+            .withInteraction("Always NEXT_DELIVERY with a wrapped adapter.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Boolean> FAILURE_DETAILS = PropertyDefinition
             .of("failureDetails", Boolean.class, false, "Whether the port adds the exception, code location, bean, "
@@ -221,17 +243,20 @@ public final class PortProperties {
                     + "Other messages pass it unless the port keeps the order.")
             .withAllowed(AllowedValues.range(0, MAXIMUM_DELAY)).withUnit("milliseconds")
             .withInteraction("Without retryFor, it is refused with engine=IBM, nonASFTimeout or a wrapped adapter. "
-                    + "May exceed MARKINT. The wait starts when this port first sees the message's backout count.");
+                    + "May exceed MARKINT. The wait starts when this port first sees the message's backout count.")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Double> REDELIVERY_DELAY_MULTIPLIER = PropertyDefinition
             .of("redeliveryDelayMultiplier", Double.class, 1.0, "Factor by which the delay grows with each further "
                     + "backout.")
-            .withAllowed(AllowedValues.decimals(1, 100));
+            .withAllowed(AllowedValues.decimals(1, 100))
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> MAXIMUM_REDELIVERY_DELAY = PropertyDefinition
             .of("maximumRedeliveryDelay", Integer.class, MAXIMUM_DELAY, "Upper limit of the growing delay, before the "
                     + "random variation is applied.")
-            .withAllowed(AllowedValues.range(1, MAXIMUM_DELAY)).withUnit("milliseconds");
+            .withAllowed(AllowedValues.range(1, MAXIMUM_DELAY)).withUnit("milliseconds")
+            .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Double> REDELIVERY_COLLISION_AVOIDANCE_FACTOR = PropertyDefinition
             .of("redeliveryCollisionAvoidanceFactor", Double.class, 0.0, "Fraction by which the delay varies at "

@@ -3,6 +3,7 @@ package io.github.backstop.port.settings;
 
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * One row of a property table. The tables are the single source for ra.xml, the consoles, the documentation and the
@@ -15,17 +16,32 @@ import java.util.Objects;
  * @param interaction  what else it depends on, or empty
  * @param source       the rule or the product page it comes from, or empty
  * @param confidential never shown: neither logged nor listed
+ * @param needs        what the start rules and {@code check} require of it
  */
 public record PropertyDefinition<T>(String name, Class<T> type, T defaultValue, AllowedValues<T> allowed, String unit,
-                                    String meaning, String interaction, String source, boolean confidential) {
+                                    String meaning, String interaction, String source, boolean confidential,
+                                    Set<Need> needs) {
+    /** What a port's property needs in order to work as it says. */
+    public enum Need {
+        /** Without outageDetection it would have no effect, so any value but its default is refused. */
+        OUTAGE_DETECTION,
+        /** It decides what becomes of a failing message, so {@code check} reports servers that differ in it. */
+        SAME_ON_ALL_SERVERS
+    }
 
     public PropertyDefinition {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(allowed, "allowed");
+        needs = Set.copyOf(needs);
         if (defaultValue != null && !allowed.contains(defaultValue)) {
             throw new InvalidPropertyException(name, String.valueOf(defaultValue), allowed.text());
         }
+    }
+
+    public PropertyDefinition(String name, Class<T> type, T defaultValue, AllowedValues<T> allowed, String unit,
+                              String meaning, String interaction, String source, boolean confidential) {
+        this(name, type, defaultValue, allowed, unit, meaning, interaction, source, confidential, Set.of());
     }
 
     /** A property that accepts everything its type can hold; narrow it with the {@code with} methods. */
@@ -42,25 +58,32 @@ public record PropertyDefinition<T>(String name, Class<T> type, T defaultValue, 
 
     public PropertyDefinition<T> withAllowed(AllowedValues<T> values) {
         return new PropertyDefinition<>(name, type, defaultValue, values, unit, meaning, interaction, source,
-                confidential);
+                confidential, needs);
     }
 
     public PropertyDefinition<T> withUnit(String text) {
         return new PropertyDefinition<>(name, type, defaultValue, allowed, text, meaning, interaction, source,
-                confidential);
+                confidential, needs);
     }
 
     public PropertyDefinition<T> withInteraction(String text) {
-        return new PropertyDefinition<>(name, type, defaultValue, allowed, unit, meaning, text, source, confidential);
+        return new PropertyDefinition<>(name, type, defaultValue, allowed, unit, meaning, text, source, confidential,
+                needs);
     }
 
     public PropertyDefinition<T> withSource(String text) {
         return new PropertyDefinition<>(name, type, defaultValue, allowed, unit, meaning, interaction, text,
-                confidential);
+                confidential, needs);
     }
 
     public PropertyDefinition<T> asConfidential() {
-        return new PropertyDefinition<>(name, type, defaultValue, allowed, unit, meaning, interaction, source, true);
+        return new PropertyDefinition<>(name, type, defaultValue, allowed, unit, meaning, interaction, source, true,
+                needs);
+    }
+
+    public PropertyDefinition<T> needing(Need... all) {
+        return new PropertyDefinition<>(name, type, defaultValue, allowed, unit, meaning, interaction, source,
+                confidential, Set.of(all));
     }
 
     /** The type to declare in ra.xml, which has no enums: they travel as their names. */

@@ -57,6 +57,10 @@ public final class PropertyTable implements Iterable<PropertyDefinition<?>> {
         return new PropertyTable(byName.values().stream().filter(one -> other.find(one.name()).isEmpty()).toList());
     }
 
+    public List<PropertyDefinition<?>> needing(PropertyDefinition.Need need) {
+        return byName.values().stream().filter(one -> one.needs().contains(need)).toList();
+    }
+
     public boolean contains(PropertyDefinition<?> definition) {
         return definition.equals(byName.get(definition.name()));
     }

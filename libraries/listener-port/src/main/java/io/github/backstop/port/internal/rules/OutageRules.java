@@ -8,9 +8,9 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.port.settings.PropertyDefinition.Need;
 import io.github.backstop.port.settings.RequeueEngine;
 import io.github.backstop.port.settings.SettingSource;
-import java.util.List;
 
 /** Refuses settings of outage detection that would have no effect, or would lose messages. */
 public final class OutageRules {
@@ -85,8 +85,7 @@ public final class OutageRules {
     }
 
     private static void requireDefaults(PortSettings settings) {
-        for (PropertyDefinition<?> property : List.of(PortProperties.OUTAGE_PAUSE, PortProperties.OUTAGE_PAUSE_LIMIT,
-                PortProperties.OUTAGE_EXCEPTIONS)) {
+        for (PropertyDefinition<?> property : PortProperties.TABLE.needing(Need.OUTAGE_DETECTION)) {
             if (!settings.asMap().get(property.name()).equals(String.valueOf(property.defaultValue()))) {
                 throw refused(settings, property, "no value without outageDetection=true");
             }
