@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import static io.github.backstop.port.Fault.bare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.state.PortState.Kind;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(QuietPortLog.class)
 class AttemptDeadlineTest {
 
-    private Throwable outage = new IllegalStateException(new ConnectException("Connection refused"));
+    private Throwable outage = bare(new IllegalStateException(new ConnectException("Connection refused")));
 
     private SimulatedQueue paused(boolean wrapped, int sessions, Duration firstDelivery) {
         SimulatedQueue queue = new SimulatedQueue(0, wrapped, id -> outage, "maximumSessions", "" + sessions,

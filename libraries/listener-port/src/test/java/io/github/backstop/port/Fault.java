@@ -28,9 +28,11 @@ record Fault(int times, Duration takes, Throwable cause, boolean mends) {
         return new Fault(times, SLOW, UNKNOWN, false);
     }
 
-    /** The port would read JUnit's frames at each failure. */
-    private static Throwable bare(Throwable cause) {
-        cause.setStackTrace(new StackTraceElement[0]);
+    /** Removes the stacks of the chain, or the port would spend most of its time on JUnit's frames. */
+    static Throwable bare(Throwable cause) {
+        for (Throwable link = cause; link != null; link = link.getCause()) {
+            link.setStackTrace(new StackTraceElement[0]);
+        }
         return cause;
     }
 

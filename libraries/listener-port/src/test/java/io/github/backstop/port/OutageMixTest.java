@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import static io.github.backstop.port.Fault.bare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.support.QuietPortLog;
@@ -22,11 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(QuietPortLog.class)
 @Tag("adapter")
 class OutageMixTest {
-    private static final Throwable KNOWN = new IllegalStateException(new SQLException("no connection", "08001"));
-    private static final List<Throwable> OUTAGES = List.of(KNOWN, new IllegalStateException("no"),
+    private static final Throwable KNOWN = bare(new IllegalStateException(new SQLException("no connection", "08001")));
+    private static final List<Throwable> OUTAGES = List.of(KNOWN, bare(new IllegalStateException("no")),
             SimulatedQueue.ROLLBACK_ONLY);
     private static final List<Throwable> POISONS = Stream.concat(OUTAGES.stream(),
-            Stream.of(new NumberFormatException("x"), new NullPointerException())).toList();
+            Stream.of(bare(new NumberFormatException("x")), bare(new NullPointerException()))).toList();
 
     /** One history, drawn from its seed. */
     private static final class Mix {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import static io.github.backstop.port.Fault.bare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,8 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a port with outageDetection decides, on a simulated queue. Messages named "bad" always fail. */
 @ExtendWith(QuietPortLog.class)
 class OutageTest {
-    private static final Throwable REFUSED = new IllegalStateException(new ConnectException("Connection refused"));
-    private static final Throwable OWN = new IllegalStateException("the service said no");
+    private static final Throwable REFUSED =
+            bare(new IllegalStateException(new ConnectException("Connection refused")));
+    private static final Throwable OWN = bare(new IllegalStateException("the service said no"));
 
     enum Cause {
         KNOWN(REFUSED), UNKNOWN(OWN), NONE(SimulatedQueue.ROLLBACK_ONLY);

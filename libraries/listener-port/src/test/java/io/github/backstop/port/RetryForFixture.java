@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import static io.github.backstop.port.Fault.bare;
+
 import io.github.backstop.port.support.QuietPortLog;
 import io.github.backstop.port.support.SimulatedQueue;
 import java.net.ConnectException;
@@ -14,9 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietPortLog.class)
 abstract class RetryForFixture {
 
-    static final Throwable KNOWN = new IllegalStateException(new ConnectException("Connection refused"));
-    static final Throwable UNKNOWN = new IllegalStateException("503");
-    static final Throwable PAGE = new NumberFormatException("<html>Back in five minutes");
+    static final Throwable KNOWN = bare(new IllegalStateException(new ConnectException("Connection refused")));
+    static final Throwable UNKNOWN = bare(new IllegalStateException("503"));
+    static final Throwable PAGE = bare(new NumberFormatException("<html>Back in five minutes"));
 
     Throwable outage;
     Throwable poison = UNKNOWN;

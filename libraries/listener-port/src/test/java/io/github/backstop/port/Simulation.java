@@ -43,9 +43,7 @@ final class Simulation {
             ModelConsumer.ROLLBACK_ONLY, MALFORMED);
 
     static {
-        // The port reads the frames of each failure, and JUnit's would take most of the time.
-        Stream.of(KNOWN, KNOWN.getCause(), LISTED, MALFORMED, CAUSES.get(1))
-                .forEach(cause -> cause.setStackTrace(new StackTraceElement[0]));
+        Stream.of(KNOWN, LISTED, MALFORMED, CAUSES.get(1)).forEach(io.github.backstop.port.Fault::bare);
     }
 
     private enum Fault { NONE, POISON, TOTAL, LONG_TOTAL, PARTIAL, HANG, REFUSED_PUTS, FULL, SUSPENSION, RESTART, CRASH,
