@@ -21,7 +21,7 @@ final class Restarts {
     private final Consumer consumer;
     private final PortScheduler scheduler;
     private final Predicate<PortSettings> safe;
-    private PortState.Stopped doubted; // the stop before the present attempt, until that has proved itself; or null
+    private PortState.Stopped stopBeforeRestart; // null unless a restart has yet to prove itself
     private long movedBefore;
 
     Restarts(ListenerPort port, GuardedState guarded, Consumer consumer, ListenerPortBuilder builder) {
@@ -41,15 +41,15 @@ final class Restarts {
     /** Returns the state for operators. An open consumer alone does not show that the fault is mended. */
     PortState shown() {
         PortState state = guarded.state();
-        boolean inAttempt = doubted != null && guarded.deliveries.moved() == movedBefore
-                && (state instanceof PortState.Stopping stopping ? stopping.by() == doubted.by()
+        boolean inAttempt = stopBeforeRestart != null && guarded.deliveries.moved() == movedBefore
+                && (state instanceof PortState.Stopping stopping ? stopping.by() == stopBeforeRestart.by()
                         : state instanceof PortState.Started && !consumer.wasStartedOnRequest());
-        return inAttempt ? doubted : state;
+        return inAttempt ? stopBeforeRestart : state;
     }
 
     /** Somebody starts the port while its consumer is open, and expects to see it started. */
     CompletableFuture<PortState> startAgain() {
-        doubted = null;
+        stopBeforeRestart = null;
         return CompletableFuture.completedFuture(guarded.state());
     }
 
@@ -76,10 +76,11 @@ final class Restarts {
     private void plan(PortEvent event) {
         guarded.lock();
         try {
-            if (event.to() instanceof PortState.Started && doubted != null) {
-                after(PROOF, () -> doubted = event.from().equals(doubted) ? null : doubted);
+            if (event.to() instanceof PortState.Started && stopBeforeRestart != null) {
+                after(PROOF, () ->
+                        stopBeforeRestart = event.from().equals(stopBeforeRestart) ? null : stopBeforeRestart);
             } else if (!(event.to() instanceof PortState.Stopping)) {
-                doubted = null;
+                stopBeforeRestart = null;
             }
             if (event.to() instanceof PortState.Stopped stopped && waitsIn(stopped)) {
                 after(guarded.settings().recoveryInterval(), () -> attempt(stopped));
@@ -91,7 +92,7 @@ final class Restarts {
 
     private void attempt(PortState.Stopped stopped) {
         if (waitsIn(stopped)) {
-            doubted = stopped;
+            stopBeforeRestart = stopped;
             movedBefore = guarded.deliveries.moved();
             consumer.reopen();
         }

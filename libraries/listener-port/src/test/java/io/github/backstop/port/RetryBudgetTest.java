@@ -3,6 +3,7 @@ package io.github.backstop.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.poison.RetryBudget;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.support.SimulatedQueue;
@@ -16,6 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RetryBudgetTest extends RetryForFixture {
 
     private static final Duration DAY = Duration.ofDays(1);
+    private static final int RETRY_SECONDS = 10;
+    /** How many new messages of one second each follow such a retry. */
+    private static final int NEW_MESSAGES = RETRY_SECONDS * RetryBudget.NEW_PER_RETRY;
 
     /** Eight messages have failed once, and their retries, which take that long, are due. */
     private SimulatedQueue retrying(int sessions, Duration takes) {
@@ -44,28 +48,31 @@ class RetryBudgetTest extends RetryForFixture {
     }
 
     @Test
-    void whileNewMessagesWaitARetryIsFollowedByFourTimesItsTimeForThem() {
-        SimulatedQueue queue = retrying(1, Duration.ofSeconds(10));
-        queue.put("free", 100);
-        ids("free", 100).forEach(id -> queue.slow.put(id, Duration.ofSeconds(1)));
+    void whileNewMessagesWaitARetryIsFollowedByTheirShareOfTheTime() {
+        SimulatedQueue queue = retrying(1, Duration.ofSeconds(RETRY_SECONDS));
+        queue.put("free", 2 * NEW_MESSAGES);
+        ids("free", 2 * NEW_MESSAGES).forEach(id -> queue.slow.put(id, Duration.ofSeconds(1)));
         queue.calls.clear();
 
-        queue.runFor(50);
+        queue.runFor(RETRY_SECONDS + NEW_MESSAGES);
 
-        assertThat(queue.calls).startsWith(ids("free", 40).toArray(String[]::new)).element(40).isEqualTo("good0");
+        assertThat(queue.calls).startsWith(ids("free", NEW_MESSAGES).toArray(String[]::new))
+                .element(NEW_MESSAGES).isEqualTo("good0");
     }
 
     @Test
     void retriesThatSucceedLeaveTheNewMessagesTheirShareToo() {
-        SimulatedQueue queue = retrying(1, Duration.ofSeconds(10));
-        queue.put("free", 100);
-        ids("free", 100).forEach(id -> queue.slow.put(id, Duration.ofSeconds(1)));
+        SimulatedQueue queue = retrying(1, Duration.ofSeconds(RETRY_SECONDS));
+        queue.put("free", 2 * NEW_MESSAGES);
+        ids("free", 2 * NEW_MESSAGES).forEach(id -> queue.slow.put(id, Duration.ofSeconds(1)));
         queue.calls.clear();
         outage = null;
 
-        queue.runFor(50);
+        queue.runFor(RETRY_SECONDS + NEW_MESSAGES);
 
-        assertThat(queue.calls).hasSize(40).endsWith("free38", "good1");
+        // A retry that succeeds gets one second back.
+        assertThat(queue.calls).hasSize(NEW_MESSAGES).endsWith("good1")
+                .startsWith(ids("free", NEW_MESSAGES - 1).toArray(String[]::new));
     }
 
     @Test
@@ -86,14 +93,16 @@ class RetryBudgetTest extends RetryForFixture {
         SimulatedQueue queue = unordered();
         queue.put("bad");
         queue.settle();
-        queue.slow.put("bad", Duration.ofSeconds(100));
+        int slowSeconds = 100;
+        int untilNextRetry = slowSeconds * (1 + RetryBudget.NEW_PER_RETRY);
+        queue.slow.put("bad", Duration.ofSeconds(slowSeconds));
         queue.runFor(1);
         outage = UNKNOWN;
         queue.put("good");
-        queue.put("free", 600);
-        ids("free", 600).forEach(id -> queue.slow.put(id, Duration.ofSeconds(1)));
+        queue.put("free", untilNextRetry);
+        ids("free", untilNextRetry).forEach(id -> queue.slow.put(id, Duration.ofSeconds(1)));
 
-        queue.runFor(501);
+        queue.runFor(untilNextRetry + 1);
 
         assertThat(queue.calls).filteredOn("good"::equals).hasSize(2);
         assertThat(queue.backedOut).containsExactly("bad");

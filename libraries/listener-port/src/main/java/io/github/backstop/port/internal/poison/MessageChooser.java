@@ -80,7 +80,7 @@ public final class MessageChooser<M, E extends Exception> {
     private final Set<Picked<M>> inFlight = ConcurrentHashMap.newKeySet();
     /** Messages skipped since a session last received directly, or the browser reached the end of the queue. */
     private int passed;
-    /** How many of the consumer's rollbacks a direct receive, or the end of the queue, has made up for. */
+    /** Rollbacks after which new messages have already had a turn. */
     private long backoutsServed;
     /** Shared marks renewed in a row. With a short MARKINT, the first expires before the last is renewed. */
     private int renewed;

@@ -20,7 +20,7 @@ final class OutagePolicy extends PoisonPolicy {
             return Blame.ENVIRONMENT;
         } else if (cause == Blame.MESSAGE || evidence.failsAlone()) {
             return Blame.MESSAGE;
-        } else if (cause == Blame.ENVIRONMENT && evidence.run() == 0) {
+        } else if (cause == Blame.ENVIRONMENT && evidence.badMessagesAhead() == 0) {
             return Blame.ENVIRONMENT;
         }
         return mode().choosesMessages() ? Blame.UNKNOWN : Blame.MESSAGE;
@@ -38,7 +38,7 @@ final class OutagePolicy extends PoisonPolicy {
     }
 
     private static boolean severalFail(Evidence evidence) {
-        return evidence.suspects() >= SEVERAL + evidence.run();
+        return evidence.suspects() >= SEVERAL + evidence.badMessagesAhead();
     }
 
     private Verdict counted(Failure failure) {

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 public final class RetryBudget {
 
     /** The seconds of session time that new messages get for each second of retries. */
-    private static final int NEW_PER_RETRY = 4;
+    public static final int NEW_PER_RETRY = 4;
     /** A message is quick if all its failures here took less. */
     private static final long QUICK_MILLIS = 1_000;
     /** A session can receive new messages for this long without asking. Successful retries get that time back. */
@@ -25,7 +25,7 @@ public final class RetryBudget {
     /** The lowest priority. Other retries go ahead of such a message for the whole of retryFor. */
     private static final int LAST_RANK = 3;
     /** A wait for the budget counts towards retryFor up to this multiple of the message's slowest failure. */
-    private static final int COUNTED = 100;
+    private static final int MAX_COUNTED_WAIT_FACTOR = 100;
     private static final long LEAST_COUNTED_MILLIS = 60_000;
     /** A retry that takes this long leaves the budget, even if hungDeliveryThreshold is off. */
     private static final long HUNG_MILLIS = 600_000;
@@ -96,7 +96,8 @@ public final class RetryBudget {
      * a message that fails quickly must not be moved at its second failure because others were slow.
      */
     synchronized void waitEnded(String id, long since) {
-        long counted = Math.max(LEAST_COUNTED_MILLIS, COUNTED * record.states().slowestMillis(id).orElse(0));
+        long counted = Math.max(LEAST_COUNTED_MILLIS,
+                MAX_COUNTED_WAIT_FACTOR * record.states().slowestMillis(id).orElse(0));
         if (refusedAt > since + counted) {
             record.states().leaveUncounted(id, refusedAt - since - counted);
         }

@@ -41,9 +41,11 @@ class RecentOutcomesTest {
         assertThat(recent.isInRun()).isFalse();
         recent.proved(poison, List.of(alike, other), 4);
         assertThat(recent.isInRun()).isTrue();
-        assertThat(failed(alike)).extracting(Evidence::failsAlone, Evidence::run).containsExactly(true, 4);
-        assertThat(failed(other)).extracting(Evidence::failsAlone, Evidence::run).containsExactly(false, 0);
-        assertThat(failed(suspect("unknown", Blame.UNKNOWN)).run()).isEqualTo(4);
+        assertThat(failed(alike)).extracting(Evidence::failsAlone, Evidence::badMessagesAhead)
+                .containsExactly(true, 4);
+        assertThat(failed(other)).extracting(Evidence::failsAlone, Evidence::badMessagesAhead)
+                .containsExactly(false, 0);
+        assertThat(failed(suspect("unknown", Blame.UNKNOWN)).badMessagesAhead()).isEqualTo(4);
     }
 
     @Test

@@ -140,7 +140,7 @@ class TrialReachTest {
     @ParameterizedTest
     @Tag("adapter")
     @ValueSource(booleans = {true, false})
-    void inTheMiddleOfAStretchThatOnlyEverySecondAttemptReads(boolean flow) {
+    void attemptsReachAGoodMessageDeepInABadBatch(boolean flow) {
         int stretch = flow ? 100 : 1000;
         putPoison(stretch * 6 / 10);
         put("other", GOOD, 1);
