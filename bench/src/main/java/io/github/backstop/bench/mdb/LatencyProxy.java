@@ -1,48 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.mdb;
 
+import io.github.backstop.testing.network.Pipe;
+import io.github.backstop.testing.network.Relay;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /** A loopback TCP proxy that delays bytes without limiting their rate. */
-public final class LatencyProxy implements AutoCloseable {
-
-    private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private final AtomicLong roundTrips = new AtomicLong();
+public final class LatencyProxy extends Relay {
     private volatile long oneWayNanos;
 
-    public LatencyProxy(int target) throws IOException {
-        threads.execute(() -> accept(target));
-    }
-
-    public int port() {
-        return listener.getLocalPort();
-    }
-
-    public int connections() {
-        return sockets.size() / 2;
-    }
-
-    /** Counts each time that a socket turns from asking to answering, so conversations that overlap count once. */
-    public long roundTrips() {
-        return roundTrips.get();
+    public LatencyProxy(int target) {
+        super(target);
     }
 
     void roundTrip(int millis) {
@@ -55,75 +28,49 @@ public final class LatencyProxy implements AutoCloseable {
         }
     }
 
-    private void accept(int target) {
-        try {
-            while (true) {
-                Socket client = listener.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-                sockets.addAll(List.of(client, server));
-                AtomicBoolean asked = new AtomicBoolean();
-                threads.execute(() -> forward(client, server, () -> asked.set(true)));
-                threads.execute(() -> forward(server, client,
-                        () -> roundTrips.addAndGet(asked.getAndSet(false) ? 1 : 0)));
+    @Override
+    protected Hook hook() {
+        Delay requests = new Delay();
+        Delay replies = new Delay();
+        return new Hook() {
+            @Override
+            public void carry(Pipe pipe) throws IOException {
+                (pipe.isFromClient() ? requests : replies).write(pipe, pipe.read());
             }
-        } catch (IOException e) {
-            if (!listener.isClosed()) {
-                throw new UncheckedIOException(e);
+
+            @Override
+            public void ended(Pipe pipe) {
+                (pipe.isFromClient() ? requests : replies).close(pipe);
             }
-        }
+        };
     }
 
-    private void forward(Socket from, Socket to, Runnable onRead) {
-        ExecutorService writer = Executors.newSingleThreadExecutor();
-        AtomicInteger queued = new AtomicInteger();
-        byte[] buffer = new byte[65_536];
-        try {
-            to.setTcpNoDelay(true);
-            InputStream in = from.getInputStream();
-            for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-                onRead.run();
-                if (oneWayNanos == 0 && queued.get() == 0) {
-                    to.getOutputStream().write(buffer, 0, length);
-                    continue;
-                }
-                byte[] bytes = Arrays.copyOf(buffer, length);
-                long due = System.nanoTime() + oneWayNanos;
-                queued.incrementAndGet();
-                writer.execute(() -> {
-                    writeAt(due, to, bytes);
-                    queued.decrementAndGet();
-                });
+    /** Writes one direction's bytes when they are due, while the next ones are read. */
+    private final class Delay {
+        private final ExecutorService writer = Executors.newSingleThreadExecutor();
+        private final AtomicInteger queued = new AtomicInteger();
+
+        void write(Pipe pipe, byte[] bytes) throws IOException {
+            if (oneWayNanos == 0 && queued.get() == 0) {
+                pipe.write(bytes);
+                return;
             }
-        } catch (IOException e) {
-            disconnect(from);
-        } finally {
-            writer.execute(() -> disconnect(to));
+            long due = System.nanoTime() + oneWayNanos;
+            queued.incrementAndGet();
+            writer.execute(() -> {
+                sleepUntil(due);
+                try {
+                    pipe.write(bytes);
+                } catch (IOException closed) {
+                    pipe.link().cut();
+                }
+                queued.decrementAndGet();
+            });
+        }
+
+        void close(Pipe pipe) {
+            writer.execute(pipe.link()::cut);
             writer.shutdown();
         }
-    }
-
-    private void writeAt(long due, Socket to, byte[] bytes) {
-        sleepUntil(due);
-        try {
-            to.getOutputStream().write(bytes);
-        } catch (IOException e) {
-            disconnect(to);
-        }
-    }
-
-    private void disconnect(Socket socket) {
-        sockets.remove(socket);
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public void close() throws IOException {
-        listener.close();
-        sockets.forEach(this::disconnect);
-        threads.shutdown();
     }
 }

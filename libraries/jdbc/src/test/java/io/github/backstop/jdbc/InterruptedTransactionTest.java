@@ -87,7 +87,7 @@ class InterruptedTransactionTest extends WrapperFixture {
 
         network.set(Mode.REFUSING);
         if (fault.equals("cut")) {
-            network.cutAll();
+            network.cut();
         } else {
             database.stop(fault);
         }
@@ -132,7 +132,7 @@ class InterruptedTransactionTest extends WrapperFixture {
         Branch branch = insert(source, "order");
         Interrupted commit = network.interrupt("", acted, () -> branch.resource().commit(branch.id(), true));
 
-        network.cutAll();
+        network.cut();
 
         assertThat(commit.code().get()).isEqualTo(XAER_RMFAIL);
         assertThat(codeOf(branch::rollback)).isEqualTo(XAER_RMFAIL);
@@ -210,7 +210,7 @@ class InterruptedTransactionTest extends WrapperFixture {
 
     private void failCommit(Branch branch) throws IOException {
         network.set(Mode.REFUSING);
-        network.cutAll();
+        network.cut();
         assertThat(codeOf(branch::commit)).isEqualTo(XAER_RMFAIL);
     }
 

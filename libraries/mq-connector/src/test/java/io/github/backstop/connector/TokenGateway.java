@@ -2,68 +2,51 @@
 package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
-import java.io.DataInputStream;
+import io.github.backstop.testing.network.Relay;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
 
 /**
  * Stands in for token support, which the embedded queue manager lacks. It records each token and passes it on as the
  * password of the user "app", and answers a security exit as a channel without one of its own.
  */
-final class TokenGateway implements AutoCloseable {
+final class TokenGateway extends Relay {
     private static final byte STATUS = 5;
     private static final byte SECURITY_DATA = 6;
     private static final byte AUTHENTICATION = 10;
     private static final byte[] USER = "app".getBytes(StandardCharsets.US_ASCII);
 
     final List<String> tokens = new CopyOnWriteArrayList<>();
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 
-    TokenGateway(int target) throws IOException {
-        daemon(() -> {
-            while (true) {
-                Socket client = listener.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-                daemon(() -> pass(client, server));
-                daemon(() -> pass(server, client));
-            }
-        });
+    TokenGateway(int target) {
+        super(target);
     }
 
     String address() {
-        return "127.0.0.1(" + listener.getLocalPort() + ")";
+        return "127.0.0.1(" + port() + ")";
     }
 
-    private Void pass(Socket from, Socket to) throws IOException {
-        try (from; to) {
-            DataInputStream in = new DataInputStream(from.getInputStream());
-            while (true) {
-                int eyecatcher = in.readInt();
-                byte[] segment = new byte[in.readInt()];
-                ByteBuffer.wrap(segment).putInt(eyecatcher).putInt(segment.length);
-                in.readFully(segment, 8, segment.length - 8);
-                int header = segment[3] == 'M' ? 36 : 28;
-                int type = header - 19;
-                if (segment[type] == SECURITY_DATA) {
-                    segment[type] = STATUS;
-                    segment[type + 1] = 0x30;
-                    write(from, Arrays.copyOf(segment, header));
-                } else {
-                    write(to, segment[type] == AUTHENTICATION ? asPassword(segment, header) : segment);
-                }
+    @Override
+    protected Hook hook() {
+        return pipe -> {
+            byte[] segment = pipe.readSegment();
+            int header = segment[3] == 'M' ? 36 : 28;
+            int type = header - 19;
+            if (segment[type] == SECURITY_DATA) {
+                segment[type] = STATUS;
+                segment[type + 1] = 0x30;
+                write(pipe.from(), Arrays.copyOf(segment, header));
+            } else {
+                write(pipe.to(), segment[type] == AUTHENTICATION ? asPassword(segment, header) : segment);
             }
-        }
+        };
     }
 
     private byte[] asPassword(byte[] segment, int header) {
@@ -83,16 +66,5 @@ final class TokenGateway implements AutoCloseable {
         OutputStream out = to.getOutputStream();
         ByteBuffer.wrap(segment).putInt(4, segment.length);
         out.write(segment);
-    }
-
-    private static void daemon(Callable<Void> work) {
-        Thread thread = new Thread(new FutureTask<>(work), "token gateway"); // ends with its socket
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    @Override
-    public void close() throws IOException {
-        listener.close();
     }
 }

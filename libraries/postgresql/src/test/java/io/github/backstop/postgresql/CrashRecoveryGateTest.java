@@ -59,7 +59,7 @@ class CrashRecoveryGateTest extends DatabaseFixture {
         network.set(Mode.OPEN);
         XAResource resource = connection.get().getXAResource();
         network.set(Mode.REFUSING);
-        network.cutAll();
+        network.cut();
 
         assertThat(resource.recover(XAResource.TMSTARTRSCAN)).containsExactly(branch);
     }

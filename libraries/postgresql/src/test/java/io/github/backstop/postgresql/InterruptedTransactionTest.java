@@ -65,7 +65,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
 
         if (fault.equals("cut")) {
             network.set(Mode.REFUSING);
-            network.cutAll();
+            network.cut();
         } else {
             database.stop(fault);
         }
@@ -230,7 +230,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
 
         assertThat(network.cutBefore("COMMIT PREPARED", branch::commit)).isEqualTo(XAER_RMFAIL);
         network.set(Mode.OPEN);
-        network.cutAll();
+        network.cut();
         awaitCompleter();
 
         assertThat(rows()).containsExactly("order");
@@ -243,7 +243,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
         Branch branch = insert("order");
         Interrupted commit = network.interrupt("COMMIT", acted, () -> branch.resource().commit(branch.id(), true));
 
-        network.cutAll();
+        network.cut();
 
         assertThat(commit.code().get()).isEqualTo(XAER_RMFAIL);
         assertThat(codeOf(branch::rollback)).isEqualTo(XAER_RMFAIL);
@@ -290,7 +290,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
     @Test
     void aBranchThatCouldNotStartNeedsNoDecision() throws Exception {
         Branch branch = new Branch(newId(), recovery());
-        network.cutAll();
+        network.cut();
 
         assertThat(codeOf(() -> branch.resource().start(branch.id(), XAResource.TMNOFLAGS))).isNotEqualTo(XA_OK);
         branch.rollback();

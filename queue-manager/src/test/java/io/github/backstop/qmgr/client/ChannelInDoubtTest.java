@@ -41,7 +41,7 @@ class ChannelInDoubtTest {
                 DEFINE QLOCAL(OTHER)
                 DEFINE CHANNEL(QM1.TO.QM2) CHLTYPE(RCVR)
                 """).start();
-        network.leadTo(receiver.port());
+        network.redirect(receiver.port());
         sender = new StoredQueueManager(directory, """
                 DEFINE QLOCAL(QM2) USAGE(XMITQ)
                 DEFINE CHANNEL(QM1.TO.QM2) CHLTYPE(SDR) CONNAME('localhost(%d)') XMITQ(QM2) +

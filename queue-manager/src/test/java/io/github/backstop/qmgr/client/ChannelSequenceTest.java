@@ -48,7 +48,7 @@ class ChannelSequenceTest {
                 DEFINE QLOCAL(IN)
                 DEFINE CHANNEL(QM1.TO.QM2) CHLTYPE(RCVR) SEQWRAP(100)
                 """).start();
-        network.leadTo(receiver.port());
+        network.redirect(receiver.port());
         sender = new StoredQueueManager(directory, """
                 DEFINE QLOCAL(QM2) USAGE(XMITQ)
                 DEFINE CHANNEL(QM1.TO.QM2) CHLTYPE(SDR) CONNAME('localhost(%d)') XMITQ(QM2) +

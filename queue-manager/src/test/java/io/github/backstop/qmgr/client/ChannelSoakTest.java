@@ -92,7 +92,7 @@ class ChannelSoakTest {
                 put(before, MESSAGES);
             }
             receiver = receiver();
-            network.leadTo(receiver.port());
+            network.redirect(receiver.port());
             sender = sender(objects + "START CHANNEL(QM1.TO.QM2)\n");
             for (int i = 0; i < EVENTS; i++) {
                 happen(network, i, objects);
@@ -122,7 +122,7 @@ class ChannelSoakTest {
         if (what == 3) {
             receiver.exited(60);
             receiver = receiver();
-            network.leadTo(receiver.port());
+            network.redirect(receiver.port());
         } else if (what == 7) {
             sender.exited(60);
             // That the channel was running is in the store.

@@ -1,44 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.client;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import io.github.backstop.testing.network.Relay;
 import java.nio.ByteBuffer;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The network between two queue managers, frame by frame (decision 0027): it can be cut when so much has passed, and
  * frames can be kept back. The other end may come and go at any port.
  */
-final class CuttingProxy implements AutoCloseable {
+final class CuttingProxy extends Relay {
 
     static final int END_BATCH = 5;
     static final int CONFIRMED = 6;
     private static final int PREFACE = 4;
 
-    private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private volatile int target;
     private volatile int keptBack;
     private long left = Long.MAX_VALUE;
     private Runnable action;
 
-    CuttingProxy() throws IOException {
-        daemon(this::accept);
-    }
-
-    int port() {
-        return listener.getLocalPort();
-    }
-
-    /** Where it leads from now on. */
-    void leadTo(int port) {
-        target = port;
+    /** It leads nowhere until it is redirected. */
+    CuttingProxy() {
+        super(0);
     }
 
     /** Frames of that type go no further; 0 = all do. */
@@ -66,70 +48,20 @@ final class CuttingProxy implements AutoCloseable {
         }
     }
 
-    void cut() {
-        for (Socket socket : sockets) {
-            close(socket);
-        }
-    }
-
-    private void close(Socket socket) {
-        sockets.remove(socket);
-        try {
-            socket.close();
-        } catch (IOException gone) {
-            // That was wanted.
-        }
-    }
-
-    private void accept() {
-        while (!listener.isClosed()) {
-            Socket from = null;
-            try {
-                from = listener.accept();
-                sockets.add(from);
-                Socket to = new Socket(InetAddress.getLoopbackAddress(), target);
-                sockets.add(to);
-                Socket sender = from;
-                daemon(() -> pass(sender, to, PREFACE));
-                daemon(() -> pass(to, sender, 0));
-            } catch (IOException nobodyThere) {
-                if (from != null) {
-                    close(from);
-                }
+    @Override
+    protected Hook hook() {
+        return pipe -> {
+            if (pipe.isFromClient()) {
+                pipe.write(pipe.read(PREFACE));
             }
-        }
-    }
-
-    private void pass(Socket from, Socket to, int preface) {
-        try {
-            DataInputStream in = new DataInputStream(from.getInputStream());
-            DataOutputStream out = new DataOutputStream(to.getOutputStream());
-            out.write(in.readNBytes(preface));
             while (true) {
-                byte[] frame = new byte[in.readInt()];
-                in.readFully(frame);
+                byte[] length = pipe.read(Integer.BYTES);
+                byte[] frame = pipe.read(ByteBuffer.wrap(length).getInt());
                 count(frame.length);
                 if (frame[0] != keptBack) {
-                    byte[] whole = new byte[Integer.BYTES + frame.length];
-                    ByteBuffer.wrap(whole).putInt(frame.length).put(frame);
-                    out.write(whole);
+                    pipe.write(ByteBuffer.allocate(length.length + frame.length).put(length).put(frame).array());
                 }
             }
-        } catch (IOException over) {
-            close(from);
-            close(to);
-        }
-    }
-
-    private static void daemon(Runnable work) {
-        Thread thread = new Thread(work, "cutting-proxy");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    @Override
-    public void close() throws IOException {
-        listener.close();
-        cut();
+        };
     }
 }

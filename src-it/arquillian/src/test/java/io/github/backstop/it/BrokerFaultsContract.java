@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.demo.ports.PortByJmx;
 import io.github.backstop.it.brokers.BrokerMessage;
 import io.github.backstop.it.brokers.FaultyBroker;
+import io.github.backstop.testing.network.Relay;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -176,18 +177,19 @@ abstract class BrokerFaultsContract {
         assertThat(port.text("Problem")).isEmpty();
 
         try (LogLines log = LogLines.open()) {
-            relay.down();
+            relay.refuse(true);
+            relay.cut();
             patiently().untilAsserted(() -> assertThat(port.text("Problem")).contains("broker", RELAYED));
             assertThat(port.text("Stalled")).isEqualTo("true");
             assertThat(port.text("StalledBy")).isEqualTo("BROKER");
             assertThat(port.state()).isEqualTo("STARTED");
             assertThat(new PortByJmx("CUT.TOPIC").text("Problem")).as("a port with another factory").isEmpty();
 
-            relay.up();
+            relay.refuse(false);
             patiently().untilAsserted(() -> assertThat(log.with("BSTP0367I", "RELAYED")).hasSize(1));
             assertThat(log.with("BSTP0366W", "RELAYED")).hasSize(1);
         } finally {
-            relay.up();
+            relay.refuse(false);
         }
         assertThat(port.text("Problem")).isEmpty();
         assertThat(port.text("Stalled")).isEqualTo("false");

@@ -44,8 +44,8 @@ class ServerCrashIT {
                 DEFINE QLOCAL(CRASH.BOQ)
                 """);
         out = SeparateQueues.start(Archives.queues(), "OUT", "DEFINE QLOCAL(FORWARDED)");
-        toIn = FlowRelay.to(in.port());
-        toOut = FlowRelay.to(out.port());
+        toIn = new FlowRelay(in.port());
+        toOut = new FlowRelay(out.port());
         server = new ServerProcess(directory, List.of(TARGET.resolve("server/domain.xml").toString(),
                 TARGET.resolve("archives/backstop.rar").toString(), application().toString(),
                 String.valueOf(toOut.port()), String.valueOf(toIn.port())));

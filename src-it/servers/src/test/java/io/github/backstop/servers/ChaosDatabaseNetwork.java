@@ -2,47 +2,28 @@
 package io.github.backstop.servers;
 
 import io.github.backstop.testing.database.DatabaseProduct;
+import io.github.backstop.testing.network.Pipe;
+import io.github.backstop.testing.network.Relay;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A loopback proxy between server and database that keeps transactions waiting in their two-phase commit. */
-final class ChaosDatabaseNetwork implements AutoCloseable {
+final class ChaosDatabaseNetwork extends Relay {
     private record Point(String statement, boolean reply) { }
 
     private final List<Point> points;
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Point> wanted = new ConcurrentLinkedQueue<>();
     private final AtomicInteger missing = new AtomicInteger();
 
-    ChaosDatabaseNetwork(DatabaseProduct product, int databasePort) throws IOException {
+    ChaosDatabaseNetwork(DatabaseProduct product, int databasePort) {
+        super(databasePort);
         points = List.of(new Point(product.prepare, false), new Point(product.prepare, true),
                 new Point(product.commit, false), new Point(product.commit, true));
-        threads.execute(() -> {
-            try {
-                while (true) {
-                    Link link = new Link(listener.accept());
-                    threads.execute(() -> link.serve(databasePort));
-                }
-            } catch (IOException closed) {
-                // the test is over
-            }
-        });
-    }
-
-    int port() {
-        return listener.getLocalPort();
     }
 
     /** Keeps one transaction on either side of its prepare and of its commit, until the database ends the session. */
@@ -55,65 +36,40 @@ final class ChaosDatabaseNetwork implements AutoCloseable {
         return missing.get() == 0;
     }
 
-    private final class Link {
-        private final Socket client;
-        private final Socket database = new Socket();
+    @Override
+    protected Hook hook() {
+        return new Session();
+    }
+
+    private final class Session implements Hook {
         private volatile boolean holdsReply;
+        private boolean counted;
 
-        Link(Socket client) {
-            this.client = client;
-        }
-
-        void serve(int databasePort) {
-            try (client; database) {
-                database.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), databasePort));
-                database.setTcpNoDelay(true);
-                client.setTcpNoDelay(true);
-                threads.execute(this::passRequests);
-                passReplies();
-            } catch (IOException ended) {
-                // the client sees its connection close
+        /** After a held request the client still hears that the database shuts down. */
+        @Override
+        public void carry(Pipe pipe) throws IOException {
+            byte[] bytes = pipe.read();
+            if (pipe.isFromClient()) {
+                request(pipe, bytes);
+            } else if (!holdsReply) {
+                pipe.write(bytes);
+            } else if (!counted) {
+                counted = true;
+                missing.decrementAndGet();
             }
         }
 
         /** The driver writes a statement in one piece, and waits for the reply. */
-        private void passRequests() {
-            byte[] bytes = new byte[65536];
-            try (database) {
-                for (int count; (count = client.getInputStream().read(bytes)) >= 0;) {
-                    String text = new String(bytes, 0, count, StandardCharsets.ISO_8859_1);
-                    Optional<Point> point = wanted.stream().filter(one -> text.contains(one.statement()))
-                            .findFirst().filter(wanted::remove);
-                    holdsReply = point.isPresent() && point.get().reply();
-                    if (point.isEmpty() || holdsReply) {
-                        database.getOutputStream().write(bytes, 0, count);
-                    } else {
-                        missing.decrementAndGet();
-                    }
-                }
-            } catch (IOException ended) {
-                // passReplies ends with it
+        private void request(Pipe pipe, byte[] bytes) throws IOException {
+            String text = new String(bytes, StandardCharsets.ISO_8859_1);
+            Optional<Point> point = wanted.stream().filter(one -> text.contains(one.statement()))
+                    .findFirst().filter(wanted::remove);
+            holdsReply = point.isPresent() && point.get().reply();
+            if (point.isEmpty() || holdsReply) {
+                pipe.write(bytes);
+            } else {
+                missing.decrementAndGet();
             }
         }
-
-        /** After a held request the client still hears that the database shuts down. */
-        private void passReplies() throws IOException {
-            byte[] bytes = new byte[65536];
-            boolean counted = false;
-            for (int count; (count = database.getInputStream().read(bytes)) >= 0;) {
-                if (!holdsReply) {
-                    client.getOutputStream().write(bytes, 0, count);
-                } else if (!counted) {
-                    counted = true;
-                    missing.decrementAndGet();
-                }
-            }
-        }
-    }
-
-    @Override
-    public void close() throws IOException {
-        listener.close();
-        threads.shutdown();
     }
 }

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import io.github.backstop.testing.network.Pipe;
+import io.github.backstop.testing.network.Relay;
+import io.github.backstop.testing.network.RelayedConnection;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** A loopback proxy between server and queue manager that can hold an XA call, cut sockets and fall silent. */
-final class ChaosNetwork implements AutoCloseable {
+final class ChaosNetwork extends Relay {
     private static final int CONVERSATION_HEADER = 0x5453484d; // TSHM
     private static final int CONVERSATION = 8;
     private static final int TYPE = 17;
@@ -36,11 +33,6 @@ final class ChaosNetwork implements AutoCloseable {
         }
     }
 
-    /** Creates an unconnected socket for the way to the queue manager. */
-    interface SocketSource {
-        Socket create() throws IOException;
-    }
-
     /** Holds one request or its reply until it is closed. */
     static final class Trap implements AutoCloseable {
         private final Step step;
@@ -48,7 +40,7 @@ final class ChaosNetwork implements AutoCloseable {
         private final AtomicInteger skip;
         private final CompletableFuture<Void> released = new CompletableFuture<>();
         private volatile int conversation;
-        private volatile Link link;
+        private volatile RelayedConnection link;
         private volatile boolean holding;
 
         private Trap(Step step, boolean reply, int skip) {
@@ -57,7 +49,7 @@ final class ChaosNetwork implements AutoCloseable {
             this.skip = new AtomicInteger(skip);
         }
 
-        private void see(Link on, ByteBuffer frame, boolean request) {
+        private void see(RelayedConnection on, ByteBuffer frame, boolean request) {
             if (request && (frame.get(TYPE) & 0xff) == step.segmentType && skip.getAndDecrement() <= 0) {
                 claim(on, frame.getInt(CONVERSATION));
             }
@@ -67,8 +59,8 @@ final class ChaosNetwork implements AutoCloseable {
             }
         }
 
-        private synchronized void claim(Link on, int id) {
-            if (link == null || (!holding && link.client.isClosed())) {
+        private synchronized void claim(RelayedConnection on, int id) {
+            if (link == null || (!holding && link.client().isClosed())) {
                 conversation = id;
                 link = on;
             }
@@ -92,88 +84,41 @@ final class ChaosNetwork implements AutoCloseable {
         }
     }
 
-    private final class Link {
-        private final Socket client;
-        private final Socket server = sockets.create();
-        private volatile boolean silent;
-
-        Link(Socket client) throws IOException {
-            this.client = client;
-        }
-
-        void open() {
-            links.add(this);
-            try {
-                server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
-                background(() -> pass(client, server));
-                background(() -> pass(server, client));
-            } catch (IOException queueManagerIsDown) {
-                cut();
-            }
-        }
-
-        private void pass(Socket from, Socket to) {
-            try {
-                to.setTcpNoDelay(true);
-                DataInputStream in = new DataInputStream(new BufferedInputStream(from.getInputStream()));
-                while (true) {
-                    int eyecatcher = in.readInt();
-                    int length = in.readInt();
-                    ByteBuffer frame = ByteBuffer.allocate(length).putInt(eyecatcher).putInt(length);
-                    in.readFully(frame.array(), frame.position(), frame.remaining());
-                    noteDirectReceive(frame.array());
-                    if (trap != null && !silent && eyecatcher == CONVERSATION_HEADER) {
-                        trap.see(this, frame, from == client);
-                    }
-                    if (!silent) {
-                        to.getOutputStream().write(frame.array());
-                    }
-                }
-            } catch (IOException ended) {
-                if (!silent) { // a silent network does not pass on a close either
-                    cut();
-                }
-            }
-        }
-
-        void cut() {
-            try (client; server) {
-                links.remove(this);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
-    private final ServerSocket listener;
-    private final SocketSource sockets;
-    private final Set<Link> links = ConcurrentHashMap.newKeySet();
-    private final int target;
-    private volatile Trap trap;
+    private final Set<RelayedConnection> silenced = ConcurrentHashMap.newKeySet();
     private final Set<String> directQueues = ConcurrentHashMap.newKeySet();
+    private volatile Trap trap;
 
-    ChaosNetwork(int target) throws IOException {
-        this(target, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), Socket::new);
+    ChaosNetwork(int target) {
+        super(target);
     }
 
-    /** With TLS sockets it is the peer of both sides, because it has to read the calls. */
     ChaosNetwork(int target, ServerSocket listener, SocketSource sockets) {
-        this.target = target;
-        this.listener = listener;
-        this.sockets = sockets;
-        background(() -> {
-            try {
-                while (true) {
-                    new Link(listener.accept()).open();
-                }
-            } catch (IOException closed) {
-                // the test is over
-            }
-        });
+        super(target, listener, sockets);
     }
 
-    int port() {
-        return listener.getLocalPort();
+    @Override
+    protected Hook hook() {
+        return new Hook() {
+            @Override
+            public void carry(Pipe pipe) throws IOException {
+                ByteBuffer frame = ByteBuffer.wrap(pipe.readSegment());
+                noteDirectReceive(frame.array());
+                if (trap != null && !silenced.contains(pipe.link()) && frame.getInt(0) == CONVERSATION_HEADER) {
+                    trap.see(pipe.link(), frame, pipe.isFromClient());
+                }
+                if (!silenced.contains(pipe.link())) {
+                    pipe.write(frame.array());
+                }
+            }
+
+            /** A silent network does not pass on a close either. */
+            @Override
+            public void ended(Pipe pipe) {
+                if (!silenced.contains(pipe.link())) {
+                    pipe.link().cut();
+                }
+            }
+        };
     }
 
     /** Lets {@code skip} calls of this step pass and holds the next. */
@@ -195,24 +140,8 @@ final class ChaosNetwork implements AutoCloseable {
         }
     }
 
-    void cutAll() {
-        links.forEach(Link::cut);
-    }
-
     /** The open sockets swallow everything from now on. New ones work. */
     void silence() {
-        links.forEach(link -> link.silent = true);
-    }
-
-    private static void background(Runnable work) {
-        Thread thread = new Thread(work, "chaos network");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    @Override
-    public void close() throws IOException {
-        listener.close();
-        cutAll();
+        silenced.addAll(links());
     }
 }

@@ -70,7 +70,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
     private void shortenHeartbeat(ChaosOrder order) throws Exception {
         order.begins(new ChaosFault(Kind.CUT_ALL, ChaosNetwork.Step.START, false));
         queueManager.heartbeat(2);
-        network.cutAll(); // a connection keeps the interval that it began with
+        network.cut(); // a connection keeps the interval that it began with
         awaitPorts("a new heartbeat");
     }
 
@@ -128,7 +128,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         sitOut(number);
         if (kind == Kind.DATABASE_RESTART_AND_SERVER_KILL) {
             server.kill();
-            network.cutAll();
+            network.cut();
             database.start();
             server.restart();
         } else {
@@ -138,7 +138,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
 
     private void losePower() throws Exception {
         server.kill();
-        network.cutAll();
+        network.cut();
         database.stop("immediate");
         CompletableFuture<Void> restart = restartUntilRecovery("BSTP2816W");
         database.start();
@@ -194,7 +194,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
             feedUntil(number, trap::isHolding);
             switch (fault.kind()) {
                 case CUT -> trap.cutItsSocket();
-                case CUT_ALL -> network.cutAll();
+                case CUT_ALL -> network.cut();
                 case SILENCE -> {
                     network.silence();
                     queueManager.heartbeat(300);
@@ -203,7 +203,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
                 case QUEUE_MANAGER_KILL -> queueManager.kill();
                 case SERVER_KILL -> {
                     server.kill();
-                    network.cutAll();
+                    network.cut();
                     server.restart();
                 }
                 case BOTH_KILLED -> killBoth();
@@ -235,7 +235,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
     private void killBoth() throws Exception {
         try (ServerPorts ports = ServerPorts.of(server.process.java())) {
             queueManager.kill();
-            network.cutAll();
+            network.cut();
             // let the interrupted transactions return, so that a server which forgets them has done so
             eventually(() -> inputs().stream()
                     .allMatch(name -> ports.port(name).number("ActiveSessions") == 0));
@@ -247,7 +247,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
 
     private void restartServerFirst() throws Exception {
         server.endBy(() -> assertThat(signal("HALT").toFile().delete()).isTrue());
-        network.cutAll();
+        network.cut();
         assertThat(eventually(() -> !queueManager.texts("HALT").isEmpty())).as("it is backed out").isTrue();
         queueManager.kill();
         CompletableFuture<Void> restart = restartUntilRecovery("BSTP0441W");

@@ -127,7 +127,7 @@ abstract class CrashContract {
             ProcessHandle java = server.java();
             server.kill();
             await().until(() -> server.hasEnded() && java.info().command().isEmpty());
-            workload.network().cutAll();
+            workload.network().cut();
         }
         await().until(() -> !workload.isConsumed());
         assertThat(workload.lockedMessages()).as("in doubt").isPositive();

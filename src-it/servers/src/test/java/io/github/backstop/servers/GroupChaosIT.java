@@ -61,7 +61,7 @@ class GroupChaosIT {
             try (ChaosNetwork.Trap commit = network.hold(ChaosNetwork.Step.COMMIT, false, 3)) {
                 feedUntil(second, commit::isHolding);
                 second.kill();
-                network.cutAll();
+                network.cut();
             }
             awaitBooking(first, database);
             second.start();
@@ -71,7 +71,7 @@ class GroupChaosIT {
                 feedUntil(second, commit::isHolding);
                 killServer();
                 second.kill();
-                network.cutAll();
+                network.cut();
             }
             restartServer();
             soon().until(() -> server.output().lines()

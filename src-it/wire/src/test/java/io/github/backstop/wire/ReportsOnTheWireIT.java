@@ -49,7 +49,7 @@ class ReportsOnTheWireIT {
     @BeforeAll
     void record() throws Exception {
         Path file = Path.of(System.getProperty("it.target"), "reports.pcap");
-        try (RecordingProxy proxy = new RecordingProxy("127.0.0.1", queueManager.port())) {
+        try (RecordingProxy proxy = new RecordingProxy(queueManager.port())) {
             MQQueueManager connection = connect(proxy.port());
             MQQueue orders = connection.accessQueue("ORDERS", CMQC.MQOO_OUTPUT | CMQC.MQOO_INPUT_SHARED);
             orders.put(segment(), options());

@@ -2,33 +2,20 @@
 package io.github.backstop.command;
 
 import io.github.backstop.qmgr.wire.SegmentType;
-import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.EOFException;
+import io.github.backstop.testing.network.Pipe;
+import io.github.backstop.testing.network.Relay;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /** A relay on loopback that changes the calls and replies which pass, so that the queue manager seems to misbehave. */
-final class FaultyRelay implements AutoCloseable {
+final class FaultyRelay extends Relay {
     private static final int CONVERSATION_HEADER = 0x5453484d; // TSHM
 
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Consumer<Frame> fault;
     private volatile CompletableFuture<Void> cutsShow = CompletableFuture.completedFuture(null);
 
@@ -79,13 +66,9 @@ final class FaultyRelay implements AutoCloseable {
         }
     }
 
-    FaultyRelay(int target, Consumer<Frame> fault) throws IOException {
+    FaultyRelay(int target, Consumer<Frame> fault) {
+        super(target);
         this.fault = fault;
-        threads.execute(() -> accept(target));
-    }
-
-    int port() {
-        return listener.getLocalPort();
     }
 
     /** Keeps the queue manager's socket open when a client has gone, as a firewall may. */
@@ -93,54 +76,24 @@ final class FaultyRelay implements AutoCloseable {
         cutsShow = end;
     }
 
-    private void accept(int target) {
-        try {
-            while (true) {
-                Socket client = listener.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-                sockets.addAll(List.of(client, server));
-                threads.execute(() -> pass(client, server));
-                threads.execute(() -> pass(server, client));
-            }
-        } catch (IOException closed) {
-            // the test is over
-        }
-    }
-
-    private void pass(Socket from, Socket to) {
-        try {
-            to.setTcpNoDelay(true);
-            DataInputStream in = new DataInputStream(from.getInputStream());
-            while (true) {
-                int eyecatcher = in.readInt();
-                int length = in.readInt();
-                ByteBuffer frame = ByteBuffer.allocate(length).putInt(eyecatcher).putInt(length);
-                in.readFully(frame.array(), frame.position(), frame.remaining());
-                Frame segment = new Frame(frame);
+    @Override
+    protected Hook hook() {
+        return new Hook() {
+            @Override
+            public void carry(Pipe pipe) throws IOException {
+                Frame segment = new Frame(ByteBuffer.wrap(pipe.readSegment()));
                 fault.accept(segment);
                 if (segment.cuts) {
-                    close(from);
-                    throw new EOFException();
+                    pipe.from().close();
+                } else {
+                    pipe.write(segment.bytes.array());
                 }
-                to.getOutputStream().write(frame.array());
             }
-        } catch (IOException ended) {
-            cutsShow.thenRun(() -> close(to));
-        }
-    }
 
-    private static void close(Closeable socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public void close() {
-        close(listener);
-        sockets.forEach(FaultyRelay::close);
-        threads.shutdown();
+            @Override
+            public void ended(Pipe pipe) {
+                cutsShow.thenRun(pipe.link()::cut);
+            }
+        };
     }
 }

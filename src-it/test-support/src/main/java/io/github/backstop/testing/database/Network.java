@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.testing.database;
 
+import io.github.backstop.testing.network.Pipe;
+import io.github.backstop.testing.network.Relay;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,22 +13,19 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /** A loopback proxy to the database that holds back chosen statements or their replies. */
-public final class Network implements AutoCloseable {
+public final class Network extends Relay {
     /** What becomes of a new connection. */
     public enum Mode { OPEN, REFUSING, SILENT }
 
     public record Interrupted(String statement, Hold hold, Future<Integer> code) { }
-
-    private interface Task {
-        void run() throws IOException;
-    }
 
     /** One statement that does not arrive, or whose reply does not. */
     public static final class Hold {
         private final String statement;
         private final boolean reply;
         private final CompletableFuture<Void> reached = new CompletableFuture<>();
-        private volatile Link link;
+        private volatile Pipe requests;
+        private volatile Session session;
         private volatile byte[] request;
 
         private Hold(String statement, boolean reply) {
@@ -44,40 +39,30 @@ public final class Network implements AutoCloseable {
 
         /** The database does not notice. */
         public void cut() throws IOException {
-            link.client.close();
+            requests.from().close();
         }
 
         /** Lets the statement arrive after all, if its session still exists, and waits for the session's end. */
         public void deliverLate() throws Exception {
             try {
-                link.database.getOutputStream().write(request);
-                link.database.shutdownOutput();
+                requests.write(request);
+                requests.to().shutdownOutput();
             } catch (IOException sessionEnded) {
                 // then it cannot arrive
             }
-            link.ended.get(2, TimeUnit.MINUTES);
+            session.ended.get(2, TimeUnit.MINUTES);
         }
     }
 
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Hold> holds = new CopyOnWriteArrayList<>();
-    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-    private volatile Mode mode = Mode.OPEN;
 
-    public Network(int databasePort) throws IOException {
-        inBackground(() -> {
-            while (!listener.isClosed()) {
-                accept(listener.accept(), databasePort);
-            }
-        });
-    }
-
-    public int port() {
-        return listener.getLocalPort();
+    public Network(int databasePort) {
+        super(databasePort);
     }
 
     public void set(Mode next) {
-        mode = next;
+        refuse(next == Mode.REFUSING);
+        holdFrom(next == Mode.SILENT ? 0 : Long.MAX_VALUE);
     }
 
     /** Starts the call, and returns once it waits for the reply to the statement. */
@@ -97,97 +82,56 @@ public final class Network implements AutoCloseable {
         return interrupted.code().get();
     }
 
-    public void cutAll() throws IOException {
-        for (Socket socket : sockets) {
-            socket.close();
-        }
+    @Override
+    protected Hook hook() {
+        return new Session();
     }
 
-    private void accept(Socket client, int databasePort) throws IOException {
-        Mode now = mode;
-        sockets.add(client);
-        if (now == Mode.REFUSING) {
-            client.close();
-        } else if (now == Mode.OPEN) {
-            inBackground(() -> {
-                try (client; Socket database = new Socket(InetAddress.getLoopbackAddress(), databasePort)) {
-                    sockets.add(database);
-                    Link link = new Link(client, database);
-                    inBackground(link::sendRequests);
-                    link.sendReplies();
-                }
-            });
-        }
-    }
-
-    private final class Link {
-        private final Socket client;
-        private final Socket database;
+    private final class Session implements Hook {
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private volatile Hold held;
 
-        Link(Socket client, Socket database) throws IOException {
-            this.client = client;
-            this.database = database;
-            client.setTcpNoDelay(true);
-            database.setTcpNoDelay(true);
-        }
-
-        void sendRequests() throws IOException {
-            for (byte[] request = next(client); request.length > 0 && held == null; request = next(client)) {
-                String text = new String(request, StandardCharsets.ISO_8859_1);
-                Hold hold = holds.stream().filter(one -> text.contains(one.statement)).findFirst().orElse(null);
-                if (hold != null) {
-                    holds.remove(hold);
-                    hold.link = this;
-                    hold.request = request;
-                    held = hold;
-                }
-                if (hold == null || hold.reply) {
-                    database.getOutputStream().write(request);
-                } else {
-                    hold.reached.complete(null);
-                }
-            }
-            if (held == null) {
-                database.shutdownOutput();
+        @Override
+        public void carry(Pipe pipe) throws IOException {
+            byte[] bytes = pipe.read();
+            if (pipe.isFromClient()) {
+                request(pipe, bytes);
+            } else if (held != null && held.reply) {
+                held.reached.complete(null);
+            } else {
+                pipe.write(bytes);
             }
         }
 
-        void sendReplies() throws IOException {
-            try {
-                for (byte[] reply = next(database); reply.length > 0; reply = next(database)) {
-                    if (held != null && held.reply) {
-                        held.reached.complete(null);
-                    } else {
-                        client.getOutputStream().write(reply);
-                    }
-                }
-            } finally {
+        /** The driver writes a statement in one piece. Nothing follows a held one. */
+        private void request(Pipe pipe, byte[] request) throws IOException {
+            if (held != null) {
+                return;
+            }
+            String text = new String(request, StandardCharsets.ISO_8859_1);
+            Hold hold = holds.stream().filter(one -> text.contains(one.statement)).findFirst().orElse(null);
+            if (hold != null) {
+                holds.remove(hold);
+                hold.requests = pipe;
+                hold.session = this;
+                hold.request = request;
+                held = hold;
+            }
+            if (hold == null || hold.reply) {
+                pipe.write(request);
+            } else {
+                hold.reached.complete(null);
+            }
+        }
+
+        @Override
+        public void ended(Pipe pipe) throws IOException {
+            if (!pipe.isFromClient()) {
                 ended.complete(null);
+                pipe.link().cut();
+            } else if (held == null) {
+                pipe.to().shutdownOutput();
             }
         }
-    }
-
-    /** The driver writes a statement in one piece. Empty at the end. */
-    private static byte[] next(Socket from) throws IOException {
-        byte[] buffer = new byte[8192];
-        return Arrays.copyOf(buffer, Math.max(0, from.getInputStream().read(buffer)));
-    }
-
-    private static void inBackground(Task task) {
-        new Thread(() -> {
-            try {
-                task.run();
-            } catch (IOException closed) {
-                // a closed socket is how each of them ends
-            }
-        }, "network").start();
-    }
-
-    @Override
-    public void close() throws IOException {
-        listener.close();
-        cutAll();
     }
 }
