@@ -34,7 +34,7 @@ public final class FleetScaling implements Benchmark {
     @Override
     public Section run(Setting setting) throws IOException {
         Path scratch = Files.createTempDirectory("backstop-fleet");
-        try (Postgres postgres = new Postgres(scratch)) {
+        try (Schemas postgres = new Schemas()) {
             Section section = new Section("12. Several servers").say("One real console renders the overview, without "
                     + "HTTP. The other servers are rows in PostgreSQL. Each server has " + SimulatedFleet.PORTS
                     + " ports.");

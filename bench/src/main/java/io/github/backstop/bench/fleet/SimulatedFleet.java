@@ -82,7 +82,7 @@ final class SimulatedFleet implements AutoCloseable {
     }
 
     /** @param elsewhere how many of the other servers' ports the real one lacks; it has as many that they lack */
-    SimulatedFleet(int servers, int elsewhere, Postgres postgres, Path directory) throws JMException, SQLException {
+    SimulatedFleet(int servers, int elsewhere, Schemas postgres, Path directory) throws JMException, SQLException {
         this.servers = servers;
         this.elsewhere = elsewhere;
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();

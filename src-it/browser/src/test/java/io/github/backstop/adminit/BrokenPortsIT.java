@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.database.DatabaseProduct;
+import io.github.backstop.testing.database.DatabaseServer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import java.nio.file.Files;
@@ -42,7 +44,7 @@ class BrokenPortsIT {
 
     private static Path directory;
     private static EmbeddedQueueManager queueManager;
-    private static Postgres database;
+    private static DatabaseServer database;
     private static ShippedServer one;
     private static ShippedServer two;
     private static Monitoring monitoring;
@@ -56,8 +58,7 @@ class BrokenPortsIT {
         Files.writeString(directory.resolve("booked"), "");
         Certificate certificate = Certificate.create(directory, Keycloak.HOST);
         Keycloak keycloak = keep(new Keycloak(directory, Optional.of(certificate)));
-        database = keep(new Postgres());
-        database.start();
+        database = keep(DatabaseProduct.POSTGRESQL.create());
         queueManager = keep(EmbeddedQueueManager.named("QM1").mqsc(ShippedServer.queues() + ON_TWO.stream()
                 .map("DEFINE QLOCAL(%1$s.BOQ)%nDEFINE QLOCAL(%1$s) BOTHRESH(1) BOQNAME(%1$s.BOQ)%n"::formatted)
                 .collect(Collectors.joining()) + "ALTER QLOCAL(VOUCHERS) BOTHRESH(0)").start());
@@ -89,7 +90,7 @@ class BrokenPortsIT {
                 <featureManager><feature>jdbc-4.2</feature></featureManager>
                 <dataSource jndiName="jdbc/journal" transactional="false" validationTimeout="5s">
                   <jdbcDriver><library><file name="%s/postgresql.jar"/></library></jdbcDriver>
-                  <properties.postgresql serverName="127.0.0.1" portNumber="%d" databaseName="postgres" user="backstop"
+                  <properties.postgresql serverName="127.0.0.1" portNumber="%d" databaseName="postgres" user="ledger"
                                          password="x" socketTimeout="60"/>
                 </dataSource>
                 <application type="ejb" location="%s/shop.jar"/>
@@ -213,7 +214,7 @@ class BrokenPortsIT {
     @Test
     @Order(6)
     void withoutTheDatabaseAStopHoldsAndAnOperatorSignsInAndStopsAPortOnEachServer() throws Exception {
-        database.stop();
+        database.stop("immediate");
         try {
             two.startLiberty(configuration(two, ON_TWO).replace("shop/VOUCHERS", "shop/VOUHCERS"));
             two.awaitLiberty("shop");

@@ -3,6 +3,8 @@ package io.github.backstop.adminit;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.database.DatabaseProduct;
+import io.github.backstop.testing.database.DatabaseServer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -31,7 +33,7 @@ final class Fleet {
     Browser browser;
     Keycloak keycloak;
     EmbeddedQueueManager queueManager;
-    Postgres database;
+    DatabaseServer database;
     HaProxy proxy;
     private final Map<String, Integer> httpPorts = Map.of("one", FreePorts.one(), "two", FreePorts.one());
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -48,8 +50,7 @@ final class Fleet {
         browser = keep(Browser.open(directory.resolve("browser")));
         browser.acceptAnyCertificate();
         proxy = keep(new HaProxy(directory, httpPorts.get("one"), httpPorts.get("two"), false));
-        database = keep(new Postgres());
-        database.start();
+        database = keep(DatabaseProduct.POSTGRESQL.create());
         queueManager = keep(EmbeddedQueueManager.named("QM1").mqsc("""
                 DEFINE QLOCAL(PAYMENTS.BOQ)
                 DEFINE QLOCAL(PAYMENTS) BOTHRESH(1) BOQNAME(PAYMENTS.BOQ)
@@ -114,7 +115,7 @@ final class Fleet {
                 --datasourceclassname org.postgresql.ds.PGSimpleDataSource --isconnectvalidatereq=true \
                 --validationmethod custom-validation \
                 --validationclassname org.glassfish.api.jdbc.validation.PostgresConnectionValidation --property \
-                serverName=127.0.0.1:portNumber=%2$d:databaseName=postgres:user=backstop:password=x:socketTimeout=60 \
+                serverName=127.0.0.1:portNumber=%2$d:databaseName=postgres:user=ledger:password=x:socketTimeout=60 \
                 journal
                 create-jdbc-resource --connectionpoolid journal jdbc/journal
                 create-file-user --passwordfile password --groups mq-admins %3$s

@@ -155,7 +155,7 @@ class SeveralServersIT {
     void withoutTheDatabaseDeliveriesGoOnAndEachServerStopsItsOwnPort() throws Exception {
         signIn("olga", "");
         assertBothServersAnswer("api/session", 200);
-        fleet.database.stop();
+        fleet.database.stop("immediate");
         try {
             awaitJournals(false);
             assertBothServersAnswer("api/ports", 200);

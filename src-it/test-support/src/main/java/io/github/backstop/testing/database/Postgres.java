@@ -22,7 +22,7 @@ final class Postgres extends DatabaseServer {
             Files.setOwner(home,
                     home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
-        run(program("initdb", "--username=" + USER, "--auth=trust", "--no-sync", "--locale=C"));
+        run(program("initdb", "--username=" + USER, "--auth=trust", "--no-sync", "--locale=C", "--encoding=UTF8"));
         Path access = home.resolve("data/pg_hba.conf");
         Files.writeString(access, "host all clerk 127.0.0.1/32 md5\n" + Files.readString(access));
     }

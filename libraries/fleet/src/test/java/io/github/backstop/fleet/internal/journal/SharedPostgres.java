@@ -3,23 +3,23 @@ package io.github.backstop.fleet.internal.journal;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.testing.database.DatabaseProduct;
+import io.github.backstop.testing.database.DatabaseServer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import javax.management.MBeanServer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A PostgreSQL database for tests of several servers, empty at the start of each. Each server reaches it over a link
@@ -27,14 +27,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
     private final Map<String, FaultyStore> links = new ConcurrentHashMap<>();
-    private Path home;
-    private PostgresServer postgres;
+    private DatabaseServer postgres;
 
     @Override
-    public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
-        home = Files.createTempDirectory("postgres");
-        postgres = new PostgresServer(home);
-        postgres.start();
+    public void beforeAll(ExtensionContext context) throws IOException {
+        postgres = DatabaseProduct.POSTGRESQL.create();
+        sql("alter database postgres set default_transaction_isolation = 'repeatable read'");
     }
 
     @Override
@@ -43,25 +41,22 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
     }
 
     @Override
-    public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
-        postgres.stop();
-        try (Stream<Path> files = Files.walk(home)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+    public void afterAll(ExtensionContext context) throws IOException {
+        postgres.close();
     }
 
     public DataSource dataSource() {
-        return postgres.dataSource();
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(postgres.product().url(postgres.port(), "postgres") + "?user=" + DatabaseServer.USER);
+        return source;
     }
 
-    public void start() throws IOException, InterruptedException {
+    public void start() {
         postgres.start();
     }
 
-    public void stop() throws IOException, InterruptedException {
-        postgres.stop();
+    public void stop() {
+        postgres.stop("immediate");
     }
 
     /** Returns the journal of a server, once it is open. */
@@ -69,7 +64,7 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
         Properties properties = new Properties();
         Map.of("serverName", server, "dataSource", "jdbc/journal", "directory", directory.resolve(server).toString())
                 .forEach((name, value) -> properties.setProperty(JournalSettings.PREFIX + name, value));
-        FaultyStore link = new FaultyStore(new PostgresStore("jdbc/journal", name -> postgres.dataSource()));
+        FaultyStore link = new FaultyStore(new PostgresStore("jdbc/journal", name -> dataSource()));
         links.put(server, link);
         Journal journal = new Journal(JournalSettings.of(properties), link, jmx, Clock.systemUTC());
         await().until(journal::flush);
@@ -86,7 +81,7 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
     }
 
     public void sql(String script) {
-        try (Connection connection = postgres.dataSource().getConnection()) {
+        try (Connection connection = dataSource().getConnection()) {
             // the database's default is stricter, and would refuse to change a row that a server is changing
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
             Sql.execute(connection, script);
