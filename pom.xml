@@ -708,7 +708,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pbench -pl bench -am: measures the queue manager against its peers -->
+      <!-- mvn -Pbench -pl bench -am: runs the benchmarks -->
       <id>bench</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>

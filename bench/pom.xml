@@ -16,15 +16,13 @@
     mvn -Pbench -pl bench -am.</description>
 
   <properties>
-    <!-- The Artemis broker needs the journal of its own release. -->
-    <artemis-journal.version>${artemis.version}</artemis-journal.version>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- the allocation test counts bytes after escape analysis -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
-    <!-- short: about 35 minutes; full: some hours -->
+    <!-- short, full or smoke -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->
-    <bench.only>0,1,2,3,4,5,6,7,9,10,11,12</bench.only>
+    <bench.only>0,1,2,10,11,12</bench.only>
     <!-- of benchmark 0 -->
     <bench.parts>beans,workloads,sessions,latency,idle</bench.parts>
     <!-- Options of the application server's JVM, such as a profiler's agent. -->
@@ -62,16 +60,6 @@
     <dependency>
       <groupId>com.ibm.mq</groupId>
       <artifactId>com.ibm.mq.jakarta.client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.artemis</groupId>
-      <artifactId>artemis-jakarta-server</artifactId>
-      <version>${artemis-journal.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.artemis</groupId>
-      <artifactId>artemis-jakarta-client</artifactId>
-      <version>${artemis-journal.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.activemq</groupId>

@@ -10,15 +10,9 @@ import io.github.backstop.bench.report.Report;
 import io.github.backstop.bench.scaling.InputScaling;
 import io.github.backstop.bench.suite.Benchmark;
 import io.github.backstop.bench.suite.DataSourceCost;
-import io.github.backstop.bench.suite.DepthScaling;
-import io.github.backstop.bench.suite.Durability;
 import io.github.backstop.bench.suite.HandOff;
-import io.github.backstop.bench.suite.Memory;
 import io.github.backstop.bench.suite.OverlayTax;
-import io.github.backstop.bench.suite.RollbackCost;
-import io.github.backstop.bench.suite.Selectors;
 import io.github.backstop.bench.suite.Setting;
-import io.github.backstop.bench.suite.StartUp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,12 +32,6 @@ public final class Bench {
             Map.entry("0", BeanThroughput::new),
             Map.entry("1", OverlayTax::new),
             Map.entry("2", HandOff::new),
-            Map.entry("3", DepthScaling::new),
-            Map.entry("4", RollbackCost::new),
-            Map.entry("5", Selectors::new),
-            Map.entry("6", Memory::new),
-            Map.entry("7", StartUp::new),
-            Map.entry("9", Durability::new),
             Map.entry("10", InputScaling::new),
             Map.entry("11", FailedMessageScaling::new),
             Map.entry("12", FleetScaling::new),
@@ -64,6 +52,9 @@ public final class Bench {
      * @param results a directory of the day's date is made or replaced in it
      */
     static void run(Form form, List<String> numbers, Path results, Path logs) throws IOException {
+        if (!BENCHMARKS.keySet().containsAll(numbers)) {
+            throw new IllegalArgumentException("bench.only=" + numbers + "; the benchmarks are " + BENCHMARKS.keySet());
+        }
         Instant begin = Instant.now();
         String before = Machine.load();
         LocalDate today = LocalDate.now(ZoneOffset.UTC);

@@ -3,14 +3,11 @@ package io.github.backstop.bench.broker;
 
 import jakarta.jms.ConnectionFactory;
 import org.apache.activemq.ActiveMQConnectionFactory;
-import org.apache.activemq.RedeliveryPolicy;
 import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.broker.TransportConnector;
 import org.apache.activemq.broker.region.policy.IndividualDeadLetterStrategy;
 import org.apache.activemq.broker.region.policy.PolicyEntry;
 import org.apache.activemq.broker.region.policy.PolicyMap;
-import org.apache.activemq.broker.region.policy.RedeliveryPolicyMap;
-import org.apache.activemq.command.ActiveMQQueue;
 
 /** ActiveMQ Classic with OpenWire. */
 final class ActiveMqBroker {
@@ -62,23 +59,11 @@ final class ActiveMqBroker {
 
     static ConnectionFactory client(int port, Manner manner) {
         ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + port);
-        factory.setAlwaysSyncSend(manner.confirms());
+        factory.setAlwaysSyncSend(manner == Manner.CONFIRMED);
         factory.setWatchTopicAdvisories(false);
-        if (!manner.readsAhead()) {
+        if (manner == Manner.CONFIRMED) {
             factory.getPrefetchPolicy().setAll(1);
         }
-        RedeliveryPolicyMap policies = new RedeliveryPolicyMap();
-        policies.setDefaultEntry(redelivery(RedeliveryPolicy.NO_MAXIMUM_REDELIVERIES));
-        policies.put(new ActiveMQQueue(Provider.POISON_QUEUE), redelivery(Provider.THRESHOLD - 1));
-        factory.setRedeliveryPolicyMap(policies);
         return factory;
-    }
-
-    private static RedeliveryPolicy redelivery(int most) {
-        RedeliveryPolicy policy = new RedeliveryPolicy();
-        policy.setInitialRedeliveryDelay(0);
-        policy.setRedeliveryDelay(0);
-        policy.setMaximumRedeliveries(most);
-        return policy;
     }
 }

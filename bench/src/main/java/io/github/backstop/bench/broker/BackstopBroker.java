@@ -8,7 +8,6 @@ import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
-import java.nio.file.Path;
 
 /** The queue manager, and IBM's own client for it. */
 final class BackstopBroker {
@@ -19,17 +18,13 @@ final class BackstopBroker {
     private BackstopBroker() {
     }
 
-    static Broker start(Path store, int queueCount) {
+    static Broker start(int queueCount) {
         StringBuilder queues = new StringBuilder();
         for (int i = 0; i < queueCount; i++) {
             queues.append("DEFINE QLOCAL(").append(Provider.QUEUE_PREFIX).append(i).append(')').append(DEEP)
                     .append('\n');
         }
-        queues.append("DEFINE QLOCAL(" + Provider.BACKOUT_QUEUE + ")" + DEEP + '\n');
-        queues.append("DEFINE QLOCAL(" + Provider.POISON_QUEUE + ") BOTHRESH(" + Provider.THRESHOLD + ") BOQNAME("
-                + Provider.BACKOUT_QUEUE + ")" + DEEP + '\n');
-        EmbeddedQueueManager.Builder builder = EmbeddedQueueManager.named("BENCH").mqsc(queues.toString());
-        EmbeddedQueueManager manager = (store == null ? builder : builder.store(store)).start();
+        EmbeddedQueueManager manager = EmbeddedQueueManager.named("BENCH").mqsc(queues.toString()).start();
         return new Broker() {
             @Override
             public int port() {

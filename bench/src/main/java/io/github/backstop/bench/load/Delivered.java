@@ -5,6 +5,7 @@ import io.github.backstop.bench.inflow.Inflow;
 import io.github.backstop.ra.BackstopActivationSpec;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
@@ -48,7 +49,7 @@ final class Delivered implements Load {
         sending = factory.createConnection();
         session = sending.createSession(false, Session.AUTO_ACKNOWLEDGE);
         producer = session.createProducer(session.createQueue(queue));
-        producer.setDeliveryMode(terms.deliveryMode());
+        producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
         sent = new Payload(terms.size());
         received = new Payload(terms.size());
         String url = "tcp://127.0.0.1:" + terms.port();
@@ -110,7 +111,7 @@ final class Delivered implements Load {
     }
 
     @Override
-    public Map<String, Measure> slice(String part, long millis) throws Exception {
+    public Map<String, Measure> slice(long millis) throws Exception {
         times = Measure.histogram();
         long first = got;
         long begin = System.nanoTime();

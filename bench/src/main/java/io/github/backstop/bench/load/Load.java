@@ -9,10 +9,9 @@ public interface Load extends AutoCloseable {
     /**
      * Works for about that long.
      *
-     * @param part   which of its operations, for a load that has several; else ""
      * @param millis wall-clock time, above 0
      * @return by name of the operation
      * @throws Exception also when a message is lost, doubled, changed or out of order
      */
-    Map<String, Measure> slice(String part, long millis) throws Exception;
+    Map<String, Measure> slice(long millis) throws Exception;
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.load;
 
-import io.github.backstop.bench.broker.Provider;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
@@ -27,9 +27,9 @@ final class OneWay implements Load {
     private final List<Pair> pairs = new ArrayList<>();
     private final Crew crew = new Crew();
 
-    OneWay(ConnectionFactory factory, Provider provider, Terms terms) throws JMSException {
+    OneWay(ConnectionFactory factory, Terms terms) throws JMSException {
         for (int i = 0; i < terms.clients(); i++) {
-            pairs.add(new Pair(factory, terms, provider.queue(terms.name() + i, terms.manner())));
+            pairs.add(new Pair(factory, terms, terms.name() + i));
         }
     }
 
@@ -50,7 +50,7 @@ final class OneWay implements Load {
             receiving = factory.createConnection();
             session = sending.createSession(false, Session.AUTO_ACKNOWLEDGE);
             producer = session.createProducer(session.createQueue(queueName));
-            producer.setDeliveryMode(terms.deliveryMode());
+            producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
             Session other = receiving.createSession(false, Session.AUTO_ACKNOWLEDGE);
             Queue queue = other.createQueue(queueName);
             consumer = other.createConsumer(queue);
@@ -98,12 +98,12 @@ final class OneWay implements Load {
     }
 
     @Override
-    public Map<String, Measure> slice(String part, long millis) throws Exception {
+    public Map<String, Measure> slice(long millis) throws Exception {
         List<Callable<Measure>> work = new ArrayList<>();
         for (Pair pair : pairs) {
             work.add(() -> pair.slice(millis));
         }
-        return Map.of(Loads.ONE_WAY, PutGet.sum(crew.all(work)));
+        return Map.of(Loads.ONE_WAY, crew.all(work).stream().reduce(Measure::beside).orElseThrow());
     }
 
     @Override

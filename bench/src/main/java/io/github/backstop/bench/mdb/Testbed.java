@@ -40,7 +40,7 @@ final class Testbed implements AutoCloseable {
     final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
     final LatencyProxy mqProxy = new LatencyProxy(queueManager.port());
     final PayaraMicro server;
-    private final Broker activeMq = Provider.ACTIVEMQ.start(null, 0);
+    private final Broker activeMq = Provider.ACTIVEMQ.start(0);
     private final LatencyProxy activeMqProxy = new LatencyProxy(activeMq.port());
     private final Connection mqSender = Provider.BACKSTOP.client(queueManager.port(), Manner.STREAMED)
             .createConnection();

@@ -5,6 +5,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.github.backstop.bench.broker.Broker;
 import io.github.backstop.bench.broker.Provider;
 import io.github.backstop.bench.load.Load;
+import io.github.backstop.bench.load.Loads;
 import io.github.backstop.bench.load.Terms;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -57,22 +57,18 @@ public final class Worker {
     private Line perform(Line line) throws Exception {
         switch (line.verb()) {
             case "start" -> {
-                String store = line.text("store");
-                broker = Provider.valueOf(line.text("provider")).start(store.isEmpty() ? null : Path.of(store), QUEUES);
+                broker = Provider.valueOf(line.text("provider")).start(QUEUES);
                 return Line.of("ok", "port", broker.port());
             }
-            case "open" -> loads.put(line.text("id"), LoadFactory.open(line.text("load"),
+            case "open" -> loads.put(line.text("id"), Loads.open(line.text("load"),
                     Provider.valueOf(line.text("provider")), Terms.of(line)));
             case "slice" -> {
                 Map<String, String> measured = new LinkedHashMap<>();
-                loads.get(line.text("id")).slice(line.text("part"), line.number("millis"))
+                loads.get(line.text("id")).slice(line.number("millis"))
                         .forEach((name, measure) -> measured.put(name, measure.encoded()));
                 return new Line("ok", measured);
             }
             case "close" -> loads.remove(line.text("id")).close();
-            case "heap" -> {
-                return Line.of("ok", "bytes", usedHeap());
-            }
             case "cpu" -> {
                 OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
                 return Line.of("ok", "nanos", system.getProcessCpuTime(),
@@ -82,15 +78,5 @@ public final class Worker {
             default -> throw new IllegalArgumentException("no verb '" + line.verb() + "'");
         }
         return Line.of("ok");
-    }
-
-    /** After full collections, until the figure stays. */
-    private static long usedHeap() {
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < 4; i++) {
-            System.gc();
-            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-        }
-        return least;
     }
 }

@@ -25,18 +25,13 @@ public final class Contestant implements AutoCloseable {
     private Cpu cpu = Cpu.NONE;
 
     /** @param heap -Xmx of the broker's JVM */
-    public Contestant(String name, Provider provider, String heap, Path logs, String store)
-            throws IOException {
+    public Contestant(String name, Provider provider, String heap, Path logs) throws IOException {
         this.name = name;
         this.provider = provider;
         String log = name.replaceAll("[^A-Za-z0-9]+", "-");
         server = new WorkerProcess(log + "-server", heap, logs);
         clients = new WorkerProcess(log + "-clients", CLIENT_HEAP, logs);
-        port = server.ask(Line.of("start", "provider", provider, "store", store)).number("port");
-    }
-
-    public long port() {
-        return port;
+        port = server.ask(Line.of("start", "provider", provider)).number("port");
     }
 
     public String name() {
@@ -49,12 +44,10 @@ public final class Contestant implements AutoCloseable {
      * @param queue what the names of its queues begin with; a number follows
      * @return its id
      */
-    public String open(String load, Manner manner, int size, int clientCount, int depth, boolean persistent,
-            String queue) throws IOException {
+    public String open(String load, Manner manner, int size, int clientCount, String queue) throws IOException {
         String id = "load" + ++opened;
         clients.ask(Line.of("open", "id", id, "load", load, "provider", provider, "name", queue, "port", port,
-                "manner", manner, "size", size, "clients", clientCount, "depth", depth,
-                "persistent", persistent));
+                "manner", manner, "size", size, "clients", clientCount));
         return id;
     }
 
@@ -67,11 +60,11 @@ public final class Contestant implements AutoCloseable {
         return process.ask(Line.of("cpu")).number("compiling");
     }
 
-    public Map<String, Measure> slice(String id, String part, long millis) throws IOException {
+    public Map<String, Measure> slice(String id, long millis) throws IOException {
         Map<String, Measure> measures = new LinkedHashMap<>();
         long brokerBefore = cpu(server);
         long clientsBefore = cpu(clients);
-        clients.ask(Line.of("slice", "id", id, "part", part, "millis", millis)).values()
+        clients.ask(Line.of("slice", "id", id, "millis", millis)).values()
                 .forEach((what, text) -> measures.put(what, Measure.decoded(text)));
         cpu = cpu.plus(new Cpu(measures.values().stream().mapToLong(Measure::operations).max().orElse(0),
                 cpu(server) - brokerBefore, cpu(clients) - clientsBefore));
@@ -91,11 +84,6 @@ public final class Contestant implements AutoCloseable {
 
     public void close(String id) throws IOException {
         clients.ask(Line.of("close", "id", id));
-    }
-
-    /** Bytes in use in the broker's JVM after full collections. */
-    public long heap() throws IOException {
-        return server.ask(Line.of("heap")).number("bytes");
     }
 
     @Override

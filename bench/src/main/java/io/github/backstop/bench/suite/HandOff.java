@@ -6,134 +6,59 @@ import io.github.backstop.bench.broker.Manner;
 import io.github.backstop.bench.broker.Provider;
 import io.github.backstop.bench.load.Loads;
 import io.github.backstop.bench.load.Measure;
+import io.github.backstop.bench.report.Reach;
 import io.github.backstop.bench.report.Sample;
 import io.github.backstop.bench.report.Section;
+import io.github.backstop.bench.report.Table;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
-/** Benchmark 2: request and reply, one way with a waiting getter, put, get. */
+/** Benchmark 2: whether the embedded queue manager is fast enough not to limit the other benchmarks. */
 public final class HandOff implements Benchmark {
-
-    static final String US = "Backstop";
-    static final String AGAIN = "Backstop again";
-    static final String FLOOR = "floor";
-    static final List<String> PEERS = List.of("Artemis", "ActiveMQ");
+    private static final int SIZE = 1024;
     private static final String HEAP = "1g";
-
-    /** What was done, on which terms, by how many. */
-    record Scenario(String load, Manner manner, int size, int clients) {
-
-        List<String> figures() {
-            return load.equals(Loads.PUT_GET) ? List.of("put", "get") : List.of(load);
-        }
-
-        String who() {
-            String bytes = size % 1024 == 0 ? size / 1024 + " KB" : size + " B";
-            return bytes + ", " + clients + (clients == 1 ? " client" : " clients");
-        }
-
-        @Override
-        public String toString() {
-            return load + ", " + manner.title() + ", " + who();
-        }
-    }
-
-    /** What came of it. */
-    record Result(Rounds rounds, Map<String, Cpu> cpu) {
-
-        /** Our rate over a peer's. */
-        Sample against(String peer, String figure) {
-            return Sample.paired(rounds.of(figure, US), rounds.of(figure, peer), (a, b) -> a.rate() / b.rate());
-        }
-
-        /** Our rate over that of the one that was better in the round. */
-        Sample againstBest(String figure) {
-            List<Measure> ours = rounds.of(figure, US);
-            List<Double> ratios = new ArrayList<>();
-            for (int i = 0; i < ours.size(); i++) {
-                int round = i;
-                double rate = PEERS.stream().mapToDouble(peer -> rounds.of(figure, peer).get(round).rate()).max()
-                        .orElseThrow();
-                ratios.add(ours.get(i).rate() / rate);
-            }
-            return Sample.of(ratios);
-        }
-
-        Sample floor(String figure) {
-            return Sample.paired(rounds.of(figure, FLOOR), rounds.of(figure, US), (a, b) -> a.rate() / b.rate());
-        }
-
-        Sample control(String figure) {
-            return HandOff.control(rounds, figure);
-        }
-    }
-
-    private final Map<Scenario, Result> results = new LinkedHashMap<>();
+    private static final String US = "Backstop";
+    private static final String AGAIN = "Backstop again";
+    private static final String PEER = "ActiveMQ";
 
     @Override
     public Section run(Setting setting) throws IOException {
-        for (int fork = 0; fork < setting.form().forks(); fork++) {
-            Map<String, Contestant> contestants = new LinkedHashMap<>();
-            try {
-                add(contestants, US, Provider.BACKSTOP, setting);
-                add(contestants, PEERS.get(0), Provider.ARTEMIS, setting);
-                add(contestants, PEERS.get(1), Provider.ACTIVEMQ, setting);
-                add(contestants, FLOOR, Provider.FLOOR, setting);
-                add(contestants, AGAIN, Provider.BACKSTOP, setting);
-                for (Scenario scenario : scenarios(setting.form())) {
-                    measure(scenario, contestants, setting);
-                }
-            } finally {
-                contestants.values().forEach(Contestant::close);
+        Table table = new Table("pairs of clients", "Backstop /s", "A/A", "vs ActiveMQ", "CPU us, broker + clients");
+        try (Contestant ours = new Contestant(US, Provider.BACKSTOP, HEAP, setting.logs());
+                Contestant peer = new Contestant(PEER, Provider.ACTIVEMQ, HEAP, setting.logs());
+                Contestant again = new Contestant(AGAIN, Provider.BACKSTOP, HEAP, setting.logs())) {
+            for (int clients : setting.form().clients()) {
+                Rounds rounds = measure(List.of(ours, peer, again), clients, setting);
+                Sample control = against(AGAIN, rounds);
+                table.row(String.valueOf(clients),
+                        Sample.of(rounds.of(Loads.ONE_WAY, US).stream().map(Measure::rate).toList()).toString(),
+                        control.toString(), Reach.shown(against(PEER, rounds), Setting.steady(control)),
+                        ours.takeCpu().toString());
             }
         }
-        return new HandOffSection(results).section();
+        return new Section("2. The embedded queue manager").say("One client of each pair puts non-persistent 1 KB "
+                + "messages, and the other gets them. Each put is confirmed, and nothing is read ahead. Above 1 "
+                + "Backstop is faster.").table(table);
     }
 
-    private static void add(Map<String, Contestant> contestants, String name, Provider provider, Setting setting)
-            throws IOException {
-        contestants.put(name, new Contestant(name, provider, HEAP, setting.logs(), ""));
-    }
-
-    private static List<Scenario> scenarios(Form form) {
-        List<Scenario> all = new ArrayList<>();
-        for (String load : List.of(Loads.REQUEST_REPLY, Loads.ONE_WAY)) {
-            for (Manner manner : form.manners()) {
-                for (int size : form.sizes()) {
-                    form.clients().forEach(clients -> all.add(new Scenario(load, manner, size, clients)));
-                }
-            }
-        }
-        form.sizes().forEach(size -> all.add(new Scenario(Loads.PUT_GET, Manner.CONFIRMED, size, 1)));
-        return all;
-    }
-
-    private void measure(Scenario scenario, Map<String, Contestant> contestants, Setting setting)
-            throws IOException {
-        System.out.println("  " + scenario);
+    private static Rounds measure(List<Contestant> contestants, int clients, Setting setting) throws IOException {
         List<Rounds.Turn> turns = new ArrayList<>();
-        Map<String, String> open = new LinkedHashMap<>();
-        for (Map.Entry<String, Contestant> entry : contestants.entrySet()) {
-            String id = entry.getValue().open(scenario.load, scenario.manner, scenario.size, scenario.clients, 0, false,
-                    Provider.QUEUE_PREFIX);
-            open.put(entry.getKey(), id);
-            turns.add(new Rounds.Turn(entry.getKey(), entry.getValue(), id, ""));
+        for (Contestant contestant : contestants) {
+            turns.add(new Rounds.Turn(contestant.name(), contestant,
+                    contestant.open(Loads.ONE_WAY, Manner.CONFIRMED, SIZE, clients, Provider.QUEUE_PREFIX)));
         }
-        Rounds rounds = setting.measure("2 " + scenario, turns, setting.form().rounds(), setting.form().sliceMillis(),
-                measured -> scenario.figures().stream().map(figure -> control(measured, figure)).toList());
-        Result all = results.computeIfAbsent(scenario, s -> new Result(new Rounds(), new LinkedHashMap<>()));
-        all.rounds.addAll(rounds);
-        for (Map.Entry<String, String> entry : open.entrySet()) {
-            Contestant contestant = contestants.get(entry.getKey());
-            all.cpu.merge(entry.getKey(), contestant.takeCpu(), Cpu::plus);
-            contestant.close(entry.getValue());
+        Form form = setting.form();
+        Rounds rounds = setting.measure("2 pairs=" + clients, turns, form.rounds() * form.forks(), form.sliceMillis(),
+                measured -> List.of(against(AGAIN, measured)));
+        for (Rounds.Turn turn : turns) {
+            turn.contestant().close(turn.id());
         }
+        return rounds;
     }
 
-    private static Sample control(Rounds rounds, String figure) {
-        return Sample.paired(rounds.of(figure, AGAIN), rounds.of(figure, US), (a, b) -> a.rate() / b.rate());
+    private static Sample against(String other, Rounds rounds) {
+        return Sample.paired(rounds.of(Loads.ONE_WAY, US), rounds.of(Loads.ONE_WAY, other),
+                (a, b) -> a.rate() / b.rate());
     }
 }

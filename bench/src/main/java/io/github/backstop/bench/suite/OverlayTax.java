@@ -37,7 +37,7 @@ public final class OverlayTax implements Benchmark {
         Table table = new Table("deliveries", "bare /s", "behind a port /s", "A/A", "ratio");
         DotPlot plot = new DotPlot("ActiveMQ's adapter: rate behind a listener port against the bare one",
                 "ratio of rates, median with smallest and greatest round; left of 1: the port costs");
-        try (Contestant contestant = new Contestant("ActiveMQ-inflow", Provider.ACTIVEMQ, "1g", setting.logs(), "")) {
+        try (Contestant contestant = new Contestant("ActiveMQ-inflow", Provider.ACTIVEMQ, "1g", setting.logs())) {
             row("without a transaction", Loads.INFLOW, Loads.INFLOW_BEHIND_PORT, contestant, setting, section, table,
                     plot);
             row("in a global transaction", Loads.INFLOW_XA, Loads.INFLOW_XA_BEHIND_PORT, contestant, setting, section,
@@ -69,8 +69,8 @@ public final class OverlayTax implements Benchmark {
     }
 
     private static Rounds.Turn turn(String name, String load, Contestant contestant) throws IOException {
-        return new Rounds.Turn(name, contestant, contestant.open(load, Manner.STREAMED, SIZE, 1, 0, false,
-                Provider.QUEUE_PREFIX + load + (name.equals(AGAIN) ? ".AGAIN." : ".")), "");
+        return new Rounds.Turn(name, contestant, contestant.open(load, Manner.STREAMED, SIZE, 1,
+                Provider.QUEUE_PREFIX + load + (name.equals(AGAIN) ? ".AGAIN." : ".")));
     }
 
     private static Sample ratio(Rounds rounds, String which) {

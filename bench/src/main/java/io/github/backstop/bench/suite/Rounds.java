@@ -20,11 +20,11 @@ final class Rounds {
     private static final int QUIET = 2;
     private static final double COMPILING = 0.05;
 
-    /** One of those who take turns: a part of a load that a contestant has open. */
-    record Turn(String name, Contestant contestant, String id, String part) {
+    /** One of those who take turns: a load that a contestant has open. */
+    record Turn(String name, Contestant contestant, String id) {
 
         private Map<String, Measure> slice(long millis) throws IOException {
-            return contestant.slice(id, part, millis);
+            return contestant.slice(id, millis);
         }
     }
 
@@ -43,11 +43,6 @@ final class Rounds {
     void add(String figure, String name, Measure measure) {
         measured.computeIfAbsent(figure, f -> new LinkedHashMap<>())
                 .computeIfAbsent(name, n -> new ArrayList<>()).add(measure);
-    }
-
-    void addAll(Rounds others) {
-        others.measured.forEach((figure, all) -> all.forEach((name, measures) ->
-                measures.forEach(measure -> add(figure, name, measure))));
     }
 
     /**

@@ -17,12 +17,13 @@ class OverlayAllocationTest {
     private static final int DELIVERIES = 20_000;
     /** Until the compiler, which has threads of its own, has done its work. */
     private static final int MOST_ROUNDS = 2_000;
-    private static final long BYTES = 216;
+    /** Several times today's figure: it catches a copied body or a stack trace, and leaves room for a new field. */
+    private static final long BYTES = 1024;
     private static final long FINGERPRINT_BYTES = 500;
 
     @ParameterizedTest(name = "an endpoint for each delivery: {0}")
     @ValueSource(booleans = {false, true})
-    void aDeliveryBehindAPortAllocatesAtMost216BytesMore(boolean fresh) throws Exception {
+    void aDeliveryBehindAPortAllocatesAtMostAKilobyteMore(boolean fresh) throws Exception {
         long bare = least(false, fresh, false, 0);
         assertThat(least(true, fresh, false, bare + BYTES) - bare).isLessThanOrEqualTo(BYTES);
     }

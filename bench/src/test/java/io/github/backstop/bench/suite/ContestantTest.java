@@ -14,11 +14,10 @@ class ContestantTest {
 
     @Test
     void brokerAndClientsInJvmsOfTheirOwnDoWhatTheyAreAsked(@TempDir Path logs) throws Exception {
-        try (Contestant floor = new Contestant("floor", Provider.FLOOR, "64m", logs, "")) {
-            String id = floor.open(Loads.REQUEST_REPLY, Manner.CONFIRMED, 64, 1, 0, false, Provider.QUEUE_PREFIX);
+        try (Contestant ours = new Contestant("ours", Provider.BACKSTOP, "64m", logs)) {
+            String id = ours.open(Loads.ONE_WAY, Manner.CONFIRMED, 64, 1, Provider.QUEUE_PREFIX);
 
-            assertThat(floor.slice(id, "", 20).get(Loads.REQUEST_REPLY).operations()).isPositive();
-            assertThat(floor.heap()).isPositive();
+            assertThat(ours.slice(id, 20).get(Loads.ONE_WAY).operations()).isPositive();
         }
     }
 }
