@@ -46,9 +46,8 @@ final class Installation implements AutoCloseable {
                 .keyStore(file("QM1.p12"), STORE_PASSWORD).trustStore(file("trust.p12"), STORE_PASSWORD)
                 .mqscFile(file("setup/production/queues.mqsc")).start());
         database = new ChaosDatabase();
-        // The journal needs UTF-8. The body is not unique, so that a second delivery shows.
+        // The body is not unique, so that a second delivery shows.
         database.execute("""
-                update pg_database set encoding = pg_char_to_encoding('UTF8') where datname = 'postgres';
                 create user shop; grant create on schema public to shop;
                 create table invoice (body text constraint valid check (body not like 'bad%'), seconds_left integer);
                 grant all on invoice to shop""");

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the last release's production set-up, and upgrades it with the commands of docs/reference/upgrading.md. */
+/** Upgrades the last release's production set-up and goes back, with the commands of docs/reference/upgrading.md. */
 @Tag("domains")
 class UpgradeIT {
 
-    private static final String COMMIT = "2b354823";
-    private static final String VERSION = "0.5.0";
+    private static final String COMMIT = "29b144cf";
+    private static final String VERSION = "0.6.0";
     private static final String PRODUCTION = "guide/production.md";
 
     private static Path released;
@@ -63,6 +63,10 @@ class UpgradeIT {
             finishTheWork(port);
             shop.assertNewDataSource(List.of(server.java()));
         }
+        try (ServerProcess server = shop.shell(goBack("Payara Micro") + " --port " + port).start()) {
+            server.awaitOutput("ready in");
+            assertTheEarlierReleaseGoesOn(port);
+        }
     }
 
     /** Liberty reads the data source's jar in deploy itself, and does not keep it open. */
@@ -80,6 +84,10 @@ class UpgradeIT {
         try (ServerProcess server = shop.shell(upgrade("Open Liberty")).start()) {
             server.awaitOutput("CWWKF0011I");
             finishTheWork(port);
+        }
+        try (ServerProcess server = shop.shell(goBack("Open Liberty")).start()) {
+            server.awaitOutput("CWWKF0011I");
+            assertTheEarlierReleaseGoesOn(port);
         }
     }
 
@@ -100,6 +108,11 @@ class UpgradeIT {
             finishTheWork(8080 + offset);
             shop.assertNewDataSource(List.of(server.java()));
         }
+        shop.run(goBack("WildFly"));
+        try (ServerProcess server = shop.shell(start).start()) {
+            server.awaitOutput("WFLYSRV0025");
+            assertTheEarlierReleaseGoesOn(8080 + offset);
+        }
     }
 
     private String upgrade(String server) throws IOException {
@@ -113,17 +126,25 @@ class UpgradeIT {
         shop.queues().send("ORDERS", List.of("bad 1", "before", "bad 2"));
         await().untilAsserted(() -> assertThat(shop.queues().textsBackedOut("ORDERS", 1)).hasSize(2));
         await().untilAsserted(() -> assertThat(console.run("history --json")).contains("check constraint"));
-        assertThat(console.attempt("servers").err()).contains("names no release");
+        assertThat(console.run("servers")).contains(VERSION);
+        stopAndSend(console, "meanwhile");
+    }
+
+    private void stopAndSend(ConsoleAccess console, String body) throws Exception {
         console.run("stop LP.ORDERS");
         await().untilAsserted(() -> assertThat(console.run("show LP.ORDERS")).contains("state: STOPPED"));
-        shop.queues().send("ORDERS", List.of("meanwhile"));
+        shop.queues().send("ORDERS", List.of(body));
+    }
+
+    private static void assertKeptTheStopAndTheJournal(ConsoleAccess console) {
+        await().untilAsserted(() -> assertThat(console.run("show LP.ORDERS --json"))
+                .contains("\"state\":\"STOPPED\"", "\"stoppedBy\":\"OPERATOR\""));
+        await().untilAsserted(() -> assertThat(console.run("history --json")).contains("check constraint"));
     }
 
     private void finishTheWork(int port) throws Exception {
         ConsoleAccess console = shop.console(port);
-        await().untilAsserted(() -> assertThat(console.run("show LP.ORDERS --json"))
-                .contains("\"state\":\"STOPPED\"", "\"stoppedBy\":\"OPERATOR\""));
-        await().untilAsserted(() -> assertThat(console.run("history --json")).contains("check constraint"));
+        assertKeptTheStopAndTheJournal(console);
         assertThat(shop.rows()).containsExactly("before");
         assertThat(shop.queues().textsBackedOut("ORDERS", 1)).containsExactly("bad 1", "bad 2");
 
@@ -133,5 +154,23 @@ class UpgradeIT {
         await().until(() -> shop.queues().depth("ORDERS") == 0 && shop.database().inDoubt().isEmpty());
         assertThat(shop.rows()).containsExactlyInAnyOrder("before", "meanwhile", "bad 1", "bad 2");
         shop.proveUpgrade(port, 1);
+        stopAndSend(console, "after");
+    }
+
+    private String goBack(String server) throws IOException {
+        shop.run("unzip -q '" + released + "' -d earlier");
+        shop.set("NEW", shop.file("earlier/backstop-" + VERSION));
+        return upgrade(server);
+    }
+
+    private void assertTheEarlierReleaseGoesOn(int port) throws Exception {
+        ConsoleAccess console = shop.console(port);
+        assertKeptTheStopAndTheJournal(console);
+        assertThat(console.run("servers")).contains(VERSION).doesNotContain(Installation.RELEASE);
+        assertThat(shop.rows()).doesNotContain("after");
+
+        console.run("start LP.ORDERS");
+
+        await().untilAsserted(() -> assertThat(shop.rows()).hasSize(5).contains("after"));
     }
 }
