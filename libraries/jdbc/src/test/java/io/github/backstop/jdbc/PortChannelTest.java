@@ -82,8 +82,8 @@ class PortChannelTest extends WrapperFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"103, 23503, REFUSED", "100, , REFUSED", "0, 40001, REFUSED", "0, 08000, CONNECTION_LOST",
-        "-7, , CONNECTION_LOST"})
+    @CsvSource({"103, 23503, REFUSED", "100, , REFUSED", "-7, 40001, REFUSED", "0, 08000, CONNECTION_LOST",
+        "-7, , CONNECTION_LOST", "-3, 40003, CONNECTION_LOST"})
     void aFailedPrepareIsNotedAndMayStillBeRolledBack(int code, String sqlState, DatabaseFault fault) throws Exception {
         XAException answer = new XAException(code);
         answer.initCause(new SQLException("no", sqlState));

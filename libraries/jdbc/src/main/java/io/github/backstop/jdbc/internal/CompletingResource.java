@@ -137,6 +137,7 @@ public final class CompletingResource implements XAResource {
         }
         running = null;
         gone = branch;
+        gate.settled(branch);
     }
 
     @Override
@@ -300,7 +301,7 @@ public final class CompletingResource implements XAResource {
     }
 
     private XAException lost(String step, BranchId branch, Exception cause) {
-        FailureNotes.unconfirmed(account, cause);
+        FailureNotes.connectionLost(account, cause);
         abandon(step, branch, cause);
         return unavailable(database + " has not confirmed the " + step + " of transaction branch " + branch, cause);
     }

@@ -3,7 +3,6 @@ package io.github.backstop.jdbc.internal;
 
 import io.github.backstop.port.internal.database.DatabaseFault;
 import java.lang.ref.SoftReference;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +11,6 @@ import javax.transaction.xa.XAException;
 
 /** What has failed on each thread, for a port whose bean or server keeps the exception to itself. */
 public final class FailureNotes {
-    /** Bad data, a constraint, a conflict between transactions, or an error that a trigger has raised. */
-    private static final String REFUSAL_STATES = "(2[23]|40|45|P0)...";
     /** Oldest first. Soft, because a stack trace would keep an undeployed application for the life of the thread. */
     private static final ThreadLocal<SoftReference<List<Note>>> NOTES = new ThreadLocal<>();
 
@@ -43,16 +40,6 @@ public final class FailureNotes {
 
     static void refused(Account account, XAException answer) {
         add(account, DatabaseFault.REFUSED, answer);
-    }
-
-    /** Some drivers give a refusal the XA code of a lost connection, and only its SQL state tells them apart. */
-    static void unconfirmed(Account account, Exception failure) {
-        if (failure.getCause() instanceof SQLException sql && sql.getSQLState() != null
-                && sql.getSQLState().matches(REFUSAL_STATES)) {
-            add(account, DatabaseFault.REFUSED, failure);
-        } else {
-            connectionLost(account, failure);
-        }
     }
 
     /** A pool that has replaced a stale connection has not failed. */

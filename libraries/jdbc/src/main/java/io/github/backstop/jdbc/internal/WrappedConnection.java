@@ -24,6 +24,9 @@ import javax.transaction.xa.XAResource;
  * driver's events as its own, because pools compare their source with the connection that they hold.
  */
 final class WrappedConnection implements XAConnection, Session {
+    /** Bad data, a constraint, a conflict between transactions, or an error that a trigger has raised. */
+    private static final String REFUSAL_STATES = "(22|23|45|P0)...|4000[12]|40P01";
+
     private final XAConnection driver;
     private final XAResource driverResource;
     private final XAResource resource;
@@ -71,7 +74,8 @@ final class WrappedConnection implements XAConnection, Session {
         int code = failure.errorCode;
         // a driver that has reconnected by itself can scan, although the call is still on its way
         boolean claimsRefusal = (code >= XA_RBBASE && code <= XA_RBEND && code != XA_RBCOMMFAIL) || code == XAER_NOTA
-                || XaCalls.isHeuristic(failure);
+                || XaCalls.isHeuristic(failure) || (code < 0 && failure.getCause() instanceof SQLException sql
+                        && String.valueOf(sql.getSQLState()).matches(REFUSAL_STATES));
         return !claimsRefusal || isUnconfirmed(failure, branch);
     }
 
