@@ -65,6 +65,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** A message-driven bean with its listener port, from activation to deactivation. */
@@ -184,6 +185,7 @@ final class EndpointActivation implements ActiveBean {
                 .crashNotes(PortNames.crashNotes(config, identity.name()));
         // a start waits for the network and a stop for deliveries, so neither runs on a thread of the server
         return builder.settings(this::settings).configuration(config.inForce())
+                .store(SettingsStores.of(config, () -> saved(() -> true)))
                 .surroundings(new PortSurroundings(factory, config, identity.name(), ibm)::of)
                 .work(task -> OwnThreads.start("port", identity.name(), task))
                 .time(threads.time()).scheduler(threads.scheduler()).listener(sameQueue).build();
@@ -272,14 +274,17 @@ final class EndpointActivation implements ActiveBean {
         overrides = values;
     }
 
+    /** @param impatient whether to do without a thread of the server if none comes at once */
+    private PortSettings saved(BooleanSupplier impatient) {
+        Map<String, String> administered = config.listenerPortJndi().isBlank() ? overrides : threads.call(
+                portObject::values, new QueuedWork(port().health(), config.startTimeout(), threads.time()), impatient);
+        config.requireSameBinding(administered);
+        return config.portSettings(administered);
+    }
+
     /** Asked at each start of the port. */
     private PortSettings settings() {
-        boolean retrying = port().state().kind() == PortState.Kind.RECOVERING || port().health().restartsByItself();
-        Map<String, String> administered = config.listenerPortJndi().isBlank() ? overrides
-                : threads.call(retrying ? portObject::valuesOrLast : portObject::values,
-                        new QueuedWork(port().health(), config.startTimeout(), threads.time()), closed::get);
-        config.requireSameBinding(administered);
-        PortSettings settings = config.portSettings(administered);
+        PortSettings settings = saved(closed::get);
         if (port().outages().status().isEmpty()) {
             ConfigurationWarnings.logUnknownExceptions(portName(), settings, this::beanClass);
         }

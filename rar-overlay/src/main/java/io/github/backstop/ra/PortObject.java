@@ -20,7 +20,6 @@ final class PortObject {
     private final String jndi;
     private final Optional<Map<String, String>> atActivation;
     private final AtomicBoolean warned = new AtomicBoolean();
-    private volatile Optional<Map<String, String>> last = Optional.empty();
 
     /** Call it on the thread that activates the bean. */
     PortObject(String port, String jndi) {
@@ -37,24 +36,10 @@ final class PortObject {
         }
     }
 
-    /**
-     * For a port that opens its consumer again by itself. Payara unbinds the object before it restarts the adapter, and
-     * a port that stopped for that would stay stopped.
-     */
-    Map<String, String> valuesOrLast() {
-        try {
-            return values();
-        } catch (InvalidPropertyException e) {
-            return last.orElseThrow(() -> e);
-        }
-    }
-
     /** @throws InvalidPropertyException if there is no such object */
     Map<String, String> values() {
         try {
-            Map<String, String> values = AdministeredObjects.settings(jndi).given();
-            last = Optional.of(values);
-            return values;
+            return AdministeredObjects.settings(jndi).given();
         } catch (InvalidPropertyException e) {
             if (atActivation.isEmpty() || !e.allowed().contains(WITHHELD)) {
                 throw e;

@@ -36,7 +36,7 @@ final class Consumer {
     private final Members members;
     private final FirstStart first;
     private final ClusterMember cluster;
-    private final StartSettings startSettings;
+    final StartSettings startSettings;
     private final PortScheduler scheduler;
     private final PortLog log = new PortLog();
 
@@ -59,7 +59,7 @@ final class Consumer {
         members = new Members(builder.delegate);
         first = new FirstStart(guarded, builder.memory, builder.scheduler);
         cluster = builder.cluster;
-        startSettings = new StartSettings(builder.settings);
+        startSettings = new StartSettings(builder, why -> port.notices.write(PortMessage.SETTINGS_KEPT, "", why));
         scheduler = builder.scheduler;
         halfOpen = new HalfOpenMode(port, guarded, this, scheduler);
         restarts = new Restarts(port, guarded, this, builder);
@@ -87,6 +87,11 @@ final class Consumer {
     /** Whether a start is under way. */
     boolean isStartUnderWay() {
         return starting != null;
+    }
+
+    /** Whether nothing has overtaken this start. */
+    boolean isStartUnderWay(CompletableFuture<PortState> start) {
+        return starting == start;
     }
 
     /** Whether somebody has started the port since it last stopped, as opposed to its application or a timer. */
@@ -132,7 +137,7 @@ final class Consumer {
     /** Somebody starts the port: with all its sessions, whatever it was about. */
     CompletableFuture<PortState> beginStart() {
         startedOnRequest = true;
-        startSettings.reset();
+        startSettings.reset(guarded.state().kind() == Kind.STOPPED);
         halfOpen.forget();
         return beginAgain(false);
     }
@@ -192,6 +197,7 @@ final class Consumer {
             return null;
         }
         guarded.settings(begin.settings());
+        startSettings.putInForce();
         outages.configure();
         if (guarded.state().kind() == Kind.STOPPED) {
             guarded.deliveries.inARow().reset();
@@ -224,6 +230,7 @@ final class Consumer {
             members.activate(activation);
             handleOpen = true;
             if (!activation.isTrial()) {
+                startSettings.accept();
                 EngineChoice choice = activation.mode().engine();
                 log.write(PortMessage.ENGINE, name(), choice.engine(), choice.reason(), members.consumer());
             }
@@ -270,7 +277,7 @@ final class Consumer {
     }
 
     private void refused(InvalidPropertyException refusal) {
-        if (startSettings.leaveOut(guarded.settings(), refusal)) {
+        if (startSettings.avoid(guarded.settings(), refusal)) {
             reopen();
         } else {
             end(StoppedBy.CONFIGURATION, refusal.getMessage());
@@ -409,6 +416,13 @@ final class Consumer {
         beginAgain(true);
     }
 
+    /** Lets nothing in until {@link #reopen}, and keeps the state. The result stands for that start. */
+    CompletableFuture<PortState> closeGate() {
+        forgetStart();
+        starting = new CompletableFuture<>();
+        return starting;
+    }
+
     private void closeUntilRetry(PortState.Recovering waiting, Duration wait, Runnable transition) {
         forgetStart();
         guarded.work.add(this::closeHandle);
@@ -443,7 +457,7 @@ final class Consumer {
         starting = null;
     }
 
-    private void closeHandle() {
+    void closeHandle() {
         if (!handleOpen) {
             return;
         }

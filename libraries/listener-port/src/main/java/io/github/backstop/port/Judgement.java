@@ -44,6 +44,9 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         Optional<FailedDelivery> failure = guarded.deliveries.count(delivery, end, thrown);
         Outcome outcome = failure.isPresent() ? failed(delivery, failure.get(), thrown) : Outcome.of(end);
         delivery.outcome = outcome;
+        if (failure.isPresent() && !outcome.isExcused() && !delivery.acknowledged) {
+            guarded.deliveries.counts.threshold.failed(delivery.providerCount);
+        }
         boolean countedInARow = guarded.deliveries.inARow().ended(end, outcome.isExcused());
         if (failure.isEmpty()) {
             ended(delivery, end);

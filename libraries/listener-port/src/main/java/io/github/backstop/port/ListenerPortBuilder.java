@@ -14,6 +14,7 @@ import io.github.backstop.port.policy.DeliveryLedger;
 import io.github.backstop.port.retention.StateMemory;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SettingInForce;
+import io.github.backstop.port.settings.SettingsStore;
 import io.github.backstop.port.state.PortIdentity;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -37,6 +38,7 @@ public final class ListenerPortBuilder {
     final Delegate delegate;
     final List<PortEventListener> listeners = new ArrayList<>();
     Supplier<PortSettings> settings = PortSettings::defaults;
+    SettingsStore store = SettingsStore.APPLICATION;
     PortWork work;
     PortScheduler scheduler;
     PortTime time = (delay, task) -> scheduler.schedule(delay, task);
@@ -64,6 +66,12 @@ public final class ListenerPortBuilder {
      */
     public ListenerPortBuilder settings(Supplier<PortSettings> supplier) {
         settings = supplier;
+        return this;
+    }
+
+    /** With a store that can be read, a port that reconnects keeps its settings if the saved ones are invalid. */
+    public ListenerPortBuilder store(SettingsStore saved) {
+        store = saved;
         return this;
     }
 

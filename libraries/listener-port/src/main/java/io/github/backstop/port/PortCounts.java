@@ -18,6 +18,7 @@ import java.util.TreeMap;
  */
 public final class PortCounts implements PortEventListener {
     final DeliveryStatistics statistics = new DeliveryStatistics();
+    final ThresholdCount threshold = new ThresholdCount();
     // guarded by this
     private final Map<String, Long> stops = new TreeMap<>();
     private final Map<String, Long> dispositions = new TreeMap<>();
@@ -58,6 +59,11 @@ public final class PortCounts implements PortEventListener {
 
     synchronized void moved(MovedMessage message) {
         dispositions.merge(message.where().name(), 1L, Long::sum);
+    }
+
+    /** Returns how many messages a failure has taken to the queue's BOTHRESH. */
+    public long reachedThreshold() {
+        return threshold.reached();
     }
 
     /** By the names of {@link StoppedBy}. */

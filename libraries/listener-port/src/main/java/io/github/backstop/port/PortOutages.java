@@ -191,6 +191,7 @@ public final class PortOutages {
     }
 
     void queueKnown(Activation opened, RequeueRule queue) {
+        guarded.deliveries.counts.threshold.thresholdIs(queue.threshold());
         guarded.change(() -> {
             if (opened == consumer.current()) {
                 configure(Optional.of(queue));
@@ -266,6 +267,7 @@ public final class PortOutages {
 
     /** A consumer is about to open. If the port is paused, it is for an attempt. */
     void opening(Activation fresh) {
+        guarded.deliveries.counts.threshold.consumerOpens();
         fresh.mode = record.mode();
         if (pause == null) {
             record.states().missedAll();
@@ -416,7 +418,7 @@ public final class PortOutages {
     }
 
     /** A further delivery would then exceed maximumSessions, and with one session it would overtake. */
-    private boolean allSessionsBusy() {
+    boolean allSessionsBusy() {
         return guarded.deliveries.holding().filter(Delivery::hasReachedBean).count()
                 >= guarded.settings().maximumSessions();
     }

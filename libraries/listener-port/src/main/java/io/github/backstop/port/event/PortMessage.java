@@ -102,6 +102,8 @@ public enum PortMessage {
             + "unset"),
     OUTAGE_MOVES_ALL("BSTP1727W", "while a database is down, every waiting message reaches the threshold of %s and "
             + "leaves its queue; to avoid that, set profile=production and BOTHRESH(0), and run backstop check"),
+    SETTINGS_KEPT("BSTP6501W", "the settings in force are kept, because the saved ones cannot be used: %s; correct "
+            + "that, or the port will not start after a stop or a restart"),
     ORDER_IMPLIED("BSTP1740I", "%s; %s"),
     RETRIED_MESSAGE_EXPIRES("BSTP1741W", "message %s expires at %s, before its retries end at %s; if it keeps failing, "
             + "it is discarded and never reaches the backout queue; set retryFor below the messages' expiry"),

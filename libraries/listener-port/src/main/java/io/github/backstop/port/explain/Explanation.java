@@ -18,6 +18,11 @@ public record Explanation(Situation situation, List<Round> rounds, List<Warning>
         return new Explanation(situation, Forecast.of(situation), Warnings.of(situation));
     }
 
+    /** Returns what happens up to the first stop or move, in one sentence. */
+    public String outcome() {
+        return new Summary(situation, rounds).text();
+    }
+
     /** The same in sentences, in the order in which it happens. */
     public List<String> steps() {
         List<String> steps = new ArrayList<>();

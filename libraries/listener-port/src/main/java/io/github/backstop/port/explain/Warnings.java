@@ -78,7 +78,7 @@ final class Warnings {
         } else if (limit.isPresent() && least >= limit.getAsLong()) {
             add(Kind.THRESHOLD_NOT_BELOW_RETRIES, "the threshold of " + least + " is not below the "
                     + limit.getAsLong() + " failed deliveries that stop the port, so the port stops first",
-                    useRetryFor() + "; or set maximumRetries above " + least + ", or lower the threshold");
+                    useRetryFor() + "; or set maximumRetries above " + least + "; or lower the threshold");
         }
         boolean byItsOwnLimit = limit.isPresent() && limit.getAsLong() == 1;
         if (byItsOwnLimit || settings.maxSequentialDeliveryFailures() == 0) {
@@ -176,14 +176,14 @@ final class Warnings {
     /** The remedy that leads to no further warning. It comes first, before the alternatives that follow "; or ". */
     private String useRetryFor() {
         String replaced = Stream.of(PortProperties.BACKOUT_THRESHOLD, PortProperties.MAXIMUM_RETRIES,
-                        PortProperties.MAX_SEQUENTIAL_DELIVERY_FAILURES)
+                        PortProperties.MAX_SEQUENTIAL_DELIVERY_FAILURES, PortProperties.RETRY_FOR)
                 .filter(property -> settings.source(property) == SettingSource.ACTIVATION_SPEC
                         && situation.get(property) >= 0)
                 .map(PropertyDefinition::name).collect(Collectors.joining(" and "));
-        return "set profile=production, or set retryFor to the seconds for which a message may fail"
-                + (replaced.isEmpty() ? "" : ", in place of " + replaced)
+        return "set profile=production" + (replaced.isEmpty() ? "" : " in place of " + replaced)
                 + (situation.isTopic() ? ", with BOTHRESH(0) on the subscription's queue"
-                        : situation.clientsRule().threshold() == 0 ? "" : ", with " + alter + "BOTHRESH(0)");
+                        : situation.clientsRule().threshold() == 0 ? "" : ", with " + alter + "BOTHRESH(0)")
+                + "; or do the same with retryFor, the seconds for which a message may fail, instead of the profile";
     }
 
     private boolean holds(Risk risk) {

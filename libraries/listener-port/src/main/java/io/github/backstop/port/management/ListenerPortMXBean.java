@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.management;
 
+import io.github.backstop.port.settings.SavedSettings;
 import java.util.List;
 import java.util.Map;
 
@@ -448,4 +449,33 @@ public interface ListenerPortMXBean {
      * @return whether a message with this id is in flight on the port
      */
     boolean stopForMessage(String messageId, String reason);
+
+    /**
+     * Sums up {@link #explain}. Waits a few seconds at most for the queue manager.
+     *
+     * @param maxAgeMillis how old its last answer may be; a new one costs a connection
+     */
+    default OpenForecast forecast(long maxAgeMillis) {
+        throw new UnsupportedOperationException("forecast");
+    }
+
+    /** Messages whose failure has taken them to the queue's BOTHRESH, at which IBM's client moves them. */
+    default long getReachedThreshold() {
+        return 0;
+    }
+
+    /** Compares the server's configuration with the settings in force. */
+    default SavedSettings savedSettings() {
+        throw new UnsupportedOperationException("savedSettings");
+    }
+
+    /**
+     * Lets running deliveries finish, and reopens the consumer with the saved settings. A stopped port stays stopped.
+     *
+     * @return what was done
+     * @throws IllegalStateException with the reason, if the port does not run on them
+     */
+    default String applySettings(String operator) {
+        throw new UnsupportedOperationException("applySettings");
+    }
 }

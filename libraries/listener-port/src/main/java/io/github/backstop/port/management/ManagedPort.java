@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The MXBean as a view of the port. */
-final class ManagedPort extends ManagedRetries {
+final class ManagedPort extends ManagedSettings {
     private final ListenerPort port;
 
     ManagedPort(ListenerPort port) {

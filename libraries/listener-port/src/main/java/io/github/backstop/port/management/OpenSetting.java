@@ -10,17 +10,25 @@ public final class OpenSetting {
     private final String value;
     private final String source;
     private final String meaning;
+    private final String unit;
 
     @ConstructorParameters({"name", "value", "source", "meaning"})
     public OpenSetting(String name, String value, String source, String meaning) {
+        this(name, value, source, meaning, "");
+    }
+
+    @ConstructorParameters({"name", "value", "source", "meaning", "unit"})
+    public OpenSetting(String name, String value, String source, String meaning, String unit) {
         this.name = name;
         this.value = value;
         this.source = source;
         this.meaning = meaning;
+        this.unit = unit;
     }
 
     static OpenSetting of(SettingInForce setting) {
-        return new OpenSetting(setting.name(), setting.value(), setting.source().toString(), setting.meaning());
+        return new OpenSetting(setting.name(), setting.value(), setting.source().toString(), setting.meaning(),
+                setting.unit());
     }
 
     public String getName() {
@@ -39,5 +47,10 @@ public final class OpenSetting {
 
     public String getMeaning() {
         return meaning;
+    }
+
+    /** Such as seconds, or empty. */
+    public String getUnit() {
+        return unit;
     }
 }

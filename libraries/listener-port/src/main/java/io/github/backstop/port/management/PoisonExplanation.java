@@ -20,15 +20,23 @@ public final class PoisonExplanation {
     private final List<String> assumed;
     private final List<ExplainedRound> rounds;
     private final Map<String, String> values;
+    private final String outcome;
 
     @ConstructorParameters({"steps", "warnings", "assumed", "rounds", "values"})
     public PoisonExplanation(List<String> steps, List<String> warnings, List<String> assumed,
                              List<ExplainedRound> rounds, Map<String, String> values) {
+        this(steps, warnings, assumed, rounds, values, "");
+    }
+
+    @ConstructorParameters({"steps", "warnings", "assumed", "rounds", "values", "outcome"})
+    public PoisonExplanation(List<String> steps, List<String> warnings, List<String> assumed,
+                             List<ExplainedRound> rounds, Map<String, String> values, String outcome) {
         this.steps = List.copyOf(steps);
         this.warnings = List.copyOf(warnings);
         this.assumed = List.copyOf(assumed);
         this.rounds = List.copyOf(rounds);
         this.values = Map.copyOf(values);
+        this.outcome = outcome;
     }
 
     /**
@@ -45,13 +53,14 @@ public final class PoisonExplanation {
         }
         return new PoisonExplanation(explanation.steps(), explanation.warnings().stream().map(Warning::line).toList(),
                 assumed(values, explanation.situation().asMap()),
-                explanation.rounds().stream().map(ExplainedRound::of).toList(), explanation.situation().asMap());
+                explanation.rounds().stream().map(ExplainedRound::of).toList(), explanation.situation().asMap(),
+                explanation.outcome());
     }
 
     /** Returns the same with first steps that tell what the port is doing now. */
     PoisonExplanation after(List<String> now) {
         return new PoisonExplanation(Stream.concat(now.stream(), steps.stream()).toList(), warnings, assumed, rounds,
-                values);
+                values, outcome);
     }
 
     private static List<String> assumed(Map<String, String> given, Map<String, String> all) {
@@ -83,5 +92,10 @@ public final class PoisonExplanation {
     /** All values that count, by name. */
     public Map<String, String> getValues() {
         return values;
+    }
+
+    /** The steps up to the first stop or move, in one sentence. */
+    public String getOutcome() {
+        return outcome;
     }
 }

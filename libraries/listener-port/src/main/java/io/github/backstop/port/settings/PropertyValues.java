@@ -79,7 +79,7 @@ public final class PropertyValues {
             PropertyDefinition<?> property = table.get(entry.getKey(), "");
             boolean hidesNothing = property.confidential() && String.valueOf(get(property)).isBlank();
             return new SettingInForce(entry.getKey(), hidesNothing ? "" : entry.getValue(), source(property),
-                    property.meaning());
+                    property.meaning(), property.unit());
         }).toList();
     }
 

@@ -7,5 +7,11 @@ package io.github.backstop.port.settings;
  * @param value   as shown to people: a confidential one is hidden
  * @param source  where it came from
  * @param meaning one sentence for the administrator
+ * @param unit    of the value, such as "seconds"; or empty
  */
-public record SettingInForce(String name, String value, SettingSource source, String meaning) { }
+public record SettingInForce(String name, String value, SettingSource source, String meaning, String unit) {
+
+    public SettingInForce(String name, String value, SettingSource source, String meaning) {
+        this(name, value, source, meaning, "");
+    }
+}

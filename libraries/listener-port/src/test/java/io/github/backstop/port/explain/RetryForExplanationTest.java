@@ -119,7 +119,7 @@ class RetryForExplanationTest {
     @CsvSource({COUNTED + " BOTHRESH=3", "retryFor=0 maximumRetries=5 BOTHRESH=3"})
     void theRemedyForAnOutageIsRetryForWithoutAThreshold(String changes) {
         assertThat(explain(changes).warnings()).isNotEmpty().allSatisfy(warning -> assertThat(warning.remedy())
-                .startsWith("set profile=production, or set retryFor")
+                .startsWith("set profile=production")
                 .contains("ALTER QLOCAL('ORDERS') BOTHRESH(0)"));
     }
 

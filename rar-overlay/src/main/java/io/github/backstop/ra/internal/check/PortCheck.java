@@ -3,6 +3,7 @@ package io.github.backstop.ra.internal.check;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.port.ListenerPort;
+import io.github.backstop.port.SettingsChange;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.explain.Situation;
@@ -87,6 +88,7 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         found.addAll(PortFindings.leftOut(subject(), settings));
         surroundings.get().forEach(answer -> found.addAll(queues(answer)));
         PortFindings.reconnection(subject(), settings).ifPresent(found::add);
+        PortFindings.pending(subject(), new SettingsChange(port).saved()).ifPresent(found::add);
         FailureFindings.ofDeliveries(subject(), port).ifPresent(found::add);
         found.addAll(FailureFindings.ofExceptions(subject(), settings, unloadable.get()));
         sharedQueue().ifPresent(found::add);

@@ -9,6 +9,7 @@ import io.github.backstop.port.explain.Warning;
 import io.github.backstop.port.explain.Warning.Kind;
 import io.github.backstop.port.internal.check.Finding.Severity;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.settings.SavedSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -76,6 +77,16 @@ public final class PortFindings {
         return settings.leftOut().entrySet().stream().limit(1).map(value -> Rule.PROFILE_LEFT_OUT.of(subject,
                 "the port runs without the profile's " + value.getKey() + ", because " + value.getValue(),
                 "remove that obstacle, then restart the port")).toList();
+    }
+
+    /** Returns a finding if the server's configuration differs from the settings in force. */
+    public static Optional<Finding> pending(String subject, SavedSettings saved) {
+        if (!saved.problem().isEmpty()) {
+            return Optional.of(Rule.SETTINGS_PENDING.of(subject, "it cannot start with its saved settings: "
+                    + saved.problem(), "correct that before the port or its server restarts"));
+        }
+        return saved.changes().isEmpty() ? Optional.empty() : Optional.of(Rule.SETTINGS_PENDING.of(subject,
+                "its next start or reconnection applies " + saved.text(), "run backstop apply, then check again"));
     }
 
     /** Returns a finding if the port stops for good while its queue manager is away. */

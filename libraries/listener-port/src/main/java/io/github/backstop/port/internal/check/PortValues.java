@@ -43,7 +43,11 @@ public record PortValues(ListenerPort port) {
         return known;
     }
 
-    private Subscription subscription() {
+    public boolean readsAllMembers() {
+        return Boolean.parseBoolean(configured("readAllMembers"));
+    }
+
+    public Subscription subscription() {
         if (!configured("destinationType").endsWith(".Topic")) {
             return Subscription.NONE;
         }

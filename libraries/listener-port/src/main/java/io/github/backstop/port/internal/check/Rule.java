@@ -53,6 +53,7 @@ public enum Rule {
     QUEUE_FILLING(Severity.NOTE),
     ORDER_IMPLIED(Severity.NOTE),
     SEVERAL_READERS(Severity.NOTE),
+    SETTINGS_PENDING(Severity.NOTE),
     SETTINGS_DIFFER(Severity.NOTE),
     MIXED_RELEASES(Severity.NOTE),
     LOOPBACK_WITHOUT_TLS(Severity.NOTE);

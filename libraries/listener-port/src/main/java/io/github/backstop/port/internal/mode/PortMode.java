@@ -208,7 +208,8 @@ public final class PortMode {
         Map<String, String> values = asMap();
         return settings.inForce().stream().map(setting -> !reasons.containsKey(setting.name()) ? setting
                 : new SettingInForce(setting.name(), values.get(setting.name()), setting.source(),
-                        setting.meaning() + " On this port, " + reasons.get(setting.name()) + ".")).toList();
+                        setting.meaning() + " On this port, " + reasons.get(setting.name()) + ".", setting.unit()))
+                .toList();
     }
 
     /** As {@link PortSettings#asMap}, but with the order that the port really keeps. */

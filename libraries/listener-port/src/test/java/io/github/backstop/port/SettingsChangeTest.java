@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.policy.DeliveryOutcome;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.port.settings.SettingsStore;
+import io.github.backstop.port.state.PortState;
+import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.support.PortFixture;
+import io.github.backstop.port.support.QuietPortLog;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@ExtendWith(QuietPortLog.class)
+class SettingsChangeTest {
+
+    private static final InvalidPropertyException REFUSAL = new InvalidPropertyException("maximumRetries", "5", "less");
+
+    private final Map<String, String> saved = new HashMap<>(Map.of("maximumRetries", "3", "drainTimeout", "0",
+            "recoveryRetries", "1000"));
+    private final PortFixture fixture = new PortFixture(builder -> builder.settings(this::read)
+            .store(new SettingsStore(Optional.of(this::read), true, "Edit it.")));
+    private final ListenerPort port = fixture.port;
+    private final SettingsChange change = new SettingsChange(port);
+
+    private PortSettings read() {
+        PortSettings.Builder settings = PortSettings.builder();
+        saved.forEach((name, value) -> settings.set(name, value, SettingSource.ADMIN_OBJECT));
+        return settings.build();
+    }
+
+    private void openAndSave(String maximumRetries) {
+        fixture.open();
+        saved.put("maximumRetries", maximumRetries);
+    }
+
+    private SettingsChange.Result apply() {
+        CompletableFuture<SettingsChange.Result> result = change.apply(false);
+        fixture.work.runAll();
+        assertThat(result).isCompleted();
+        return result.join();
+    }
+
+    private void passAMinute() {
+        fixture.work.runAll();
+        fixture.time.advance(Duration.ofMinutes(1));
+        fixture.work.runAll();
+    }
+
+    private void reconnect() {
+        port.connectionLost(new IOException("reset"));
+        passAMinute();
+    }
+
+    private Delivery slowDelivery() {
+        Delivery delivery = (Delivery) port.enter();
+        delivery.started("ID:slow", 1, false);
+        return delivery;
+    }
+
+    private void assertRunsWith(int maximumRetries) {
+        assertThat(port.state().kind()).isEqualTo(PortState.Kind.STARTED);
+        assertThat(port.admits() && fixture.delegate.isOpen()).isTrue();
+        assertThat(fixture.delegate.lastLife().settings().maximumRetries()).isEqualTo(maximumRetries);
+    }
+
+    @Test
+    void applyingChangesNoStateAndKeepsTheFailuresInARow() {
+        saved.put("maxSequentialDeliveryFailures", "2");
+        openAndSave("5");
+        fixture.deliverPoison(0, 2);
+
+        assertThat(apply()).isEqualTo(new SettingsChange.Result(true, "Applied maximumRetries=5 in place of 3."));
+
+        assertRunsWith(5);
+        assertThat(change.saved().changes()).isEmpty();
+        assertThat(fixture.states()).containsExactly(PortState.Kind.STARTED);
+        assertThat(fixture.deliverPoison(2, 9)).isOne();
+    }
+
+    @Test
+    void onlyWhatWasSetOrRemovedIsListed() {
+        openAndSave("");
+        saved.putAll(Map.of("profile", "production", "maximumSessions", "1"));
+
+        assertThat(change.saved().text())
+                .isEqualTo("profile=PRODUCTION in place of NONE, maximumRetries=-1 in place of 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3", "five"})
+    void withoutAValidChangeTheConsumerStaysOpen(String value) {
+        openAndSave(value);
+
+        assertThat(apply().done()).isEqualTo(value.equals("3"));
+        assertThat(fixture.delegate.deactivations()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"five", "5"})
+    void aReconnectionKeepsTheValuesInForceAndWarnsOnce(String unusable) {
+        openAndSave(unusable);
+        if (unusable.equals("5")) {
+            fixture.delegate.failNext(REFUSAL);
+        }
+
+        reconnect();
+        reconnect();
+
+        assertRunsWith(3);
+        assertThat(change.saved().problem()).startsWith("maximumRetries=" + unusable);
+        assertThat(port.history()).filteredOn(entry -> entry.id().equals("BSTP6501W")).hasSize(1);
+        saved.put("maximumRetries", "4");
+        reconnect();
+        assertRunsWith(4);
+    }
+
+    @Test
+    void aStoppedPortStaysStoppedAndDoesNotStartOnInvalidValues() {
+        openAndSave("5");
+        assertThat(port.stop()).isNotNull();
+
+        assertThat(apply().text()).startsWith("It stays stopped.");
+        assertThat(port.state().stoppedBy()).isEqualTo(StoppedBy.OPERATOR);
+        saved.put("maximumRetries", "five");
+        fixture.start();
+        assertThat(port.state().stoppedBy()).isEqualTo(StoppedBy.CONFIGURATION);
+    }
+
+    @Test
+    void aConsumerThatDoesNotOpenAgainIsNoSuccess() {
+        openAndSave("5");
+        fixture.delegate.failNext(new IOException("refused"));
+
+        assertThat(apply().done()).isFalse();
+    }
+
+    @Test
+    void aQueueThatRefusesTheFormerValuesTooStopsThePort() {
+        openAndSave("5");
+        fixture.delegate.failNext(REFUSAL, REFUSAL);
+
+        assertThat(apply().done()).isFalse();
+        assertThat(port.state().stoppedBy()).isEqualTo(StoppedBy.CONFIGURATION);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void itGivesUpOnASlowDeliveryWhichOnlyAnotherSessionMayPass(int sessions) {
+        saved.put("maximumSessions", String.valueOf(sessions));
+        openAndSave("5");
+        Delivery slow = slowDelivery();
+
+        assertThat(apply().text()).contains("outlasted drainTimeout");
+        passAMinute();
+        assertThat(port.admits()).isEqualTo(sessions > 1);
+
+        slow.completed(DeliveryOutcome.COMMITTED, null);
+        passAMinute();
+        assertRunsWith(3);
+        assertThat(apply().done()).isTrue();
+        assertRunsWith(5);
+    }
+
+    @Test
+    void aDeliveryThatIsAlreadyOverdueLeavesTheConsumerOpen() {
+        openAndSave("5");
+        slowDelivery();
+        passAMinute();
+
+        assertThat(apply().done()).isFalse();
+        assertThat(fixture.delegate.deactivations()).isZero();
+    }
+
+    @Test
+    void inEveryOrderOfEventsEachApplyIsAnsweredAndOnlyAStopStops() {
+        List<String> events = List.of("apply", "work", "stop", "lose", "spoil", "deliver");
+        List<List<String>> orders = List.of(List.of());
+        for (int length = 0; length < 4; length++) {
+            orders = orders.stream().flatMap(order -> events.stream()
+                    .map(next -> Stream.concat(order.stream(), Stream.of(next)).toList())).toList();
+        }
+        assertThat(orders).filteredOn(order -> order.contains("apply"))
+                .allSatisfy(order -> new SettingsChangeTest().play(order));
+    }
+
+    private void play(List<String> events) {
+        openAndSave("5");
+        List<CompletableFuture<?>> requests = new ArrayList<>();
+        List<Delivery> running = new ArrayList<>();
+        for (String event : events) {
+            switch (event) {
+                case "apply" -> requests.add(change.apply(false));
+                case "stop" -> requests.add(port.stop());
+                case "lose" -> port.connectionLost(new IOException("reset"));
+                case "spoil" -> saved.put("maximumRetries", "five");
+                case "deliver" -> running.addAll(port.admits() ? List.of(slowDelivery()) : List.of());
+                default -> fixture.work.runAll();
+            }
+        }
+        passAMinute();
+        running.forEach(delivery -> delivery.completed(DeliveryOutcome.COMMITTED, null));
+        passAMinute();
+
+        assertThat(requests).allMatch(CompletableFuture::isDone);
+        assertThat(fixture.delegate.violations()).isZero();
+        assertThat(List.of(port.admits(), fixture.delegate.isOpen())).containsOnly(!events.contains("stop"));
+    }
+}
