@@ -1,6 +1,8 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.explain.ExplainField
 @import io.github.backstop.console.explain.ExplainServlet
 @import io.github.backstop.console.explain.Explanations
+@import io.github.backstop.console.explain.Stage
 @import io.github.backstop.console.pages.html.Format
 @param ExplainServlet.Page page
 @template.layout.page(visit = page.visit(), title = "Explain", section = "explain", content = @`
@@ -12,26 +14,47 @@
     !{Explanations.Answer answer = page.answer().get();}
     @if(answer.refusal().isEmpty())
       <section class="card padded stack">
-        <h2>What happens</h2>
+        <h2 class="quiet">What happens</h2>
+        <p class="outcome">${answer.outcome()}</p>
+        <ol class="stages" aria-label="Deliveries">
+          @for(Stage stage : answer.stages())<li><span class="${stage.tone()}">${stage.text()}</span></li>@endfor
+        </ol>
         <ol class="steps">@for(String step : answer.steps())<li>@template.part.sentence(step)</li>@endfor</ol>
-        @if(!answer.warnings().isEmpty())
+        @for(Explanations.Advice warning : answer.warnings())
           <div class="notice warn stack">
-            <h3>Warnings</h3>
-            <ul class="steps">@for(String warning : answer.warnings())<li>${warning}</li>@endfor</ul>
+            <p><b>Warning:</b> ${warning.risk()}. <code class="quiet">${warning.name()}</code></p>
+            @if(!warning.remedies().isEmpty())<p><b>Recommended:</b> ${warning.remedies().get(0)}</p>@endif
+            @if(warning.remedies().size() > 1)
+              <details>
+                <summary>Other remedies</summary>
+                <ul class="steps">
+                  @for(String remedy : warning.remedies().stream().skip(1).toList())<li>${remedy}</li>@endfor
+                </ul>
+              </details>
+            @endif
           </div>
-        @endif
-        <p class="quiet">Assumed: ${Format.or(String.join(", ", answer.assumed()), "nothing")}</p>
+        @endfor
+        <details class="quiet" open="${!page.visit().get("port").isBlank() && answer.assumed().contains("BOTHRESH=0")}">
+          <summary>Assumed values</summary>
+          <p>${Format.or(String.join(", ", answer.assumed()), "None")}</p>
+        </details>
       </section>
     @else
       <p class="problem" role="alert">${answer.refusal()}</p>
     @endif
   @endif
-  <form method="get" action="explain" class="card padded fields">
-    @template.part.field("port", "Listener port", page.visit().get("port"), "Optional")
-    @for(String name : ExplainServlet.FIELDS)
-      @template.part.field(name, name, page.visit().get(name), page.inForce(name))
-    @endfor
-    <p class="whole buttons">
+  <form method="get" action="explain" class="card padded stack questions">
+    <div class="fields">
+      <label class="field"><b>Listener port</b> to take the values from
+        <input id="port" name="port" value="${page.visit().get("port")}" placeholder="Optional" spellcheck="false">
+      </label>
+      @for(ExplainField field : ExplainField.USUAL)@template.part.question(page, field)@endfor
+    </div>
+    <details open="${page.usesOtherFields()}">
+      <summary>More values</summary>
+      <div class="fields">@for(ExplainField field : ExplainField.OTHERS)@template.part.question(page, field)@endfor</div>
+    </details>
+    <p class="buttons">
       <button class="primary" name="run" value="true">Explain</button>
       <span class="quiet">An empty field takes the port's value, or the default.</span>
     </p>

@@ -7,20 +7,13 @@ import io.github.backstop.console.pages.html.Visit;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What would happen to poison, for a port or for values typed in. It changes nothing, so it is read by GET. */
 @WebServlet("/explain")
 public class ExplainServlet extends ViewServlet {
-
-    /** In the order of the form; the port has more, which {@code explainWith} of its MXBean takes too. */
-    public static final List<String> FIELDS = List.of("BOTHRESH", "BOQNAME", "backoutQueueReason", "DEADQ",
-            "deadLetterQueueReason", "profile", "retryFor", "keepOrder", "outageDetection", "maximumRetries",
-            "retryCounting", "maxSequentialDeliveryFailures", "maximumSessions", "engine", "backoutThreshold",
-            "backoutRequeueQueue", "persistent", "discard", "transacted", "nonASFTimeout", "MARKINT",
-            "longestOnMessage");
 
     private static final long serialVersionUID = 1L;
 
@@ -32,12 +25,18 @@ public class ExplainServlet extends ViewServlet {
         public String inForce(String name) {
             return answer.map(known -> known.values().get(name)).orElse("");
         }
+
+        /** A value that was typed must not be folded away. */
+        public boolean usesOtherFields() {
+            return ExplainField.OTHERS.stream().anyMatch(field -> !visit.get(field.name()).isBlank());
+        }
     }
 
     @Override
     protected View view(Visit visit) {
         Map<String, String> typed = new LinkedHashMap<>();
-        FIELDS.forEach(name -> typed.put(name, visit.get(name)));
+        Stream.concat(ExplainField.USUAL.stream(), ExplainField.OTHERS.stream()).map(ExplainField::name)
+                .forEach(name -> typed.put(name, visit.get(name)));
         return new View("explain", new Page(visit, visit.link().parameters().isEmpty() ? Optional.empty()
                 : Optional.of(explanations.ask(visit.get("port"), typed))));
     }

@@ -3,6 +3,7 @@ package io.github.backstop.console.explain;
 
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +33,28 @@ public final class Explanations {
      * @param refusal why there is no answer; empty if there is one
      * @param values  that the answer is for, by name
      */
-    public record Answer(List<String> steps, List<String> warnings, List<String> assumed, Map<String, String> values,
-                  String refusal) {
+    public record Answer(String outcome, List<Stage> stages, List<String> steps, List<Advice> warnings,
+            List<String> assumed, Map<String, String> values, String refusal) {
 
         static Answer refused(String why) {
-            return new Answer(List.of(), List.of(), List.of(), Map.of(), why);
+            return new Answer("", List.of(), List.of(), List.of(), List.of(), Map.of(), why);
+        }
+    }
+
+    /** A warning. The first remedy is the recommended one. */
+    public record Advice(String name, String risk, List<String> remedies) {
+
+        /** Reads {@code NAME: risk; remedy; or another}. The risk may have semicolons too. */
+        static Advice of(String line) {
+            String[] named = line.split(": ", 2);
+            List<String> remedies = new ArrayList<>(List.of(named[1].split("; or ")));
+            String first = remedies.get(0);
+            int end = first.lastIndexOf("; ");
+            if (end < 0) {
+                return new Advice(named[0], named[1], List.of());
+            }
+            remedies.set(0, first.substring(end + 2));
+            return new Advice(named[0], first.substring(0, end), remedies);
         }
     }
 
@@ -71,7 +89,10 @@ public final class Explanations {
     }
 
     private static Answer answer(CompositeData data) {
-        return new Answer(texts(data, "steps"), texts(data, "warnings"), texts(data, "assumed"),
+        // An adapter before 0.7.0 gives no outcome.
+        return new Answer(data.containsKey("outcome") ? (String) data.get("outcome") : "",
+                Stage.of((CompositeData[]) data.get("rounds")), texts(data, "steps"),
+                texts(data, "warnings").stream().map(Advice::of).toList(), texts(data, "assumed"),
                 values((TabularData) data.get("values")), "");
     }
 

@@ -4,12 +4,19 @@ package io.github.backstop.console.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.port.management.ExplainedRound;
+import io.github.backstop.port.management.ExplanationMXBean;
+import io.github.backstop.port.management.PoisonExplanation;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Against MXBeans with the adapter's names and types: the console shares no class with it. */
 class ExplainServletTest {
@@ -30,6 +37,8 @@ class ExplainServletTest {
 
         String[] getAssumed();
 
+        List<ExplainedRound> getRounds();
+
         Map<String, String> getValues();
     }
 
@@ -42,6 +51,11 @@ class ExplainServletTest {
         @Override
         public String[] getWarnings() {
             return new String[] {"NO_BACKOUT_QUEUE: none; name one"};
+        }
+
+        @Override
+        public List<ExplainedRound> getRounds() {
+            return List.of();
         }
 
         @Override
@@ -94,7 +108,7 @@ class ExplainServletTest {
 
         assertThat(get(Map.of("port", "LP: \"1\"", "BOTHRESH", "3", "BOQNAME", " ")))
                 .contains("<li>The message &lt;b&gt; goes</li>", "<li>{BOTHRESH=3}</li>",
-                        "<li>NO_BACKOUT_QUEUE: none; name one</li>", "Assumed: persistent=true",
+                        "<b>Recommended:</b> name one<", "<p>persistent=true",
                         "value=\"3\"", "value=\"LP: &#34;1&#34;\"", "placeholder=\"7\"");
     }
 
@@ -111,5 +125,33 @@ class ExplainServletTest {
         assertThat(get(Map.of("BOTHRESH", "1"))).contains("Name a port: this server cannot explain");
         register("io.github.backstop:type=Explanation");
         assertThat(get(Map.of("BOTHRESH", "many"))).contains("BOTHRESH=many is invalid; expected 0 to 999999999");
+    }
+
+    private String explainWithTheRealRules(Map<String, String> values) throws Exception {
+        ExplanationMXBean rules = PoisonExplanation::of;
+        server.registerMBean(new StandardMBean(rules, ExplanationMXBean.class, true),
+                new ObjectName("io.github.backstop:type=Explanation"));
+        return get(values);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 2, 1 > 2 > Moved to BOQ", "2, 2, 1 > 2 > Port stops > Port is started > Moved to BOQ",
+        "0, 0, 1 > Port stops > Every start ends the same way", "-1, 0, 1 > 2 > Repeats for ever",
+        "-1, 900, 1 > 2 > 897 more fail > 900 > Moved to BOQ"})
+    void drawsTheDeliveriesUpToTheStopOrMove(String retries, String threshold, String drawing) throws Exception {
+        String page = explainWithTheRealRules(Map.of("maximumRetries", retries, "BOTHRESH", threshold, "BOQNAME", "BOQ"));
+
+        assertThat(Pattern.compile("<li><span[^>]*>([^<]*)").matcher(page).results()
+                .map(stage -> stage.group(1).replaceAll("Delivery (\\d+) fails", "$1")))
+                .containsExactly(drawing.split(" > "));
+        assertThat(page).doesNotContain("<details open");
+    }
+
+    @Test
+    void recommendsOneRemedyAndUnfoldsWhatWasTyped() throws Exception {
+        assertThat(explainWithTheRealRules(Map.of("maximumRetries", "3", "backoutQueueReason", "2030")))
+                .containsSubsequence("as an outage can.",
+                        "Recommended:</b> set profile=production in place of maximumRetries<", "Other remedies",
+                        "<details open", "value=\"2030\" selected");
     }
 }
