@@ -16,7 +16,8 @@
     @for(ServerPort port : page.onServers())
       !{String name = port.server().name();}
       <tr data-key="${port.server().id()}">
-        <th scope="row" class="tight"><bdi>${name}</bdi></th>
+        <th scope="row" class="tight"><a href="${page.visit().link().at("port").with("server", port.server().id())
+            .href()}"><bdi>${name}</bdi></a></th>
         @if(port.server().answers())
           <td><span class="badge ${port.condition().tone()}">${port.condition().label()}</span></td>
           <td class="number" data-label="Committed">${Format.number(port.figures().committed())}</td>

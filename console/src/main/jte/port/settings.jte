@@ -1,19 +1,16 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.console.pages.port.PortPage
-@import java.util.List
-@param List<PortPage.Setting> settings
-<div class="card">
-  <table class="settings">
-    <thead><tr><th>Setting</th><th>Value</th><th>Source</th><th>Meaning</th></tr></thead>
-    <tbody>
-    @for(PortPage.Setting setting : settings)
-      <tr>
-        <th scope="row">${setting.name()}</th>
-        <td><code>${setting.value()}</code></td>
-        <td class="${setting.isDefault() ? "quiet" : "toned info"}">${setting.source()}</td>
-        <td class="quiet fill">${setting.meaning()}</td>
-      </tr>
-    @endfor
-    </tbody>
-  </table>
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.port.SettingsSection
+@import io.github.backstop.port.settings.SavedSettings
+@param SettingsSection section
+<div id="settings" class="card" data-key="settings">
+  <div class="heading">
+    <h2>Set for this port${section.onServer()}</h2>
+    <p class="quiet">${section.configuration().savedSettings().map(SavedSettings::howToChange).orElse("")}</p>
+  </div>
+  @template.port.settingsTable("Set for this port", section.chosen())
+  <details>
+    <summary class="padded">${Format.count(section.defaults().size(), "default")}</summary>
+    @template.port.settingsTable("Defaults", section.defaults())
+  </details>
 </div>

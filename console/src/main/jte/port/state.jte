@@ -7,7 +7,11 @@
 @import io.github.backstop.console.pages.port.PortRow
 @import io.github.backstop.fleet.internal.ports.PortView
 @import io.github.backstop.fleet.internal.ports.QueueSignal
+@import io.github.backstop.port.management.OpenForecast
+@import java.util.Optional
 @param PortPage page
+!{Optional<OpenForecast> forecast = page.settings().configuration().onFailure();}
+!{Optional<Long> reached = page.settings().reachedThreshold().filter(any -> !page.row().countsMoves());}
 !{PortRow row = page.row();}
 !{PortView port = row.port();}
 !{PortFigures figures = row.fleet().figures();}
@@ -48,6 +52,11 @@
       @template.port.remedy(page.visit(), row)
     </section>
   @endif
+  <%-- A port that its settings have stopped already says why, and has none in force. --%>
+  @if(!port.stoppedBy().equals("CONFIGURATION"))
+    @if(page.settings().pending().isPresent())@template.port.saved(page, page.settings().pending().get())@endif
+    @if(forecast.isPresent())@template.port.forecast(page, forecast.get())@endif
+  @endif
   <div class="columns level">
     <dl class="card padded numbers">
       <div><dt>Waiting</dt><dd>@template.port.count(row.waiting(), self, "")</dd></div>
@@ -59,13 +68,15 @@
       <div><dt>Delivered</dt><dd>${Format.number(figures.delivered())}</dd></div>
       <div><dt>Committed</dt><dd>${Format.number(figures.committed())}</dd></div>
       <div><dt>Rolled back</dt><dd>${Format.number(figures.rolledBack())}</dd></div>
-      <div><dt>Moved</dt>
-        @if(row.countsMoves() || figures.moved() > 0)
-          <dd>${Format.number(figures.moved())}</dd>
-        @else
-          <dd class="quiet" title="The provider does not report the messages that it moves">not counted</dd>
-        @endif
-      </div>
+      @if(reached.isPresent())
+        <div><dt>Reached BOTHRESH${page.settings().onServer()}</dt><dd>${Format.number(reached.get())}</dd></div>
+      @endif
+      @if(row.countsMoves() || figures.moved() > 0)
+        <div><dt>Moved</dt><dd>${Format.number(figures.moved())}</dd></div>
+      @elseif(reached.isEmpty())
+        <div><dt>Moved</dt>
+          <dd class="quiet" title="The provider does not report the messages that it moves">not counted</dd></div>
+      @endif
       <div><dt>Sessions</dt><dd>${figures.activeSessions()} of ${figures.maximumSessions()}</dd></div>
       @endif
     </dl>
@@ -77,7 +88,9 @@
           .map(most -> Format.count(most, "message")).orElse("Unknown")}</dd>
       <dt>Backout queue</dt><dd>${row.signals().backout().map(QueueSignal::queue).orElse("None known")}</dd>
       <dt>Dead-letter queue</dt><dd>${row.signals().deadLetter().map(QueueSignal::queue).orElse("None known")}</dd>
+      @if(forecast.isEmpty())
       <dt>Maximum retries</dt><dd>${port.maximumRetries() < 0 ? "No limit" : Format.number(port.maximumRetries())}</dd>
+      @endif
       @endif
     </dl>
   </div>

@@ -100,6 +100,7 @@ export const portActions = {
       "Its messages stay on their queues.",
     yes: "Retire",
   }) && retire(button),
+  apply: ({ port, server }) => post(`apply-settings?${new URLSearchParams({ port, ...(server && { server }) })}`),
   "test-webhook": () => post("test-webhook"),
   "try-now": onPort,
   "dismiss-outage": async (button) => await confirmed({

@@ -51,7 +51,8 @@ public class ApiPortFilter implements ContainerRequestFilter {
             case "getJob", "cancelJob", "resumeJob", "undoJob" -> guard.job(uri.getPathParameters().getFirst("id"));
             case "listHistory" -> guard.history(first(uri, "port"), first(uri, "job"));
             case "startPorts", "stopPorts", "retirePort", "listFailureGroups", "listFailedMessages",
-                    "listWaitingMessages", "retryWaiting", "moveWaiting" -> PortGuard.named(query(uri, "port"));
+                    "listWaitingMessages", "retryWaiting", "moveWaiting", "applySettings" ->
+                    PortGuard.named(query(uri, "port"));
             case "getFailedMessage", "downloadBody", "exportFailedMessages", "editAndResend", "startResend",
                     "startDelete" -> guard.selection(query(uri, "id"), query(uri, "port"));
             default -> PortGuard.ALL_PORTS;

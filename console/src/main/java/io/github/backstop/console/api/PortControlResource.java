@@ -13,6 +13,7 @@ import io.github.backstop.fleet.internal.member.CommandOutcome;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetServer;
+import io.github.backstop.fleet.internal.member.RollingApply;
 import io.github.backstop.fleet.internal.member.ServerPort;
 import io.github.backstop.fleet.internal.ports.PortCommand;
 import io.github.backstop.fleet.internal.ports.PortStory;
@@ -43,7 +44,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Starts and stops ports. */
+/** Starts and stops ports, and applies their saved settings. */
 @Path("/")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -119,6 +120,23 @@ public class PortControlResource {
             @Parameter(description = EVERYWHERE) @QueryParam("everywhere") @Accepts(ValueRule.FLAG)
             @DefaultValue("false") Boolean everywhere) {
         return changeEach(PortCommand.STOP, names, everywhere);
+    }
+
+    /** The port is a parameter, because a new word behind its name would hide a port whose name ends in it. */
+    @POST
+    @Path("apply-settings")
+    @Operation(summary = "Put a port's saved settings in force, on one server at a time. At the first server that "
+            + "cannot, it goes no further and the status is 409.")
+    public Message applySettings(@Parameter(required = true) @QueryParam("port") @Accepts(ValueRule.TEXT) String port,
+            @Parameter(description = "A name or id from fleet/servers. Default: all servers.") @QueryParam("server")
+            @Accepts(ValueRule.TEXT) String server) {
+        if (port == null) {
+            throw new IllegalArgumentException("parameter 'port' is required");
+        }
+        return new PortAudit(request, port, "apply" + (server == null ? "" : " on " + server)).run(operator -> {
+            RollingApply apply = new RollingApply(fleet, port, operator);
+            return MissingPorts.explaining(fleet, () -> server == null ? apply.everywhere() : apply.on(server.strip()));
+        });
     }
 
     private Response changeOne(PortCommand verb, String port, String server) {

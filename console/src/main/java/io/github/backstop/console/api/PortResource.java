@@ -12,6 +12,7 @@ import io.github.backstop.console.api.model.Setting;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetView;
+import io.github.backstop.fleet.internal.ports.PortConfiguration;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.ports.WaitingMessage;
@@ -28,6 +29,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +48,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Ports")
 public class PortResource {
+
+    /** A program that polls a port must not cost a connection each time. */
+    private static final Duration QUEUE_AGE = Duration.ofSeconds(10);
 
     @Inject
     private Ports ports;
@@ -91,12 +96,14 @@ public class PortResource {
 
     @GET
     @Path(ConsoleApi.PORT)
-    @Operation(summary = "Get a port, and the source of each setting.")
+    @Operation(summary = "Get a port, what it does with a failing message, and its settings in force and saved.")
     @APIResponse(responseCode = "200", description = "OK",
-            content = @Content(schema = @Schema(allOf = {Port.class, PortWaiting.class, PortSettings.class})))
+            content = @Content(schema = @Schema(
+                    allOf = {Port.class, PortConfiguration.class, PortWaiting.class, PortSettings.class})))
     public JsonObject getPort(@PathParam("port") String port) {
         Port state = state(MissingPorts.explaining(fleet, () -> ports.withQueues(port)));
         JsonObjectBuilder details = RecordJson.JSON.createObjectBuilder(RecordJson.object(state));
+        RecordJson.object(PortConfiguration.of(ports, port, QUEUE_AGE)).forEach(details::add);
         // Released commands take all that follows the settings for settings.
         RecordJson.object(new PortWaiting(ports.waiting(port).first())).forEach(details::add);
         PortSettings settings = new PortSettings(OpenRecords.list(Setting.class, ports.settings(port)).stream()

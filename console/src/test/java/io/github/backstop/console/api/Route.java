@@ -31,7 +31,7 @@ record Route(String name, String method, String template) {
         Http http = ApiRuntime.request(method + " " + template.replace("{port}", "orders")
                 .replace("{messageId}", "ID:4711").replace("{id}", "j1"));
         return switch (name) {
-            case "startPorts", "stopPorts", "retirePort" -> http.parameter("port", "orders");
+            case "startPorts", "stopPorts", "retirePort", "applySettings" -> http.parameter("port", "orders");
             case "listWaitingMessages" -> http.parameter("port", "orders");
             case "retryWaiting", "moveWaiting" -> http.parameter("port", "orders").parameter("id", "ID:4711");
             case "startResend", "exportFailedMessages" -> http.parameter("group", "g1");

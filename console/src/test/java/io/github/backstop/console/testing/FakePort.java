@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
+import io.github.backstop.port.management.OpenForecast;
 import io.github.backstop.port.management.OpenWaitingGroup;
+import io.github.backstop.port.settings.SavedSettings;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -10,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -48,6 +51,9 @@ public final class FakePort {
                         "FailedSeconds", 3L, "NextRetry", "2026-01-02T03:04:09Z", "MovesAt", "2026-01-02T03:19:02Z"))})
                 .with("WaitingGroups", List.of(new OpenWaitingGroup("5c1e0f6a9b2d3c47", 1, "2026-01-02T03:19:02Z",
                         "shop.NoStock", "shop.Work.on(Work.java:11)", "", false, "shop.NoStock: sold out")))
+                .with("forecast", new OpenForecast("The port stops.", "counted", 3, 0, 0, -1, 0, "", 0))
+                .with("savedSettings", new SavedSettings(
+                        List.of(new SavedSettings.SavedValue("maximumRetries", "5", "3", "")), "", "Edit it."))
                 .with("browseMessages", new PortMXBean.Message[] {message})
                 .with("readMessage", of(PortMXBean.Content.class, Map.of("Message", message, "Headers",
                         Map.of("Priority", "4"), "Body", "two of them", "Text", true, "Whole", true)));
@@ -91,6 +97,9 @@ public final class FakePort {
     private Object answer(String method, Class<?> type, Object[] arguments) {
         if (method.startsWith("is")) {
             return attributes.getOrDefault(method.substring("is".length()), false);
+        }
+        if (type.isRecord()) {
+            return Objects.requireNonNull(attributes.get(method), "an older adapter lacks this");
         }
         if (!method.startsWith("get")) {
             asked.add(method + Arrays.toString(arguments));

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
+import io.github.backstop.port.management.OpenForecast;
 import io.github.backstop.port.management.OpenWaitingGroup;
+import io.github.backstop.port.settings.SavedSettings;
 import java.util.List;
 import java.util.Map;
 
@@ -54,6 +56,12 @@ public interface PortMXBean {
     long getProcessingMicros();
 
     void tryNow(String operator);
+
+    OpenForecast forecast(long maxAgeMillis);
+
+    SavedSettings savedSettings();
+
+    String applySettings(String operator);
 
     void dismissOutage(String operator);
 

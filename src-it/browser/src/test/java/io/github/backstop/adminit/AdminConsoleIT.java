@@ -8,6 +8,7 @@ import io.github.backstop.cli.BackstopCommand;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
 import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -17,18 +18,26 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator who has the server's own tools, asadmin and the admin console, and Backstop's command line. */
 @ExtendWith(Installation.Shared.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AdminConsoleIT {
     private static final Path TARGET = Installation.TARGET;
     private static final Path ARCHIVES = Installation.ARCHIVES;
     private static final String PORT = "LP.ORDERS";
+    private static final String PORT_PAGE = "port?name=" + PORT;
 
     private static Installation installation;
     private static EmbeddedQueueManager queueManager;
@@ -53,7 +62,9 @@ class AdminConsoleIT {
         password = Files.writeString(TARGET.resolve("password.txt"), shared.password());
         form = new NewAdminObjectScreen(browser, server.adminPort(), TARGET).create("lp/orders",
                 "io.github.backstop.ra.BackstopListenerPort", Map.of("listenerPort", PORT, "queueName", "ORDERS",
-                        "maximumRetries", "3", "otherProperties", "recoveryInterval=5; recoveryRetries=60"));
+                        "maximumRetries", "3"));
+        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.otherProperties="
+                + "recoveryInterval=5; recoveryRetries=60");
         server.asadmin("deploy", buildTheExample(outside).toString());
     }
 
@@ -127,11 +138,12 @@ class AdminConsoleIT {
     @Test
     void whatIsChangedInThePageIsObeyedAtThePortsNextStartWithoutDeployingAgain() throws Exception {
         awaitPort("state: STARTED");
+        int billedBefore = billed().size();
         send("good");
         send("poison");
         awaitPort("state: STOPPED");
         assertThat(backoutCounts()).as("maximumRetries=3, as in the form").containsExactly(3);
-        assertThat(backstop("show", PORT, "--json")).contains("\"committed\":1");
+        assertThat(backstop("show", PORT, "--json")).contains("\"committed\":" + (billedBefore + 1) + ",");
 
         setMaximumRetriesInThePage("5");
         assertThat(server.asadmin("get", "resources.admin-object-resource.lp/orders.property.maximumRetries"))
@@ -143,6 +155,61 @@ class AdminConsoleIT {
                 .contains("state: STOPPED", "5 failed deliveries", "no such customer")
                 .containsPattern("maximumRetries +5 +admin object")
                 .containsPattern("recoveryRetries +60 +admin object"));
+    }
+
+    @Test
+    @Order(1) // before poison stops the port
+    void aSavedValueIsPendingUntilItIsAppliedUnderTrafficAndAnInvalidOneStopsNothing() throws Exception {
+        awaitPort("state: STARTED");
+        installation.logIn(Installation.OPERATOR, PORT_PAGE);
+        browser.awaitText("#forecast", "The port stops after 3 deliveries");
+        setMaximumRetriesInThePage("five");
+        browser.visit(installation.url(PORT_PAGE));
+        browser.awaitText("#saved", "cannot be used", "maximumRetries=five");
+        backstop(1, "apply", PORT);
+
+        setMaximumRetriesInThePage("4");
+        browser.visit(installation.url(PORT_PAGE));
+        browser.awaitText("#saved", "maximumRetries saved: 4, in force: 3");
+        browser.photographForms("port-pending");
+        AtomicBoolean applied = new AtomicBoolean();
+        FutureTask<List<String>> traffic = new FutureTask<>(() -> sendUntil(applied));
+        new Thread(traffic, "traffic").start();
+        try {
+            await().until(() -> !billed().isEmpty());
+            browser.click("[data-action=apply]");
+            browser.awaitText("#forecast", "The port stops after 4 deliveries");
+            browser.awaitCount("#saved", 0);
+        } finally {
+            applied.set(true);
+        }
+
+        List<String> sent = traffic.get();
+        await().until(() -> queueManager.queue("ORDERS").depth() == 0);
+        await().untilAsserted(() -> assertThat(billed()).isEqualTo(sent));
+        assertThat(backstop("events", PORT)).contains("Applied maximumRetries=4", "alice").doesNotContain("stopped");
+        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.maximumRetries=3");
+        assertThat(backstop("apply", PORT)).contains("Applied maximumRetries=3 in place of 4");
+    }
+
+    /** Keeps a backlog on the queue, and returns the ids of the messages. */
+    private static List<String> sendUntil(AtomicBoolean done) throws Exception {
+        List<String> ids = new ArrayList<>();
+        try (JMSContext context = installation.connect()) {
+            while (!done.get()) {
+                Message order = context.createTextMessage("order");
+                context.createProducer().send(context.createQueue("ORDERS"), order);
+                ids.add(order.getJMSMessageID());
+                if (ids.size() % 50 == 0) {
+                    await().until(() -> queueManager.queue("ORDERS").depth() < 100);
+                }
+            }
+        }
+        return ids;
+    }
+
+    private static List<String> billed() throws Exception {
+        return Pattern.compile("billed (ID:\\w+)").matcher(server.log()).results().map(line -> line.group(1)).toList();
     }
 
     @Test

@@ -93,15 +93,15 @@ class PayaraGroupIT extends ManagedDomain {
     private void changeASetting() throws Exception {
         List<String> steps = shop.page(DOMAINS, "Change a setting on Payara");
         shop.run(steps.get(0));
-        shop.console(httpPorts.get(0)).run("stop LP.ORDERS");
-        shop.console(httpPorts.get(0)).run("start LP.ORDERS");
+        assertThat(passTheCheck()).contains("NOTE SETTINGS_PENDING", "retryFor=1800 in place of 900");
+        shop.console(httpPorts.get(0)).run("apply LP.ORDERS --server shop-1");
         awaitBoth();
         assertThat(passTheCheck()).contains("NOTE SETTINGS_DIFFER", "retryFor is 1800 on shop-1");
 
-        steps.stream().skip(1).forEach(shop::run);
+        assertThat(shop.run(steps.get(1))).contains("shop-2: Applied retryFor=1800", "shop-1: There is no saved");
 
         awaitBoth();
-        assertThat(passTheCheck()).doesNotContain("SETTINGS_DIFFER");
+        assertThat(passTheCheck()).doesNotContain("SETTINGS_DIFFER", "SETTINGS_PENDING");
     }
 
     /** It ends by restarting the instances in turn. */

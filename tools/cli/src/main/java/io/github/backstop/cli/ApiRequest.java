@@ -31,8 +31,9 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
             return new ApiRequest(verb.path().replace("{id}", PercentCode.segment(operands.get(0))), "", false, false);
         } else if (verb == Verb.PORTS && VerbOption.FLEET.value(parsed).isPresent()) {
             return new ApiRequest(Verb.FLEET.path() + "?missing=true", "", false, false);
-        } else if (verb == Verb.RETIRE) {
-            return new ApiRequest(verb.path() + '?' + repeated("port", operands), "", false, false);
+        } else if (verb == Verb.RETIRE || verb == Verb.APPLY) {
+            return new ApiRequest(verb.path() + query(verb.options(), parsed, "").add(repeated("port", operands)), "",
+                    false, false);
         } else if (verb == Verb.WAITING || verb == Verb.RETRY_WAITING || verb == Verb.MOVE_WAITING) {
             if (verb.changes() && VerbOption.CAUSE.value(parsed).isPresent() == (operands.size() > 1)) {
                 throw new UsageException(verb + " takes PORT ID, or PORT with --cause");

@@ -9,7 +9,7 @@ import picocli.CommandLine.Help;
 /** The tasks by which {@code --help} lists the commands. */
 enum CommandGroup {
     PORTS("Watch, start and stop ports",
-            "ports show events start stop start-everywhere stop-everywhere servers fleet retire try-now "
+            "ports show events start stop start-everywhere stop-everywhere apply servers fleet retire try-now "
             + "dismiss-outage"),
     ONE_MESSAGE("Handle one message of a port", "messages message move skip delete resend"),
     WAITING("Handle messages that wait for a retry", "waiting retry-waiting move-waiting"),

@@ -17,6 +17,7 @@ enum Verb {
     STOP("PORT [PORT...]", "/stop", true, "Stop ports on one server."),
     START_EVERYWHERE("PORT", "/start-everywhere", true, "Start a port on all servers."),
     STOP_EVERYWHERE("PORT", "/stop-everywhere", true, "Stop a port on all servers, also on those that start later."),
+    APPLY("PORT", "api/apply-settings", true, "Put a port's saved settings in force, on one server at a time."),
     SERVERS("", "api/fleet/servers", false, "List the servers that share the journal, with their releases."),
     FLEET("[PORT]", "api/fleet/ports", false, "List the ports of all servers, or one port on each server."),
     CHECK("", "api/check", false, "List what can harm a good message. Exit with 1 on an error or a warning."),
@@ -116,6 +117,7 @@ enum Verb {
     List<VerbOption> options() {
         return switch (this) {
             case START, STOP -> List.of(VerbOption.SERVER);
+            case APPLY -> List.of(VerbOption.ONLY_SERVER);
             case WAITING -> List.of(VerbOption.SERVER, VerbOption.CAUSE, VerbOption.CAUSE_TEXT);
             case RETRY_WAITING, MOVE_WAITING -> List.of(VerbOption.SERVER, VerbOption.CAUSE);
             case PORTS -> List.of(VerbOption.FLEET);

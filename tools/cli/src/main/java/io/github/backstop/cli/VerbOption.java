@@ -19,6 +19,7 @@ enum VerbOption {
     FORMAT("--format", "FORMAT", "format", "The format of an export: backstop (the default) or dmpmqmsg."),
     PORT("--port", "PORT", "port", "Only those of this listener port."),
     SERVER("--server", "SERVER", "server", "A name or id that servers lists. Default: the server that answers."),
+    ONLY_SERVER("--server", "SERVER", "server", "A name or id that servers lists. Default: all servers."),
     CAUSE("--cause", "CLASS", "cause", "A group's id or an exception class that waiting lists. An action then covers "
             + "all servers, unless --server names one."),
     CAUSE_TEXT("--text", "TEXT", "text", "Search ids and exceptions."),

@@ -11,9 +11,10 @@ public record Setting(
                 enumeration = {"default", "resource adapter", "activation spec", "admin object", "profile"})
         String source,
         @Schema(description = "One sentence.") String meaning,
-        @Schema(description = "The source as the console shows it.") String sourceLabel) {
+        @Schema(description = "The source as the console shows it.") String sourceLabel,
+        @Schema(description = "Of the value, such as seconds; or empty.") String unit) {
 
     public Setting labelled(String label) {
-        return new Setting(name, value, source, meaning, label);
+        return new Setting(name, value, source, meaning, label, unit);
     }
 }

@@ -6,12 +6,9 @@ import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.fleet.internal.member.ServerPort;
 import io.github.backstop.fleet.internal.ports.MemberView;
 import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.fleet.internal.text.ShortText;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import javax.management.openmbean.CompositeData;
 
 /**
  * A port's page.
@@ -19,31 +16,16 @@ import javax.management.openmbean.CompositeData;
  * @param tab       INPUT, BACKOUT, DEAD_LETTER, events or settings; empty for a port that nobody runs
  * @param onServers empty with a single server
  */
-public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> events, List<Setting> settings,
+public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> events, SettingsSection settings,
         Servers servers, List<ServerPort> onServers, WaitingSection waiting) {
 
-    /** A setting in force, and where its value came from. */
-    public record Setting(String name, String value, String source, String meaning) {
-
-        static Setting of(CompositeData data, Ports ports) {
-            return new Setting((String) data.get("name"), ShortText.cut((String) data.get("value")),
-                    ports.sourceLabel((String) data.get("source")), (String) data.get("meaning"));
-        }
-
-        public boolean isDefault() {
-            return source.equals("default");
-        }
-    }
-
     static PortPage of(Visit visit, PortRow row, Ports ports, Servers servers, List<ServerPort> onServers,
-            WaitingSection waiting) {
+            WaitingSection waiting, SettingsSection settings) {
         String tab = row.fleet().isMissing() ? ""
                 : visit.choice("tab", "INPUT", "BACKOUT", "DEAD_LETTER", "events", "settings");
         return new PortPage(visit, row, tab,
                 tab.equals("events") ? Arrays.stream(ports.history(row.name())).map(PortEvent::of).toList() : List.of(),
-                tab.equals("settings") ? Arrays.stream(ports.settings(row.name())).map(data -> Setting.of(data, ports))
-                        .sorted(Comparator.comparing(Setting::isDefault)).toList() : List.of(),
-                servers, onServers, waiting);
+                settings, servers, onServers, waiting);
     }
 
     public String title() {

@@ -89,7 +89,8 @@ public class PortRows {
                 ? row(port, own, fleet.known().queues(), messages.overview()) : relayed(port, messages.overview());
         List<ServerPort> onServers = servers.areSeveral() ? fleet.servers(name) : List.of();
         return PortPage.of(visit, row, ports, servers, onServers,
-                WaitingSection.of(visit, row, fleet, servers, onServers));
+                WaitingSection.of(visit, row, fleet, servers, onServers),
+                SettingsSection.of(visit, row, ports, fleet, onServers));
     }
 
     /** Asks a server that has the port. That takes too long for each row of the overview. */

@@ -69,6 +69,22 @@ class FleetTest {
     }
 
     @Test
+    void savedSettingsAreAppliedInTurnAndNoFurtherThanTheFirstRefusal() {
+        List.of(onOne, onTwo).forEach(port -> port.with("applySettings", "Applied."));
+        onTwo.refusal = new IllegalStateException("The former values were restored.");
+
+        assertThat(one.send("POST /apply-settings?port=lp/orders")).startsWith("409")
+                .contains("on two: The former values were restored.", "Not tried: one.");
+        assertThat(onOne.asked).noneMatch(call -> call.startsWith("applySettings"));
+        assertThat(two.send("POST /apply-settings?port=lp/orders&server=one")).startsWith("200");
+
+        onTwo.refusal = null;
+        assertThat(one.send("POST /apply-settings?port=lp/orders")).startsWith("200")
+                .containsSubsequence("on two: Applied.", "on one: Applied.");
+        assertThat(one.send("POST /apply-settings?port=other")).startsWith("404");
+    }
+
+    @Test
     void aStopCoversAllServersOrTheChosenOneAndSaysWhich() {
         assertThat(one.send("POST /ports/lp/orders/stop?server=two")).startsWith("200")
                 .contains("lp/orders is now stopped on two.");

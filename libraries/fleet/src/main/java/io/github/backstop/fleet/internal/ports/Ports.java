@@ -12,6 +12,8 @@ import io.github.backstop.port.internal.check.NodeId;
 import io.github.backstop.port.internal.log.LogMessage;
 import io.github.backstop.port.internal.recovery.AwaitedResource;
 import io.github.backstop.port.internal.recovery.RecoveryWait;
+import io.github.backstop.port.management.OpenForecast;
+import io.github.backstop.port.settings.SavedSettings;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,6 +161,20 @@ public final class Ports {
     /** On each server that stops with this one. */
     public void stopEverywhere(String portName, String operator) {
         invoke(portName, "stopEverywhere", new Object[] {operator}, TEXT);
+    }
+
+    /** @param maxAge of what the queue manager has said */
+    public OpenForecast forecast(String portName, Duration maxAge) {
+        return OpenForecast.from((CompositeData) invoke(portName, "forecast", new Object[] {maxAge.toMillis()}, "long"));
+    }
+
+    public SavedSettings saved(String portName) {
+        return SavedSettings.from((CompositeData) invoke(portName, "savedSettings", new Object[0]));
+    }
+
+    /** Puts the saved settings in force, and returns what was done. Waits for deliveries and the queue manager. */
+    public String apply(String portName, String operator) {
+        return (String) invoke(portName, "applySettings", new Object[] {operator}, TEXT);
     }
 
     /** Ends the wait of a paused port. */

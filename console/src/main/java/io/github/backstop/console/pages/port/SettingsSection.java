@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.pages.port;
+
+import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.internal.member.FleetServer;
+import io.github.backstop.fleet.internal.member.ServerPort;
+import io.github.backstop.fleet.internal.ports.PortConfiguration;
+import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.internal.text.ShortText;
+import io.github.backstop.port.internal.status.Quantities;
+import io.github.backstop.port.management.OpenForecast;
+import io.github.backstop.port.settings.SavedSettings;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.management.openmbean.CompositeData;
+
+/**
+ * A port's settings and what they lead to. Servers can differ, so the page shows one server's.
+ *
+ * @param server   its name; empty with a single server
+ * @param settings empty unless their tab is open
+ */
+public record SettingsSection(String server, PortConfiguration configuration, List<Setting> settings) {
+
+    /** How often a page that stays open has the queue manager asked. */
+    private static final Duration REFRESH = Duration.ofSeconds(30);
+
+    /** A setting in force with its unit, and where its value came from. */
+    public record Setting(String name, String value, String source, String meaning) {
+
+        static Setting of(CompositeData data, Ports ports) {
+            String unit = data.containsKey("unit") ? (String) data.get("unit") : "";
+            return new Setting((String) data.get("name"), Quantities.of(ShortText.cut((String) data.get("value")), unit),
+                    ports.sourceLabel((String) data.get("source")), (String) data.get("meaning"));
+        }
+
+        public boolean isDefault() {
+            return source.equals("default");
+        }
+    }
+
+    /** Prefers the server that the user has chosen, then this one. */
+    static SettingsSection of(Visit visit, PortRow row, Ports any, Fleet fleet, List<ServerPort> onServers) {
+        if (row.source() == PortRow.Source.NONE) {
+            return new SettingsSection("", PortConfiguration.UNKNOWN, List.of());
+        }
+        Optional<FleetServer> server = onServers.stream().map(ServerPort::server).filter(FleetServer::answers)
+                .max(Comparator.comparing((FleetServer one) -> one.id().equals(visit.get("server")))
+                        .thenComparing(fleet::isSelf));
+        Ports ports = server.map(fleet::portsOn).orElse(any);
+        return new SettingsSection(server.map(FleetServer::name).orElse(""),
+                PortConfiguration.of(ports, row.name(), visit.link().path().equals("port") ? Duration.ZERO : REFRESH),
+                !visit.get("tab").equals("settings") ? List.of()
+                        : Stream.of(ports.settings(row.name())).map(data -> Setting.of(data, any)).toList());
+    }
+
+    /** Returns what somebody has set, and then what the profile adds. */
+    public List<Setting> chosen() {
+        return settings.stream().filter(setting -> !setting.isDefault())
+                .sorted(Comparator.comparing(setting -> setting.source().equals("profile"))).toList();
+    }
+
+    public List<Setting> defaults() {
+        return settings.stream().filter(Setting::isDefault).toList();
+    }
+
+    public Optional<SavedSettings> pending() {
+        return configuration.savedSettings().filter(saved -> !saved.changes().isEmpty() || !saved.problem().isEmpty());
+    }
+
+    /** Empty where the port cannot know BOTHRESH. */
+    public Optional<Long> reachedThreshold() {
+        return configuration.onFailure().filter(known -> known.queueThreshold() >= 0)
+                .map(OpenForecast::reachedThreshold);
+    }
+
+    public String onServer() {
+        return server.isEmpty() ? "" : " on " + server;
+    }
+}

@@ -1,0 +1,23 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.port.PortPage
+@import io.github.backstop.port.internal.status.Quantities
+@import io.github.backstop.port.settings.SavedSettings
+@param PortPage page
+@param SavedSettings saved
+!{boolean usable = saved.problem().isEmpty();}
+<section id="saved" class="notice stack ${usable ? "info" : "warn"}" data-key="saved">
+  <h2 class="toned">${usable ? "Saved, but not yet in force" : "The saved settings cannot be used"}${
+      page.settings().onServer()}</h2>
+  @for(SavedSettings.SavedValue change : saved.changes())
+    <p><code>${change.name()}</code> saved: <b><bdi>${Format.or(Quantities.of(change.saved(), change.unit()), "none")
+        }</bdi></b>, in force: <bdi>${Format.or(Quantities.of(change.inForce(), change.unit()), "none")}</bdi></p>
+  @endfor
+  @if(usable)
+    <p>Saved values apply when the port next starts or reconnects.</p>
+  @else
+    <p><bdi>${saved.problem()}</bdi></p>
+    <p>A running port keeps the values in force, also when it reconnects. A stopped port does not start.</p>
+  @endif
+  @if(!saved.changes().isEmpty())@template.port.apply(page)@endif
+</section>
