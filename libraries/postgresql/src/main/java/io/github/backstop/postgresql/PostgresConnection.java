@@ -10,6 +10,7 @@ import io.github.backstop.jdbc.internal.Login;
 import io.github.backstop.jdbc.internal.Session;
 import java.sql.SQLException;
 import javax.sql.ConnectionEvent;
+import javax.sql.ConnectionEventListener;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.postgresql.core.BaseConnection;
@@ -21,7 +22,7 @@ import org.postgresql.xa.PGXAConnection;
  * The driver's connection, whose failures are judged by their SQL state. It is a subclass because pools compare the
  * source of its events with the connection that they hold.
  */
-final class PostgresConnection extends PGXAConnection implements Session {
+final class PostgresConnection extends PGXAConnection implements Session, ConnectionEventListener {
     private final BaseConnection physical;
     private final Login login;
     private final Backend backend;
@@ -33,6 +34,7 @@ final class PostgresConnection extends PGXAConnection implements Session {
         this.login = login;
         backend = PostgresBackend.of(physical);
         resource = new CompletingResource(this, this, login, gate);
+        addConnectionEventListener(this);
     }
 
     @Override
@@ -40,14 +42,13 @@ final class PostgresConnection extends PGXAConnection implements Session {
         return resource;
     }
 
-    /** The driver calls this to tell the pool of a fatal error, and with null of a closed handle. */
     @Override
-    protected ConnectionEvent createConnectionEvent(SQLException failure) {
-        if (failure != null) {
-            FailureNotes.connectionLost(login.account(), failure);
-        }
-        return super.createConnectionEvent(failure);
+    public void connectionErrorOccurred(ConnectionEvent event) {
+        FailureNotes.connectionLost(login.account(), event.getSQLException());
     }
+
+    @Override
+    public void connectionClosed(ConnectionEvent event) { }
 
     @Override
     public boolean isLost(XAException failure, BranchId branch) {

@@ -13,8 +13,6 @@ import io.github.backstop.testing.database.Branch;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
-import javax.sql.ConnectionEvent;
-import javax.sql.ConnectionEventListener;
 import javax.sql.XAConnection;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,15 +57,7 @@ class FailedTransactionTest extends DatabaseFixture {
 
     @Test
     void aStatementThatEndsItsOwnSessionIsNoOutage() throws Exception {
-        XAConnection pooled = source.getXAConnection();
-        pooled.addConnectionEventListener(new ConnectionEventListener() {
-            @Override
-            public void connectionClosed(ConnectionEvent event) { }
-
-            @Override
-            public void connectionErrorOccurred(ConnectionEvent event) { }
-        });
-        Statement statement = pooled.getConnection().createStatement();
+        Statement statement = source.getXAConnection().getConnection().createStatement();
 
         assertThatThrownBy(() -> statement.execute("select pg_terminate_backend(pg_backend_pid())"))
                 .isInstanceOf(SQLException.class);

@@ -47,8 +47,8 @@ public final class RootCauses {
      */
     public static FailureCause of(Throwable thrown, FailureCause reported, FailureCause diagnosis) {
         FailureCause inBean = ofReport(reported);
-        if (reported.isKnown()
-                && chain(thrown).stream().noneMatch(link -> link.getClass().getName().equals(inBean.exceptionClass()))) {
+        if (reported.isKnown() && chain(thrown).stream()
+                .noneMatch(link -> link.getClass().getName().equals(inBean.exceptionClass()))) {
             return inBean;
         }
         return diagnosis.isKnown() ? diagnosis : FailureCause.of(thrown);

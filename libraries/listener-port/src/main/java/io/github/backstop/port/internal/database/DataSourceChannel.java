@@ -18,6 +18,6 @@ public interface DataSourceChannel {
      */
     Map<String, Throwable> failuresSince(long nanoTime);
 
-    /** Rolls back what this thread has prepared and left undecided, of a transaction that the server has rolled back. */
+    /** Rolls back what this thread has left prepared, of a transaction that the server has rolled back. */
     void rollBackAbandoned(int formatId, byte[] globalTransactionId);
 }
