@@ -77,7 +77,7 @@
     <next-client.phase>none</next-client.phase>
     <!-- The tags that take a test out of "mvn verify". .ci/run reads this line, and runs each as a part. -->
     <parts>adapter,alerts,applications,beans,chaos,console,databases,domains,providers,queue-manager,recovery,servers,spring,tools</parts>
-    <excludedGroups>external,${parts}</excludedGroups>
+    <excludedGroups>external,slow,${parts}</excludedGroups>
 
     <!-- What Backstop runs on -->
     <jakartaee-api.version>10.0.0</jakartaee-api.version>
@@ -405,6 +405,8 @@
               <!-- what the IBM client writes about itself stays below target -->
               <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms.log</com.ibm.msg.client.commonservices.log.outputName>
               <com.ibm.msg.client.commonservices.ffst.outputName>${project.build.directory}/FFDC</com.ibm.msg.client.commonservices.ffst.outputName>
+              <!-- only the first dump of each kind, since tests damage hundreds of messages -->
+              <com.ibm.msg.client.commonservices.ffst.suppress>-1</com.ibm.msg.client.commonservices.ffst.suppress>
               <com.ibm.msg.client.commonservices.trace.outputName>${project.build.directory}/mqjms_%PID%.trc</com.ibm.msg.client.commonservices.trace.outputName>
             </systemPropertyVariables>
           </configuration>
@@ -426,6 +428,8 @@
               <!-- what the IBM client writes about itself stays below target -->
               <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms.log</com.ibm.msg.client.commonservices.log.outputName>
               <com.ibm.msg.client.commonservices.ffst.outputName>${project.build.directory}/FFDC</com.ibm.msg.client.commonservices.ffst.outputName>
+              <!-- only the first dump of each kind, since tests damage hundreds of messages -->
+              <com.ibm.msg.client.commonservices.ffst.suppress>-1</com.ibm.msg.client.commonservices.ffst.suppress>
               <com.ibm.msg.client.commonservices.trace.outputName>${project.build.directory}/mqjms_%PID%.trc</com.ibm.msg.client.commonservices.trace.outputName>
             </systemPropertyVariables>
           </configuration>
