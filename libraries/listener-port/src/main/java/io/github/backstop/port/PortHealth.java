@@ -4,9 +4,12 @@ package io.github.backstop.port;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.mode.PortMode;
+import io.github.backstop.port.internal.recovery.AwaitedResource;
+import io.github.backstop.port.internal.recovery.RecoveryWait;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.state.PortState;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -54,8 +57,9 @@ public final class PortHealth {
     /** Returns the name of the port's {@link Condition}. Every view takes it from here. */
     public String condition() {
         boolean failing = failingCount() > 0;
+        List<String> waits = recoveryWaits();
         return guarded.read(() -> switch (state().kind()) {
-            case STARTED -> whileStarted(failing);
+            case STARTED -> whileStarted(failing, waits);
             case STOPPING -> Condition.STOPPING;
             case STOPPED -> state().stoppedBy() == null || (isStarting() && !restartsByItself()) ? Condition.STARTING
                     : Condition.STOPPED;
@@ -64,10 +68,10 @@ public final class PortHealth {
         }).name();
     }
 
-    private Condition whileStarted(boolean failing) {
+    private Condition whileStarted(boolean failing, List<String> waits) {
         if (isStalled()) {
             return Condition.STALLED;
-        } else if (!problem().isEmpty()) {
+        } else if (!problem(waits).isEmpty()) {
             return Condition.PROBLEM;
         } else if (isStandby()) {
             return Condition.STANDBY;
@@ -93,10 +97,20 @@ public final class PortHealth {
 
     /**
      * Describes a lost broker, beans that cannot be created, deliveries that hang, work that gets no thread, an
-     * unsaved state, locked messages and refused put-backs; empty if there are none.
+     * unsaved state, locked messages, refused put-backs and a recovery that waits; empty if there are none.
      */
     public String problem() {
-        return guarded.read(() -> Stream.of(obstacles().stream(), hung().map(this::describe),
+        return problem(recoveryWaits());
+    }
+
+    /** Call it without the port's lock, because a server's JMX has locks of its own. */
+    private static List<String> recoveryWaits() {
+        return RecoveryWait.all(ManagementFactory.getPlatformMBeanServer()).stream()
+                .map(AwaitedResource::description).toList();
+    }
+
+    private String problem(List<String> waits) {
+        return guarded.read(() -> Stream.of(waits.stream(), obstacles().stream(), hung().map(this::describe),
                 Stream.of(saved.problem(), lockedMessages.get()),
                 Stream.ofNullable(queuedWork.get()), Stream.of(guarded.deliveries.record.putBacks().problem()))
                 .flatMap(problems -> problems).filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));

@@ -4,11 +4,14 @@ package io.github.backstop.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.event.HistoryEntry;
+import io.github.backstop.port.internal.recovery.RecoveryWait;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.support.PortFixture;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PortHealthTest {
@@ -28,6 +31,22 @@ class PortHealthTest {
         fixture.work.runAll();
         assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.POISON);
         assertThat(fixture.port.state().reason()).contains("ID:1", "stopBeforeDelivery");
+    }
+
+    @Test
+    void aRecoveryThatWaitsIsAProblemAndNoStall() {
+        PortHealth health = new PortFixture().open().port.health();
+        try (RecoveryWait wait = RecoveryWait.forDatabase("shop")) {
+            assertThat(health.condition()).isEqualTo("STARTED");
+            wait.failed("down", List.of(Path.of("marker")));
+            wait.failed("no\ngrant", List.of(Path.of("marker")));
+
+            assertThat(health.condition()).isEqualTo("PROBLEM");
+            assertThat(health.problem()).containsOnlyOnce("database shop").contains("delete marker,").endsWith("grant")
+                    .hasLineCount(1);
+            assertThat(health.isStalled()).as("which would change the health verdict").isFalse();
+        }
+        assertThat(health.condition()).isEqualTo("STARTED");
     }
 
     @Test
