@@ -16,7 +16,7 @@ record BeanCell(Style style, Fault fault, boolean batches) {
 
     /** What goes wrong, and the text by which an operator knows its root cause. */
     enum Fault {
-        BAD("duplicate key"), COMMIT("foreign key"), OUTAGE("java.net.ConnectException");
+        BAD("duplicate key"), COMMIT("foreign key"), FATAL("terminating connection"), OUTAGE("java.net.ConnectException");
 
         final String cause;
 
@@ -27,7 +27,8 @@ record BeanCell(Style style, Fault fault, boolean batches) {
 
     static Stream<BeanCell> all() {
         return Stream.of(Style.values()).flatMap(style -> Stream.of(Fault.values()).flatMap(fault ->
-                Stream.of(new BeanCell(style, fault, false), new BeanCell(style, fault, true))));
+                Stream.of(new BeanCell(style, fault, false), new BeanCell(style, fault, true))))
+                .filter(cell -> cell.fault != Fault.FATAL || cell.style == Style.CATCH);
     }
 
     /** Of the bean, the port and the queue, such as CDI_NEW.OUTAGE.BATCH. */
@@ -57,6 +58,7 @@ record BeanCell(Style style, Fault fault, boolean batches) {
         return (switch (fault) {
             case BAD -> Stream.of("a", Invoice.DUPLICATE, "b", "c");
             case COMMIT -> Stream.of("a", Invoice.ORPHAN, "b", "c");
+            case FATAL -> Stream.of("a", Invoice.FATAL);
             case OUTAGE -> Stream.of("a", "b");
         }).map(word -> name() + " " + word).toList();
     }
@@ -72,11 +74,16 @@ record BeanCell(Style style, Fault fault, boolean batches) {
 
     /** The rollback of a batch does not undo what the bean has committed separately. */
     boolean mayRepeatRows() {
-        return batches && (style == Style.EJB_NEW || style == Style.CDI_NEW);
+        return batches && (style == Style.EJB_NEW || style == Style.CDI_NEW || style == Style.CATCH_CDI);
     }
 
-    /** Only the bean sees the failure of a statement, so the message waits for retryFor. */
+    /** Only the bean sees the failure of a statement. */
     boolean hidesCause() {
-        return fault == Fault.BAD && (style == Style.CATCH || style == Style.CATCH_EJB);
+        return fault == Fault.BAD && (style == Style.CATCH || style == Style.CATCH_EJB || style == Style.CATCH_CDI);
+    }
+
+    /** Whether poisonExceptions matches. Otherwise the bad message waits for retryFor. */
+    boolean movesAtOnce() {
+        return !hidesCause() && fault != Fault.FATAL && style != Style.CATCH_CDI;
     }
 }

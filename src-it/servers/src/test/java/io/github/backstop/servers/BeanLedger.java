@@ -10,6 +10,10 @@ import java.util.stream.Stream;
 /** Judges each cell of the table by the same rules, and collects what is wrong. */
 final class BeanLedger {
 
+    /** The last is Payara's answer to setRollbackOnly in a bean that has lost its transaction. */
+    private static final List<String> UNKNOWN = List.of("no exception left the bean", "marked for rollback",
+            "java.lang.IllegalStateException");
+
     private final ClientQueues queues;
     private final ServerPorts ports;
     private final List<String> violations = new ArrayList<>();
@@ -38,16 +42,15 @@ final class BeanLedger {
         require(cell, port.text("Condition").equals("STARTED"), "condition", port.text("Condition"));
         if (cell.fault() != Fault.OUTAGE) {
             judgeCause(cell);
-            // poisonExceptions moves the bad message at once, and no good one fails
-            require(cell, cell.hidesCause() || port.number("RolledBack") == 1, "failures", port.number("RolledBack"));
+            long failures = port.number("RolledBack");
+            require(cell, !cell.movesAtOnce() || failures == 1, "failures", failures);
         }
     }
 
     private void judgeCause(BeanCell cell) {
         ServerPort port = ports.port(cell.name());
         String cause = port.text("LastFailure");
-        boolean right = cell.hidesCause()
-                ? cause.startsWith("no exception left the bean") || cause.startsWith("marked for rollback")
+        boolean right = cell.hidesCause() ? UNKNOWN.stream().anyMatch(cause::startsWith)
                 : cause.contains(cell.fault().cause) && !cause.startsWith("jakarta.");
         require(cell, right, "cause", cause);
     }

@@ -19,6 +19,8 @@ public class Invoice {
     public static final String DUPLICATE = "duplicate";
     /** A message that ends in this word violates a foreign key, which is checked only at the commit. */
     public static final String ORPHAN = "orphan";
+    /** With JDBC, a message that ends in this word ends its own connection, as an outage would. */
+    public static final String FATAL = "fatal";
 
     @Id
     private String id;
@@ -35,7 +37,8 @@ public class Invoice {
 
     void insert() throws NamingException, SQLException {
         try (Connection connection = InitialContext.<DataSource>doLookup("jdbc/shop").getConnection();
-                PreparedStatement insert = connection.prepareStatement("insert into invoice values (?, ?, ?)")) {
+                PreparedStatement insert = connection.prepareStatement("insert into invoice select ?, ?, ?"
+                        + (body.endsWith(FATAL) ? " where pg_terminate_backend(pg_backend_pid())" : ""))) {
             insert.setString(1, id);
             insert.setString(2, body);
             insert.setString(3, customer);

@@ -10,14 +10,14 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.sql.SQLException;
 
 /** Stores a row in the style that the message's first word names. */
 public class InvoiceBean implements MessageListener {
 
     /** The ways in which applications write to their database. */
     public enum Style {
-        JDBC, JPA, JPA_FLUSH, JPA_QUERY, NESTED_EJB, EJB_NEW, CDI_NEW, BEAN_MANAGED, CATCH, CATCH_EJB, BACKSTOPPED
+        JDBC, JPA, JPA_FLUSH, JPA_QUERY, NESTED_EJB, EJB_NEW, CDI_NEW, BEAN_MANAGED, CATCH, CATCH_EJB, CATCH_CDI,
+        BACKSTOPPED
     }
 
     @PersistenceContext
@@ -63,13 +63,14 @@ public class InvoiceBean implements MessageListener {
             }
             case CATCH -> storeOrRollBack(Style.JDBC, invoice);
             case CATCH_EJB -> storeOrRollBack(Style.NESTED_EJB, invoice);
+            case CATCH_CDI -> storeOrRollBack(Style.CDI_NEW, invoice);
         }
     }
 
-    private void storeOrRollBack(Style style, Invoice invoice) throws Exception {
+    private void storeOrRollBack(Style style, Invoice invoice) {
         try {
             store(style, invoice);
-        } catch (SQLException | EJBException e) {
+        } catch (Exception e) {
             System.getLogger("invoices").log(System.Logger.Level.WARNING, "not stored: " + e);
             context.setRollbackOnly();
         }
