@@ -272,6 +272,7 @@ final class ObservedEndpoint implements GatedEndpoint {
             if (transaction != null && !transaction.equals(LostTransaction.current(bean.registry()))) {
                 AdapterMessage.TRANSACTION_LOST.log(port.identity().name(), messageId);
                 forbidCommit();
+                cause.transactionLost();
                 LostTransaction.takeBack(transaction, port.identity().name());
             }
         }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class RollbackCause {
     private final TransactionTrace branch; // null without a transaction
     private long began; // by the data sources' clock
+    private boolean transactionLost;
     private RollbackDiagnosis diagnosis; // null unless the bean has returned in a transaction
 
     RollbackCause(TransactionTrace branch) {
@@ -30,6 +31,11 @@ final class RollbackCause {
     void deliveryBegins() {
         began = System.nanoTime();
         diagnosis = null;
+        transactionLost = false;
+    }
+
+    void transactionLost() {
+        transactionLost = true;
     }
 
     /** Call it in the transaction. The registry may be null. */
@@ -49,7 +55,7 @@ final class RollbackCause {
         boolean caught = diagnosis != null && commit.isEmpty();
         // after the bean and its flush, a server's exception only follows from what a resource has seen
         boolean fromServer = diagnosis != null && !commit.equals(Optional.of(CommitFailure.BEFORE_PREPARE));
-        boolean hasReason = RootCauses.givesReason(failure);
+        boolean hasReason = RootCauses.givesReason(failure) && !followsFromLoss(failure);
         Note note = hasReason && !fromServer ? null : DataSources.failureSince(began)
                 .or(() -> hasReason || caught ? Optional.empty() : suppressedRefusal(failure)).orElse(null);
 
@@ -63,6 +69,12 @@ final class RollbackCause {
         Throwable judged = ownConsumer ? LossNotice.explain(own) : own;
         // a refusal that the bean has caught was another transaction's, so it is only shown
         return note == null || (caught && refused) ? judged : new UnthrownFailure(note, judged);
+    }
+
+    /** A bean that catches the real failure gets this from {@code setRollbackOnly}, which finds no transaction. */
+    private boolean followsFromLoss(Throwable thrown) {
+        return transactionLost && RootCauses.chain(thrown).stream()
+                .anyMatch(link -> link instanceof IllegalStateException && link.getCause() == null);
     }
 
     /** WildFly attaches the answer of any driver in this way. */
