@@ -13,7 +13,7 @@ class BeanTableIT {
 
     @Test
     void theHardestCellsOnPayara() throws Exception {
-        run(BeanServer.PAYARA_6, "CDI_NEW|JPA_QUERY.BAD|CATCH.*OUTAGE|COMMIT|BACKSTOPPED");
+        run(BeanServer.PAYARA_6, "CDI|JPA_QUERY.BAD|CATCH.*OUTAGE|FATAL|COMMIT|BACKSTOPPED");
     }
 
     @Test
