@@ -21,7 +21,7 @@ data:
   JOURNAL_DB_NAME: backstop
   JOURNAL_DB_USER: backstop
   # The console's settings. An empty one counts as unset.
-  BACKSTOP_HEALTH_DOWN: ADAPTER_STOPPED
+  BACKSTOP_HEALTH_DOWN: ADAPTER_STOPPED,MISSING,REFUSED # a pod without its application halts a rollout
   BACKSTOP_JOURNAL_DATASOURCE: jdbc/journal
   BACKSTOP_LOGIN_ROLESFILE: /etc/orders/files/roles.txt
   BACKSTOP_PRIVACY_FILE: /etc/orders/files/privacy.txt

@@ -52,7 +52,7 @@ class ReplicasIT {
     }
 
     @Test
-    void twoReplicasPassTheCheckAndABrokenRolesFileFailsNoProbe() throws Exception {
+    void twoReplicasPassTheCheckAndOnlyABrokenReleaseFailsAProbe() throws Exception {
         try (OrderBackend backend = new OrderBackend("ReplicasIT"); ChaosDatabase database = new ChaosDatabase()) {
             Site distribution = Distribution.unpack(backend.site().directory(), backend.site().mqPort());
             ChaosDatabase.copyDriver(distribution.directory().resolve("deploy"));
@@ -66,19 +66,40 @@ class ReplicasIT {
                 one.awaitOutput("CWWKF0011I");
                 other.awaitOutput("CWWKF0011I");
                 for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
-                    String path = manifest.container().text(probe + ".httpGet.path");
-                    await().untilAsserted(() -> assertThat(List.of(Http.get(first.httpPort, path),
-                            Http.get(second.httpPort, path))).allMatch(body -> body.startsWith("{\"status\":\"UP\"")));
+                    await().untilAsserted(() -> assertThat(List.of(first.probe(probe), second.probe(probe)))
+                            .containsOnly("UP"));
                 }
                 assertThat(other.output()).contains("BSTP2702W");
                 assertThat(one.output()).doesNotContain("BSTP2702W", "BSTP2791W", "BSTP2300E");
 
-                await().ignoreExceptions().untilAsserted(() -> assertThat(check(distribution, second))
+                await().ignoreExceptions().untilAsserted(() -> assertThat(run(distribution, second, "check", "--fleet"))
                         .contains("Passed: 0 errors and 0 warnings for 1 port on 2 servers."));
                 ordersOutlastAStoppedDatabase(backend, database, List.of(one, other));
                 assertThat(first.metrics()).contains("backstop_port_");
                 first.assertStateIsOnTheVolume();
+
+                updateToABrokenRelease(distribution, first, one);
+                assertThat(second.probe("readinessProbe")).as("the old release").isEqualTo("UP");
             }
+        }
+    }
+
+    private static void updateToABrokenRelease(Site distribution, Replica replica, ServerProcess old) throws Exception {
+        old.java().destroy();
+        await().until(old::hasEnded);
+        replica.write("/config/apps/order-service.jar", "truncated");
+        try (ServerProcess updated = replica.start()) {
+            // A single answer of UP would let the rollout go on.
+            assertThat(await().ignoreExceptions().until(() -> replica.probe("readinessProbe"),
+                    List.of("UP", "DOWN")::contains)).isEqualTo("DOWN");
+            updated.awaitOutput("CWWKF0011I");
+            await().until(() -> replica.metrics().contains("condition=\"missing\""));
+            assertThat(replica.probe("readinessProbe")).isEqualTo("DOWN");
+            assertThat(replica.probe("livenessProbe")).isEqualTo("UP");
+
+            run(distribution, replica, "retire", "OrderPort");
+
+            await().until(() -> replica.probe("readinessProbe").equals("UP"));
         }
     }
 
@@ -117,12 +138,12 @@ class ReplicasIT {
         return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + database.port() + "/orders?user=orders");
     }
 
-    private static String check(Site distribution, Replica replica) {
-        Command check = new Command(distribution.directory(), "check", "bin/backstop", "check", "--fleet", "--url",
+    private static String run(Site distribution, Replica replica, String verb, String argument) {
+        Command command = new Command(distribution.directory(), verb, "bin/backstop", verb, argument, "--url",
                 "http://127.0.0.1:" + replica.httpPort + "/backstop", "--user", "operator", "--password-file",
                 distribution.write(PASSWORD, "password"));
-        check.run();
-        return check.text();
+        command.run();
+        return command.text();
     }
 
     /** What the image and the kubelet give one pod. */
@@ -159,6 +180,11 @@ class ReplicasIT {
         ServerProcess start() {
             return new Command(root.directory(), "server", "bash", Site.server("liberty").resolve("bin/server"), "run",
                     "defaultServer").with(variables).start();
+        }
+
+        String probe(String name) throws IOException, InterruptedException {
+            return Http.get(httpPort, manifest.container().text(name + ".httpGet.path"))
+                    .replaceFirst("(?s)^\\{\"status\":\"(\\w+).*", "$1");
         }
 
         String metrics() throws IOException, InterruptedException {
