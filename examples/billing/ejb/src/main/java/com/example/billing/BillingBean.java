@@ -10,7 +10,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Bills orders. It names only its port, where the administrator sets the queue and Maximum retries. */
+/**
+ * Bills orders. It names only its port, where the administrator sets the queue and Maximum retries. A copy of this bean
+ * needs its own entry in META-INF/glassfish-ejb-jar.xml.
+ */
 @Backstopped
 @MessageDriven(activationConfig =
         @ActivationConfigProperty(propertyName = "listenerPortJndi", propertyValue = "lp/orders"))
