@@ -9,7 +9,7 @@ on:
   workflow_dispatch:
     inputs:
       accept-licence:
-        description: I accept the licence of IBM MQ Advanced for Developers
+        description: I accept the licences of IBM MQ Advanced for Developers and of IBM's resource adapter
         type: boolean
         default: false
 
@@ -58,10 +58,28 @@ jobs:
           password=$(openssl rand -hex 6)
           echo "::add-mask::$password"
           echo "MQ_PASSWORD=$password" >> "$GITHUB_ENV"
+      - name: Download IBM's adapter
+        run: mvn -B -ntp -Pibm-adapter -pl tools/rar-builder dependency:copy@ibm-rar
       - run: docker compose up --wait
-      - run: mvn -B -ntp -Pacceptance -pl src-it/acceptance -am
+      - run: >-
+          mvn -B -ntp -Pacceptance -pl src-it/acceptance -am
+          "-Dibm.rar=$PWD/tools/rar-builder/target/rars/wmq.jakarta.jmsra.rar"
       - name: Show the report
         if: ${{ !cancelled() && hashFiles('src-it/acceptance/target/report.txt') != '' }}
         run: sed 's/^/    /' src-it/acceptance/target/report.txt >> "$GITHUB_STEP_SUMMARY"
       - if: ${{ failure() && inputs.accept-licence }}
         run: docker compose logs
+
+  # IBM's adapter behind a port in Payara, with the embedded queue manager
+  ibm-adapter:
+    if: github.event_name == 'workflow_dispatch' && inputs.accept-licence
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp -Pibm-adapter verify
