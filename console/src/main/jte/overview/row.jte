@@ -4,6 +4,7 @@
 @import io.github.backstop.console.pages.html.Visit
 @import io.github.backstop.console.pages.port.PortRow
 @import io.github.backstop.console.pages.port.Servers
+@import io.github.backstop.port.internal.status.Reason
 @param Visit visit
 @param PortRow row
 @param Servers servers
@@ -29,14 +30,18 @@
   <td class="number" data-label="Oldest">${row.oldest().map(Format::age).orElse("")}</td>
   <td class="wide-only">@template.port.chart(row.chart())</td>
   <td class="fill">
-    @if(!row.trouble().isEmpty())
+    @if(!row.trouble().isEmpty() && row.trouble().equals(row.fleet().refusal()))
+      <a class="toned whole" href="${Link.port(row.name()).href()}"><bdi>${Reason.parse(row.trouble()).line()}</bdi></a>
+    @elseif(!row.trouble().isEmpty())
       <a class="toned" href="${Link.port(row.name()).href()}"><bdi>@template.part.sentence(row.trouble())</bdi></a>
     @elseif(!row.headline().isEmpty() && !row.isExplained())
       <a class="toned" href="${Link.port(row.name()).href()}">${row.headline()}</a>
+      @if(row.cannotStart())<p class="whole"><bdi>${Reason.parse(row.fleet().worst().reason()).line()}</bdi></p>@endif
     @elseif(!row.headline().isEmpty())
       <details>
-        <summary>
+        <summary class="${row.cannotStart() ? "whole" : null}">
           <bdi class="toned">${row.headline()}</bdi>
+          @if(row.cannotStart() && !row.reason().isEmpty())<bdi>${row.reason()}</bdi>@endif
           @if(row.isBlocked())<bdi>${Format.unqualified(row.port().lastFailure())}</bdi>@endif
           @if(row.port().isPaused())<bdi>${Format.unqualified(row.port().pause().cause())}</bdi>@endif
         </summary>
@@ -48,6 +53,9 @@
     @elseif(row.isStandby())
       <span class="quiet">Another consumer has the queue to itself</span>
     @endif
+    @for(String warning : row.queueWarnings())
+      <a class="toned warn whole" href="${Link.port(row.name()).href()}"><bdi>${warning}</bdi></a>
+    @endfor
     @if(row.retrying() > 0)
       <a href="${Link.port(row.name()).href()}#retrying">${Format.number(row.retrying())} waiting for a retry</a>
     @endif

@@ -13,6 +13,7 @@
     @if(!row.reason().isEmpty())<p>@template.part.sentence(row.reason())</p>@endif
     @if(row.isBlocked())@template.port.failure(row)@endif
     @if(!PortStory.next(port).isEmpty())<p><b>Next:</b> @template.part.sentence(PortStory.next(port))</p>@endif
+    @template.part.details(row.fullReason())
     @if(row.isBlocked() && row.signals().backout().isEmpty() && row.signals().deadLetter().isPresent())
       <p>No backout queue is known. Without one, a move goes to the dead-letter queue
         <bdi>${row.signals().deadLetter().get().queue()}</bdi>.</p>

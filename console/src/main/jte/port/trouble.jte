@@ -6,19 +6,22 @@
 @import io.github.backstop.fleet.internal.ports.PortStory
 @import io.github.backstop.fleet.internal.ports.QueueSignal
 @import io.github.backstop.port.internal.status.QueueFill
+@import io.github.backstop.port.internal.status.Reason
 @param PortPage page
 !{FleetPort port = page.row().fleet();}
+!{Reason refusal = Reason.parse(port.refusal());}
 @if(port.isMissing())
   <section id="trouble" class="notice stack stopped" data-key="missing">
     <h2 class="toned">No server runs this port</h2>
-    @if(!port.refusal().isEmpty())<p><bdi>${port.refusal()}</bdi></p>@endif
+    @if(!port.refusal().isEmpty())<p><bdi>${refusal.line()}</bdi></p>@endif
     @if(port.known().flatMap(KnownPort::lastRan).isPresent())
       <p>It was last seen running at about @template.part.time(port.known().flatMap(KnownPort::lastRan).get())</p>
     @endif
     <p><b>Next:</b> ${port.refusal().isEmpty()
         ? "Start its server, or look in the server's log for why its bean was not deployed."
-        : "Correct the setting, and deploy the bean again."}
+        : "Correct that, and deploy the bean again."}
       Its messages stay on their queues. If the port was removed on purpose, retire it.</p>
+    @template.part.details(refusal)
   </section>
 @else
   @if(!port.stall().isEmpty() && !page.row().trouble().isEmpty())
@@ -40,6 +43,9 @@
         backout queue.</p>
     </section>
   @endif
+  @if(page.row().advice().isPresent())
+    <p class="notice warn" data-key="advice"><bdi>${page.row().advice().get()}</bdi></p>
+  @endif
   @for(QueueSignal queue : page.row().signals().queues())
     @if(queue.place().equals("INPUT") && queue.fill().isHigh())
       <section class="notice stack warn" data-key="filling ${queue.queueManagerId()}">
@@ -52,7 +58,8 @@
   @if(port.servers() < port.expectedServers() || !port.refusal().isEmpty())
     <section class="notice stack warn" data-key="absent">
       <p><b>It is deployed on ${port.servers()} of the ${Format.count(port.expectedServers(), "server")} that should
-        have it.</b> <bdi>${port.refusal()}</bdi></p>
+        have it.</b> <bdi>${refusal.line()}</bdi></p>
+      @template.part.details(refusal)
       @if(page.visit().operator())
         <p class="buttons"><button data-action="retire">Retire it on the others</button></p>
       @endif

@@ -143,12 +143,9 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
             activate(factory, spec, Optional.empty());
             RefusedActivations.accepted(bean, spec);
         } catch (InvalidPropertyException e) {
-            // some servers swallow the exception, so it is logged as well
-            AdapterMessage.REFUSED.log(bean, e.getMessage());
             RefusedActivations.refused(bean, spec, e.getMessage());
             throw Refusals.of(e);
         } catch (ResourceException e) {
-            AdapterMessage.REFUSED.log(bean, e.getMessage());
             RefusedActivations.refused(bean, spec, e.getMessage());
             throw e;
         }

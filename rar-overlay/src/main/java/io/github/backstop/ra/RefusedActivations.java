@@ -3,24 +3,29 @@ package io.github.backstop.ra;
 
 import io.github.backstop.port.internal.fleet.RefusedPorts;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.resource.spi.ActivationSpec;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Tells the console why a bean has no port. The bean's name is empty while the server only validates. */
+/** Tells the log and the console why a bean has no port. Its name is empty while the server only validates. */
 final class RefusedActivations {
     private RefusedActivations() {
     }
 
     static void refused(String bean, ActivationSpec spec, String reason) {
+        String name = bean;
         if (spec instanceof BackstopActivationSpec ours) {
             Map<String, String> values = values(ours);
-            ports().add(new RefusedPorts.Refusal(names(bean, values).findFirst().orElseThrow(), bean,
+            name = names(bean, values).findFirst().orElseThrow();
+            ports().add(new RefusedPorts.Refusal(name, bean,
                     given(values, "queueName", "destination", "destinationLookup").findFirst().orElse(""),
                     String.valueOf(reason)));
         }
+        // some servers swallow the exception, and others bury it in their own
+        AdapterMessage.REFUSED.log(bean.isEmpty() ? name : bean, reason);
     }
 
     /** An earlier refusal may have known less of the port, and so have used another of its names. */

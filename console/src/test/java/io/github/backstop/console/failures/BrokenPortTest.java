@@ -130,7 +130,7 @@ class BrokenPortTest extends Incident {
                 .isInstanceOf(ResourceException.class);
 
         overviewWith("data-state=\"Refused\"", "stateDirectory");
-        assertThat(console.page("LP.ORDERS")).contains("expected NONE", "stateDirectory", "Correct the setting");
+        assertThat(console.page("LP.ORDERS")).contains("expected NONE", "stateDirectory", "deploy the bean again");
         assertThat(List.of(console.send("GET /fleet/ports/LP.ORDERS"), console.send("GET /ports/LP.ORDERS")))
                 .allSatisfy(answer -> assertThat(answer).startsWith("404").contains("stateDirectory"));
         assertThat(Scrapes.readiness("REFUSED", console.fleet)).isEqualTo(503);

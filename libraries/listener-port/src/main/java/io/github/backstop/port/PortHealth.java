@@ -4,6 +4,7 @@ package io.github.backstop.port;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.mode.PortMode;
+import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.port.internal.recovery.AwaitedResource;
 import io.github.backstop.port.internal.recovery.RecoveryWait;
 import io.github.backstop.port.internal.status.Condition;
@@ -111,7 +112,7 @@ public final class PortHealth {
 
     private String problem(List<String> waits) {
         return guarded.read(() -> Stream.of(waits.stream(), obstacles().stream(), hung().map(this::describe),
-                Stream.of(saved.problem(), lockedMessages.get()),
+                Stream.of(saved.problem(), lockedMessages.get(), waits.isEmpty() ? awaitedRecovery() : ""),
                 Stream.ofNullable(queuedWork.get()), Stream.of(guarded.deliveries.record.putBacks().problem()))
                 .flatMap(problems -> problems).filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));
     }
@@ -184,6 +185,11 @@ public final class PortHealth {
         return guarded.read(() -> consumer.isStartUnderWay() && guarded.state() instanceof PortState.Stopped stopped
                 && stopped.by() != null ? "it is being started and is still connecting; it was stopped because: "
                 + stopped.cause() : state().reason());
+    }
+
+    private String awaitedRecovery() {
+        return guarded.deliveries.beginningFirst().filter(PayaraRecovery::isAwaitedBy).isEmpty() ? ""
+                : "the first delivery waits until the server has finished its transaction recovery";
     }
 
     private boolean isStarted() {

@@ -50,8 +50,8 @@ final class DestinationRules {
         String destination = DestinationUri.queueName(values.get(DESTINATION));
         String alias = DestinationUri.queueName(values.get(QUEUE_NAME));
         if (destination.isBlank() && alias.isBlank() && !wrapped) {
-            throw InvalidPropertyException.because(DESTINATION.name(), "", "the name of a queue is required, here or "
-                    + "as queueName; or set destinationLookup on the bean or its listener port");
+            throw InvalidPropertyException.because(DESTINATION.name(), "", "no queue is named: set listenerPortJndi on "
+                    + "the bean and queueName on that object, or give the bean queueName or destinationLookup");
         }
         if (!destination.isBlank() && !alias.isBlank() && !destination.equals(alias)) {
             throw new InvalidPropertyException(QUEUE_NAME.name(), alias, "blank or the same as "

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.connector.internal.LinkedCauses;
+import io.github.backstop.port.internal.status.Reason;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
 import javax.naming.InitialContext;
+import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
 
 /** Finds what a property names in JNDI. */
@@ -21,8 +24,11 @@ public final class JndiLookup {
         try {
             found = lookUp(name);
         } catch (NamingException e) {
-            InvalidPropertyException refusal = refused(property, name, what, "the lookup failed: "
-                    + (e.getExplanation() == null ? e : e.getExplanation()));
+            InvalidPropertyException refusal = refused(property, name, what, new Reason("the lookup failed",
+                    e.getExplanation() == null ? e.toString() : e.getExplanation()).text());
+            if (LinkedCauses.chain(e).stream().anyMatch(NameNotFoundException.class::isInstance)) {
+                refusal = new MissingObjectException(refusal);
+            }
             refusal.initCause(e);
             throw refusal;
         }

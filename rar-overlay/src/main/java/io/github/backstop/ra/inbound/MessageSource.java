@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.ra.mq.ConnectAdvice;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.PlacesCheck;
@@ -16,6 +18,7 @@ import jakarta.jms.Session;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -118,6 +121,14 @@ public record MessageSource(String port, String bean, MqConnections connections,
             throw InvalidPropertyException.because(AdapterProperties.MESSAGE_SELECTOR.name(), selector,
                     MqFailure.of(thrown).text());
         }
-        return new ProviderException(destination + " of " + connections, thrown);
+        return new ProviderException(destination + " of " + connections, thrown, advice(thrown));
+    }
+
+    private Optional<String> advice(Throwable thrown) {
+        if (destination instanceof PortQueue queue && MqFailure.of(thrown).reason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
+            return Optional.of("queue " + queue.name() + " does not exist; define it, or correct its name and restart "
+                    + "the application");
+        }
+        return ConnectAdvice.of(thrown, connections.settings());
     }
 }

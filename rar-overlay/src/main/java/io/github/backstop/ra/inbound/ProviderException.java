@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.port.internal.status.Reason;
 import io.github.backstop.ra.mq.MqFailure;
+import java.util.Optional;
 
 /** What the client had to say, in one line: it becomes the reason that operators read. */
 public final class ProviderException extends Exception {
@@ -11,9 +13,15 @@ public final class ProviderException extends Exception {
     private final Throwable original;
 
     public ProviderException(String subject, Throwable thrown) {
+        this(subject, thrown, Optional.empty());
+    }
+
+    /** @param advice comes first, and turns the client's words into details */
+    public ProviderException(String subject, Throwable thrown, Optional<String> advice) {
         // no cause: its text is in the line, and its page-long messages are for nobody
-        super(subject + ": " + MqFailure.explain(thrown));
-        detail = getMessage().substring(subject.length() + 2);
+        super(advice.map(line -> new Reason(line, subject + ": " + MqFailure.of(thrown).text()).text())
+                .orElseGet(() -> subject + ": " + MqFailure.explain(thrown)));
+        detail = MqFailure.explain(thrown);
         original = thrown;
     }
 
@@ -22,7 +30,7 @@ public final class ProviderException extends Exception {
         return original;
     }
 
-    /** The message without its subject. */
+    /** The client's words without their subject. */
     public String detail() {
         return detail;
     }

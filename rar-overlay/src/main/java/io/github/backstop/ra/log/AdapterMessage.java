@@ -12,7 +12,7 @@ import java.lang.System.Logger.Level;
  * built on them.
  */
 public enum AdapterMessage {
-    REFUSED("BSTP0101E", "%s: the message-driven bean is not activated: %s; correct the value and deploy again"),
+    REFUSED("BSTP0101E", "%s: the message-driven bean is not activated, and must be deployed again: %s"),
     VERSION("BSTP2900I", "Backstop %s"),
     ADAPTER_STARTED("BSTP0102I", "resource adapter started; default %s"),
     ADAPTER_STOPPED("BSTP0103I", "resource adapter stopped; %s open ports were closed"),

@@ -12,9 +12,11 @@ import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.ra.internal.watch.MissingQueueException;
 import io.github.backstop.ra.internal.watch.ProbeNotes;
 import io.github.backstop.ra.internal.watch.ProbeNotes.Head;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.ConnectAdvice;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.SideConnections.Loan;
@@ -72,12 +74,31 @@ public final class MqQueueProbe implements QueueProbe {
         };
         QueueAttributes queue = attributes(link, name, poll);
         if (queue.depth() < 0) {
+            if (place == MessagePlace.BACKOUT && queue.isUnknown() && isUnknownForOutput(link, name, poll)) {
+                throw new MissingQueueException(name, link.name());
+            }
             return Optional.empty();
         }
         Optional<Head> head = Optional.ofNullable(head(link, place, name, queue.depth(), poll));
         QueueDepth depth = new QueueDepth(place, name, queue.depth(), head.map(Head::oldest).orElse(null));
         return Optional.of(new QueueSample(depth, queue.baseName(), link.name(), link.id(), false, Instant.now(),
                 queue.capacity(), head.flatMap(Head::firstExpiry)));
+    }
+
+    /** A cluster queue on another queue manager is unknown to an inquiry, and still takes messages. */
+    private boolean isUnknownForOutput(Link link, String name, QueuePoll poll) {
+        return ask(poll, Boolean.class, link.id(), "queue " + name, () -> {
+            notes(poll).spent(OPEN_AND_CLOSE);
+            try {
+                link.manager().accessQueue(name, CMQC.MQOO_OUTPUT | CMQC.MQOO_FAIL_IF_QUIESCING).close();
+                return false;
+            } catch (MQException e) {
+                if (e.getReason() != CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
+                    throw e;
+                }
+                return true;
+            }
+        });
     }
 
     private Link connect(QueuePoll poll, String wanted) {
@@ -176,13 +197,14 @@ public final class MqQueueProbe implements QueueProbe {
         });
     }
 
-    private static String advice(MQException failure) {
+    private String advice(MQException failure) {
         if (MqFailure.isRefusedLogin(failure)) {
             return "; " + MqFailure.LOGIN_ADVICE;
         }
         if (failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
             return "; give the port's user +inq on its queues and on the queue manager";
         }
-        return MqFailure.of(failure).kind() == MqFailure.Kind.CONNECTION_LOST ? "; restore the connection" : "";
+        return MqFailure.of(failure).kind() == MqFailure.Kind.CONNECTION_LOST ? "; restore the connection"
+                : ConnectAdvice.of(failure, connections.settings()).map(advice -> "; " + advice).orElse("");
     }
 }

@@ -14,8 +14,13 @@ import com.ibm.mq.constants.CMQC;
 record QueueAttributes(String baseName, int depth, int capacity, String backoutQueue) {
 
     private static final QueueAttributes NOT_LOCAL = new QueueAttributes("", -1, -1, "");
+    private static final QueueAttributes UNKNOWN = new QueueAttributes("", -2, -1, "");
     private static final int[] SELECTORS = {CMQC.MQIA_Q_TYPE, CMQC.MQIA_CURRENT_Q_DEPTH, CMQC.MQIA_MAX_Q_DEPTH,
         CMQC.MQCA_BACKOUT_REQ_Q_NAME, CMQC.MQCA_BASE_Q_NAME};
+
+    boolean isUnknown() {
+        return equals(UNKNOWN);
+    }
 
     static QueueAttributes read(MQQueueManager manager, String name) throws MQException {
         return name.isEmpty() ? NOT_LOCAL : read(manager, name, true);
@@ -32,8 +37,9 @@ record QueueAttributes(String baseName, int depth, int capacity, String backoutQ
                 queue.close();
             }
         } catch (MQException e) {
-            // No queue type has all these attributes. A missing queue was reported when the port started.
-            if (e.getReason() != CMQC.MQRC_SELECTOR_NOT_FOR_TYPE && e.getReason() != CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
+            if (e.getReason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
+                return UNKNOWN;
+            } else if (e.getReason() != CMQC.MQRC_SELECTOR_NOT_FOR_TYPE) { // no queue type has all these attributes
                 throw e;
             }
         }

@@ -6,6 +6,7 @@ import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;
+import io.github.backstop.ra.internal.watch.MissingQueueException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,6 +22,7 @@ public final class PortWatch implements WatchedQueues {
     private volatile Optional<QueueDepthWatch> watch = Optional.empty();
     private volatile List<QueueSample> samples = List.of();
     private volatile Set<String> problems = Set.of();
+    private volatile String advice = "";
     // guarded by the shared watch
     boolean askedFor;
     /** The number of its last read among those of the watch; 0 before the first. */
@@ -41,6 +43,11 @@ public final class PortWatch implements WatchedQueues {
         watch.ifPresent(shared -> shared.refresh(this, maxAge, wait));
     }
 
+    @Override
+    public String advice() {
+        return advice;
+    }
+
     String name() {
         return name;
     }
@@ -54,15 +61,19 @@ public final class PortWatch implements WatchedQueues {
     List<QueueSample> poll(QueuePoll poll) {
         List<QueueSample> found = new ArrayList<>();
         Set<String> failures = new LinkedHashSet<>();
+        String missing = "";
         for (MessagePlace place : MessagePlace.values()) {
             try {
                 probe.sample(place, poll).ifPresent(found::add);
+            } catch (MissingQueueException e) {
+                missing = e.getMessage();
             } catch (RuntimeException e) {
                 failures.add(e instanceof MessageRefusedException ? e.getMessage() : e.toString());
             }
         }
         samples = List.copyOf(found);
         problems = failures;
+        advice = missing;
         return found;
     }
 

@@ -138,7 +138,7 @@ class ExistingBindingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             destinationLookup=jms/prices destinationType=javax.jms.Queue | destinationType=javax.jms.Queue is invalid
             useJNDI=true destination=java:/jms/none                      | the lookup failed
-            listenerPortJndi=lp/none                                     | listenerPortJndi=lp/none is invalid
+            listenerPortJndi=lp/none                                     | lp/none does not exist
             delegateClass=foreign.Adapter sslCipherSuite=*TLS13          | set it in delegateProperties
             """)
     void refusesWhatCannotWork(String properties, String message) {

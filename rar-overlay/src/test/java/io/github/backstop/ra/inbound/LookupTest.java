@@ -66,8 +66,8 @@ class LookupTest {
     void whatIsNotThereIsRefusedWithItsName() {
         bindFactory("127.0.0.1", site.queueManager().port());
         assertThatThrownBy(() -> site.activate(PORT, bean, byName())).isInstanceOf(InvalidPropertyException.class)
-                .hasMessageStartingWith("destinationLookup=jms/orders is invalid; expected the global JNDI name of a "
-                        + "jakarta.jms.Queue or Topic; the lookup failed");
+                .hasMessageStartingWith("jms/orders does not exist or is disabled; create or enable it, or correct "
+                        + "destinationLookup; details: ");
         assertThat(Ports.all()).isEmpty();
     }
 

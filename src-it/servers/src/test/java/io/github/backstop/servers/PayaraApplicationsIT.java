@@ -71,7 +71,7 @@ class PayaraApplicationsIT extends ApplicationsContract {
         assertThatThrownBy(() -> payara.multimode(site, site.write("deploy unbound.jar\n", "unbound.asadmin")))
                 .hasMessageContaining("Command deploy failed");
         await().untilAsserted(() -> assertThat(server.output().lines()).anyMatch(line ->
-                line.contains("BSTP0101E unbound/") && line.contains("set destinationLookup on the bean")));
+                line.contains("BSTP0101E unbound/") && line.contains("no queue is named")));
     }
 
     @Test

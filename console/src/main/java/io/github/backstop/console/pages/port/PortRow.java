@@ -11,8 +11,11 @@ import io.github.backstop.fleet.internal.ports.PortStory;
 import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.fleet.internal.ports.QueueFigures;
 import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.port.internal.status.Reason;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A port with its queues and its recent activity.
@@ -101,10 +104,10 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
         return fleet.worst().servers() + " of " + fleet.expectedServers();
     }
 
-    /** A running port with failed messages, or one that a server has refused, is not green. */
+    /** A running port with failed messages or a warning, or one that a server has refused, is not green. */
     public String tone() {
-        return worst().kind().isHealthy() && (failed() > 0 || retrying() > 0 || !fleet.refusal().isEmpty())
-                ? "warn" : worst().tone();
+        return worst().kind().isHealthy() && (failed() > 0 || retrying() > 0 || !fleet.refusal().isEmpty()
+                || !queueWarnings().isEmpty()) ? "warn" : worst().tone();
     }
 
     /** Returns whether it delivers nothing although nobody asked for that. */
@@ -145,17 +148,42 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
             return port().waitsAtMessage() ? "Waiting at a failed message" : "Paused by an outage";
         }
         String stop = port().isStarting() ? "" : PortStory.stoppedBy(port());
-        String text = Format.or(stop, port().isStarted() ? port().problem() : PortStory.reason(port()));
+        String text = Format.or(stop, port().isStarted() ? port().problem() : fullReason().line());
         return text.isEmpty() ? "" : PortStory.capital(text);
     }
 
     /** Returns what neither the headline nor the last failure says. */
     public String reason() {
-        String reason = PortStory.reason(port());
+        String reason = fullReason().line();
         if (isBlocked() && port().stoppedBy().equals("POISON") && port().problem().isEmpty()) {
             return reason.split("; cause: ", 2)[0];
         }
         return port().isStarted() || reason.equalsIgnoreCase(headline()) ? "" : reason;
+    }
+
+    /** An application's exception is never taken apart, whatever its text. */
+    public Reason fullReason() {
+        Reason own = cannotStart() ? Reason.parse(port().reason()) : new Reason(port().reason(), "");
+        return new Reason(PortStory.reason(port()).replace(own.text(), own.line()), own.details());
+    }
+
+    /** Returns whether a setting or the connection is at fault, so that the reason has the remedy. */
+    public boolean cannotStart() {
+        return condition() == Condition.RECOVERING || (condition() == Condition.STOPPED
+                && List.of("CONFIGURATION", "RECOVERY_EXHAUSTED").contains(worst().stoppedBy()));
+    }
+
+    /** Returns what is wrong with its queues, which does not change its condition. */
+    public List<String> queueWarnings() {
+        return Stream.concat(signals.queues().stream()
+                .filter(queue -> queue.place().equals("INPUT") && queue.fill().isHigh())
+                .map(queue -> "Queue " + queue.label() + " " + queue.fill().text()), advice().stream()).toList();
+    }
+
+    /** Returns what a running port lacks. For any other, {@link PortStory#next} has the advice. */
+    public Optional<String> advice() {
+        return Optional.of(port().advice()).filter(text -> port().isStarted() && !text.isEmpty())
+                .map(PortStory::capital);
     }
 
     /** Returns whether the row's state is that of a server that waits for an exclusive queue. */

@@ -45,8 +45,8 @@ public enum PortMessage {
             + "start it again from the console or JMX %s"),
     RECOVERING("BSTP0013W", "recovering: %s; attempt %s of %s to connect in %s s (recoveryRetries, recoveryInterval); "
             + "act now only if the cause will not pass by itself"),
-    RECOVERY_EXHAUSTED("BSTP0014E", "stopped, as recovery failed: %s (recoveryRetries=%s); make the queue manager "
-            + "reachable, then start the port from the console or JMX %s"),
+    RECOVERY_EXHAUSTED("BSTP0014E", "stopped, as recovery failed: %s (recoveryRetries=%s); remove the cause, "
+            + "then start the port from the console or JMX %s"),
     NO_PLACE_FOR_MESSAGE("BSTP0015E", "stopped, as a message can be put neither on the backout queue nor on the "
             + "dead-letter queue: %s; make room there or allow the put, then start the port from the console or JMX "
             + "%s"),

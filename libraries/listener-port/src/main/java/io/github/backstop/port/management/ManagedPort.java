@@ -9,6 +9,7 @@ import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageVerb;
+import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailedMessage;
 import io.github.backstop.port.policy.FailureCause;
@@ -155,7 +156,9 @@ final class ManagedPort extends ManagedSettings {
 
     @Override
     public String getAdvice() {
-        return "";
+        // a port that does not run has a more urgent next step, which this would replace
+        return port.messages().watchedQueues().filter(any -> getState().equals("STARTED"))
+                .map(WatchedQueues::advice).orElse("");
     }
 
     @Override

@@ -17,6 +17,11 @@ public interface WatchedQueues {
      */
     void refresh(Duration maxAge, Duration wait);
 
+    /** Names a backout queue that did not exist at the last poll, with the remedy; usually empty. */
+    default String advice() {
+        return "";
+    }
+
     /** Returns the backout and dead-letter queues only. */
     default List<QueueDepth> depths() {
         return samples().stream().map(QueueSample::depth).filter(queue -> queue.place() != MessagePlace.INPUT).toList();

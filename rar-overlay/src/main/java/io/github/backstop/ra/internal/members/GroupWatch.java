@@ -50,6 +50,11 @@ final class GroupWatch implements WatchedQueues {
         all.forEach(watch -> watch.refresh(maxAge, wait));
     }
 
+    @Override
+    public String advice() {
+        return all().stream().map(WatchedQueues::advice).filter(advice -> !advice.isEmpty()).findFirst().orElse("");
+    }
+
     synchronized void close() {
         closed = true;
         followRoster();

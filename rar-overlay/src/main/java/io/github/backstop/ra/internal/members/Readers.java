@@ -8,6 +8,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.inbound.ProviderException;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.ConnectAdvice;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
@@ -90,7 +91,8 @@ final class Readers {
             if (MqConnections.isPausedLogin(e)) {
                 activation.notAttempted();
             }
-            throw new ProviderException(roster.connections().toString(), e);
+            throw new ProviderException(roster.connections().toString(), e,
+                    ConnectAdvice.of(e, roster.connections().settings()));
         }
     }
 

@@ -46,13 +46,14 @@ public final class PortStory {
             case "OPERATOR" -> "stopped by an operator";
             case "POISON" -> "stopped by a poison message";
             case "SEQUENTIAL_FAILURES" -> "stopped: too many deliveries in a row failed";
-            case "RECOVERY_EXHAUSTED" -> "stopped: the queue manager is unreachable";
+            case "RECOVERY_EXHAUSTED" -> "stopped: gave up connecting";
             case "INITIAL_STATE" -> "not started yet (initial state)";
             case "NO_PLACE_FOR_MESSAGE" -> "stopped: no queue accepted the failing message";
             case "CONSUMER_FAILED" -> "stopped: cannot read from the queue";
             case "BEAN" -> "stopped by its own bean";
             case "MEMBER" -> "stopped with its cluster, by another server";
             case "CONFIGURATION" -> "stopped: a setting is invalid";
+            case "CLOSED" -> "stopped with its application";
             case "ADAPTER_STOPPED" -> "stopped with its adapter";
             default -> "stopped by " + port.stoppedBy().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
         };
@@ -65,7 +66,7 @@ public final class PortStory {
     }
 
     public static String next(PortView port) {
-        if (!port.advice().isEmpty()) {
+        if (!port.advice().isEmpty() && !port.isStarted()) {
             return capital(port.advice());
         }
         String then = port.restartsByItself() ? ". The port then resumes by itself." : ", then start the port.";
@@ -73,7 +74,7 @@ public final class PortStory {
             case "POISON" -> "Fix the cause, or move, skip or delete the message. Then start the port. If the message "
                     + "fails again, the port stops again.";
             case "OPERATOR", "INITIAL_STATE" -> "Messages wait on the queue until the port is started.";
-            case "RECOVERY_EXHAUSTED" -> "When the queue manager is back, start the port. Messages wait meanwhile.";
+            case "RECOVERY_EXHAUSTED" -> "Remove the cause, then start the port. Messages wait meanwhile.";
             case "NO_PLACE_FOR_MESSAGE" -> "Make room on the backout or dead-letter queue" + then;
             case "CONSUMER_FAILED" -> "Remove the cause that the reason code names" + then;
             case "MEMBER" -> "Fix the cause on the server that stopped first. Then start the port here, or everywhere.";

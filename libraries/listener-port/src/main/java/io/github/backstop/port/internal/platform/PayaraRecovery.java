@@ -21,6 +21,11 @@ public final class PayaraRecovery {
                 .anyMatch(type -> type.getName().equals(PrivateName.PAYARA_RECOVERY_HANDLER.className())));
     }
 
+    /** Payara begins no XA transaction until its first recovery has ended, which can take a minute. */
+    public static boolean isAwaitedBy(Thread thread) {
+        return Arrays.stream(thread.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("waitForResync"));
+    }
+
     /** It is off by default. Returns false on other servers, and if the setting cannot be read. */
     public static boolean isOff() {
         try {

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.config;
+
+import io.github.backstop.port.internal.platform.Product;
+import io.github.backstop.port.internal.status.Reason;
+import io.github.backstop.port.settings.InvalidPropertyException;
+
+/** Nothing is bound to a JNDI name. The name is usually right, so this does not call it invalid. */
+final class MissingObjectException extends InvalidPropertyException {
+    private static final long serialVersionUID = 1L;
+
+    MissingObjectException(InvalidPropertyException refusal) {
+        super(refusal.property(), refusal.value(), refusal.allowed());
+    }
+
+    @Override
+    public String getMessage() {
+        String line = Product.server(System.getProperties())
+                .filter(any -> property().equals(AdapterProperties.LISTENER_PORT_JNDI.name()))
+                .map(MissingObjectException::ofPortObject)
+                .orElse("does not exist or is disabled; create or enable it, or correct " + property());
+        return new Reason(value() + " " + line, property() + " takes " + allowed()).text();
+    }
+
+    private static String ofPortObject(Product server) {
+        return switch (server) {
+            case PAYARA -> "does not exist or is disabled; create it, or open it in the admin console, tick Enabled "
+                    + "and save";
+            case WILDFLY -> "does not exist; add it to the adapter's admin-objects, and reload";
+            default -> "does not exist; add an adminObject with that jndiName to server.xml";
+        };
+    }
+}
