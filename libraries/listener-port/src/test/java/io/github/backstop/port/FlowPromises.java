@@ -36,7 +36,8 @@ final class FlowPromises {
         int deliveries = -1;
         double waited;
         double workAhead;
-        boolean metPause;
+        /** How many attempts of a paused port it may have to wait for. */
+        int attempts;
         /** A browser finds a backed-out message only after the new ones ahead of it, which have their own bound. */
         boolean behindNew;
         double unlisted;
@@ -144,6 +145,9 @@ final class FlowPromises {
     private void checkWaits(int step, boolean paused, boolean restarted) {
         double retries = retriesWork();
         double newAhead = 0;
+        // In a partial outage, a new message that times out uses up the time that its attempt had for the others.
+        boolean cutShort = paused && traffic.fault && open.stream().anyMatch(wait -> wait.deliveries < 1
+                && wait.sent.deliveries == 1 && wait.sent.fault.takes().compareTo(Fault.QUICK) > 0);
         for (Wait wait : open) {
             Sent sent = wait.sent;
             boolean isNew = sent.rollbacks == 0;
@@ -151,14 +155,14 @@ final class FlowPromises {
                 wait.deliveries = sent.deliveries;
                 wait.waited = -step;
                 wait.workAhead = 0;
-                wait.metPause = false;
+                wait.attempts = 0;
             }
             wait.behindNew = !isNew && newAhead > 0;
             wait.waited += wait.behindNew ? 0 : step;
-            wait.metPause |= paused;
+            wait.attempts = Math.max(wait.attempts, paused ? 1 : 0) + (cutShort ? 1 : 0);
             wait.workAhead = Math.max(wait.workAhead, (isNew ? newAhead : retries) / sessions / ports.size());
             newAhead += isNew ? traffic.nextDelivery(sent).toMillis() / 1000.0 : 0;
-            double bound = (isNew ? newBound(wait) : retryBound(wait)) + (wait.metPause ? attempt() : 0);
+            double bound = (isNew ? newBound(wait) : retryBound(wait)) + wait.attempts * attempt();
             if (wait.waited > bound) {
                 breach(isNew ? "first delivery late" : "retry late", sent, wait.waited, bound);
             }

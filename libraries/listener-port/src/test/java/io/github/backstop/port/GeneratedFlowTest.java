@@ -23,8 +23,9 @@ class GeneratedFlowTest {
         return LongStream.range(first, first + Long.getLong("flow.seeds", 200));
     }
 
+    /** Between them, these have priorities, selectors, shared ids, and outages of 30, 90 and 99 %. */
     @ParameterizedTest
-    @ValueSource(longs = {56, 64, 66})
+    @ValueSource(longs = {47, 56, 64, 66, 99})
     void everyMessageIsTriedInTimeListedAndMovedOnlyAsPromised(long seed) {
         GeneratedWorkload plain = GeneratedWorkload.withThreshold(seed);
         plain.play(plain.traffic::runFor);
