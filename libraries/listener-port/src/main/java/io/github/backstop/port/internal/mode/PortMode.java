@@ -222,6 +222,6 @@ public final class PortMode {
     }
 
     private boolean isOrderOverruled() {
-        return isFlow() && settings.keepOrder();
+        return putsBack() && settings.keepOrder();
     }
 }

@@ -12,6 +12,7 @@ import io.github.backstop.port.support.SimulatedQueue;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,13 @@ class PortModeTest {
         assertThat(mode.movesAt()).isEqualTo(movesAt);
         assertThat(mode.portsRule().backoutQueue()).isEqualTo(portsQueue);
         assertThat(mode.withoutEffect().containsKey("backoutThreshold")).isEqualTo(ignored);
+    }
+
+    /** Behind IBM's adapter the whole port still waits, but a put-back lets others pass between its attempts. */
+    @Test
+    void putBacksAlsoEndTheOrderOfAPortThatWaitsAsAWhole() {
+        assertThat(mode("profile=production", PortMode.Access.ANY_IN_PAUSE, 3).asMap())
+                .containsEntry("keepOrder", "false");
     }
 
     @ParameterizedTest
