@@ -202,7 +202,7 @@ final class Deliveries {
         if (delivery.rejection != null) {
             return FailedDelivery.rejected(messageId, delivery.deliveryCount, delivery.rejection, now);
         }
-        FailureCause cause = RootCauses.of(thrown, delivery.reported, delivery.details.diagnosis());
+        FailureCause cause = RootCauses.of(thrown, delivery.reported, delivery.diagnosis);
         return new FailedDelivery(messageId, delivery.deliveryCount, shown(cause, delivery), now);
     }
 

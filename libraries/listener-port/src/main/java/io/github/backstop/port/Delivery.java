@@ -12,6 +12,7 @@ import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.state.PortIdentity;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * One delivery that the gate has let in. Its two reports, {@link #started} (optional) and {@link #completed} (always),
@@ -22,17 +23,12 @@ public final class Delivery implements Admission {
      * What each thread is delivering, of whatever port: a slot that a thread keeps, as to make and remove one costs more
      * than the rest of a delivery. Nothing in it is a class of ours when the slot is empty.
      */
-    private static final ThreadLocal<Object[]> CURRENT =
-            ThreadLocal.withInitial(() -> new Object[] {null, Thread.currentThread()});
+    private static final ThreadLocal<AtomicReference<Delivery>> CURRENT = ThreadLocal.withInitial(AtomicReference::new);
 
     private static final long NOT_STARTED = Long.MIN_VALUE;
 
-    /** What few deliveries have, so that the others allocate no room for it. */
-    record Details(FailureCause diagnosis, long expiration) {
-        static final Details NONE = new Details(FailureCause.NONE, 0);
-    }
-
-    private final Object[] slot = CURRENT.get(); // of the thread that entered
+    private final Thread thread = Thread.currentThread();
+    private final AtomicReference<Delivery> slot = CURRENT.get(); // of the thread that entered
     final Object bean;
     final Activation activation; // whose gate let it in
     final boolean probe; // it decides whether a port that is half open goes on
@@ -44,7 +40,8 @@ public final class Delivery implements Admission {
     FailureCause reported = FailureCause.NONE;
     volatile Rejection rejection; // null unless the bean has asked; read without the lock, by the thread that delivers
     String rejectionRefused = ""; // why it may not
-    volatile Details details = Details.NONE;
+    volatile FailureCause diagnosis = FailureCause.NONE;
+    volatile long expiration;
     long startedAtMillis = NOT_STARTED;
     long startedAtNanos;
     boolean acknowledged;
@@ -56,14 +53,12 @@ public final class Delivery implements Admission {
         this.activation = activation;
         this.bean = bean;
         this.probe = probe;
-        slot[0] = this;
+        slot.set(this);
     }
 
     /** Gives the message's JMSExpiration, which is 0 if it never expires. */
     public void expiresAt(long epochMillis) {
-        if (epochMillis != 0) {
-            details = new Details(details.diagnosis(), epochMillis);
-        }
+        expiration = epochMillis;
     }
 
     /**
@@ -102,9 +97,9 @@ public final class Delivery implements Admission {
         return traits.getOrDefault("usr.traceparent", "");
     }
 
-    /** Returns the thread that entered. It is kept in the slot, which saves a field in every delivery. */
+    /** Returns the thread that entered. */
     Thread thread() {
-        return (Thread) slot[1];
+        return thread;
     }
 
     MessageKey key() {
@@ -153,7 +148,7 @@ public final class Delivery implements Admission {
 
     /** Gives the cause of a rollback that was not an exception of the bean. Call it before {@link #completed}. */
     public void diagnosed(FailureCause cause) {
-        details = new Details(cause, details.expiration());
+        diagnosis = cause;
     }
 
     /**
@@ -166,14 +161,12 @@ public final class Delivery implements Admission {
 
     /** Returns the delivery that the calling thread has entered last, or null. */
     static Object onCurrentThread() {
-        return CURRENT.get()[0];
+        return CURRENT.get().get();
     }
 
     /** The thread that entered has nothing to do with it any more. */
     void left() {
-        if (slot[0] == this) {
-            slot[0] = null;
-        }
+        slot.compareAndSet(this, null);
     }
 
     /**
@@ -181,7 +174,7 @@ public final class Delivery implements Admission {
      * topic may get the same id at the same time, and so may one batch: a bean means the message that it has itself.
      */
     boolean isMeantBy(String id) {
-        Delivery own = (Delivery) CURRENT.get()[0];
+        Delivery own = CURRENT.get().get();
         return id.equals(messageId) && (own == null || !id.equals(own.messageId) || own == this);
     }
 
@@ -210,7 +203,7 @@ public final class Delivery implements Admission {
 
     /** Returns whether the calling thread is the one that entered. */
     public boolean isOnCurrentThread() {
-        return slot == CURRENT.get();
+        return thread == Thread.currentThread();
     }
 
     String portName() {

@@ -115,7 +115,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         }
         if (excused) {
             notices.write(PortMessage.ROLLED_BACK_BY_UNDEPLOYMENT, delivery.messageId, delivery.messageId,
-                    guarded.deliveries.shown(RootCauses.of(thrown, delivery.reported, delivery.details.diagnosis()),
+                    guarded.deliveries.shown(RootCauses.of(thrown, delivery.reported, delivery.diagnosis),
                             delivery).line());
         }
         if (failure.isPresent()) { // a lambda would be allocated for every delivery
@@ -148,7 +148,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
                     Instant movesAt = failure.at().plus(guarded.deliveries.record.mode().retryFor());
                     LOG.write(PortMessage.MESSAGE_WAITS, notices.port(), failure.messageId(), movesAt,
                             failure.cause().line());
-                    port.health().expiry.beginsToWait(failure.messageId(), delivery.details.expiration(), movesAt);
+                    port.health().expiry.beginsToWait(failure.messageId(), delivery.expiration, movesAt);
                 });
         RetryLog.write(LOG, notices.port(), failure, delivery.outcome.verdict(), delivery.activation.mode());
     }
