@@ -65,7 +65,7 @@ public final class CompletingResource implements XAResource {
         if (flags == TMNOFLAGS) {
             FailureNotes.branchStarted(account);
         }
-        // the connection that began a branch hears its outcome
+        // The server commits on the connection that started the branch, so ignore joins.
         if ((flags & TMJOIN) == 0) {
             running = branch;
         }
@@ -282,7 +282,7 @@ public final class CompletingResource implements XAResource {
         completer.acknowledge(branch(xid));
     }
 
-    /** A branch that two accounts shared could be saved under the one that may not finish it. */
+    /** Never join branches of different users: recovery could log in as the wrong one. */
     @Override
     public boolean isSameRM(XAResource other) throws XAException {
         return other instanceof CompletingResource wrapped && completer == wrapped.completer
