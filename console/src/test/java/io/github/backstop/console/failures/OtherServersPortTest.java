@@ -64,7 +64,7 @@ class OtherServersPortTest extends FleetIncident {
         await().until(() -> two.fleet.portsElsewhere().contains("LP.ORDERS"));
         assertThat(two.tab("LP.ORDERS", "settings")).contains(">all ports<", ">this port<")
                 .doesNotContain("resource adapter", "activation spec");
-        assertThat(two.text(PORT)).containsPattern("(?m)^listenerPort .*  activation spec  .*  this port$");
+        assertThat(two.text(PORT)).containsPattern("(?m)^listenerPort .*  activation spec  .*  this port +-$");
 
         two.deploy("LP.OWN", 0);
 

@@ -4,6 +4,7 @@ package io.github.backstop.port;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.SavedSettings;
 import io.github.backstop.port.state.PortState;
+import io.github.backstop.port.state.StoppedBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,9 @@ public final class SettingsChange {
         } catch (InvalidPropertyException invalid) {
             return answer(false, "Nothing was changed, because " + invalid.getMessage() + ".");
         }
-        if (saved.changes().isEmpty() && !queueAltered) {
+        if (health.state().stoppedBy() == StoppedBy.CONFIGURATION) { // it has no settings in force to compare with
+            return answer(true, "It stays stopped. Its next start reads the saved settings.");
+        } else if (saved.changes().isEmpty() && !queueAltered) {
             return settings.store.showsChanges() ? answer(true, "There is no saved change to apply.")
                     : answer(false, "Nothing was changed. " + saved.howToChange());
         }

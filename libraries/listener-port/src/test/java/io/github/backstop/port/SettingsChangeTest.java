@@ -3,6 +3,7 @@ package io.github.backstop.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.management.PortRegistration;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortSettings;
@@ -140,6 +141,15 @@ class SettingsChangeTest {
         saved.put("maximumRetries", "five");
         fixture.start();
         assertThat(port.state().stoppedBy()).isEqualTo(StoppedBy.CONFIGURATION);
+    }
+
+    @Test
+    void aPortThatNeverHadValidSettingsClaimsNone() {
+        saved.put("maximumRetries", "five");
+        openAndSave("5");
+
+        assertThat(apply().text()).startsWith("It stays stopped.");
+        assertThat(PortRegistration.view(port).forecast(0).outcome()).startsWith("Not known");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.github.backstop.port.internal.check.PortValues;
 import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.state.PortState.Kind;
+import io.github.backstop.port.state.StoppedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,8 @@ record PortForecast(ListenerPort port, Map<String, String> surroundings) {
         Explanation explanation = explain(now.orElse(UNKNOWN));
         String doubt = now.isPresent() || wrapped || mode.isTimed() ? ""
                 : " The queue's BOTHRESH is not known, and may move the message first.";
-        return new OpenForecast(explanation.outcome() + doubt,
+        boolean refused = port.state().stoppedBy() == StoppedBy.CONFIGURATION;
+        return new OpenForecast(refused ? "Not known until the port starts." : explanation.outcome() + doubt,
                 (remembers ? mode : explanation.situation().mode()).kind().toString(),
                 mode.settings().maximumRetries(), now.map(RequeueRule::threshold).orElse(-1),
                 atStart.map(RequeueRule::threshold).orElse(-1), mode.settings().backoutThreshold(),
