@@ -76,7 +76,7 @@ final class BaseConnections implements Client<MQQueueManager, MQException> {
             manager = credentials.isToken() ? connectWithToken(route) : connect(route);
         } catch (MQException e) {
             throw e.getReason() == CMQC.MQRC_NOT_AUTHORIZED ? ConnectFailure.refusedLogin(route, credentials)
-                    : ConnectFailure.explain(e, route).map(MQException.class::cast).orElse(e);
+                    : ConnectFailure.explain(e, route, config).map(MQException.class::cast).orElse(e);
         }
         return identifies ? identify(manager) : new Reached<>(manager, "", "");
     }

@@ -26,6 +26,11 @@ public final class ConnectFailure extends MQException {
     }
 
     static ConnectFailure invalid(InvalidPropertyException refused) {
+        if (refused.property().equals(SecurityProperties.CIPHER_SUITE.name())) {
+            ConnectFailure failure = new ConnectFailure(CMQC.MQRC_UNSUPPORTED_CIPHER_SUITE, refused.getMessage());
+            failure.initCause(refused); // stops a port, whereas a store that is missing may still arrive
+            return failure;
+        }
         return new ConnectFailure(CMQC.MQRC_KEY_REPOSITORY_ERROR, refused.getMessage());
     }
 
@@ -49,7 +54,7 @@ public final class ConnectFailure extends MQException {
     }
 
     /** Returns a replacement for an exception of the client that hides its cause or may quote a secret. */
-    static Optional<ConnectFailure> explain(Exception thrown, Route route) {
+    static Optional<ConnectFailure> explain(Exception thrown, Route route, ConnectionConfig config) {
         List<Throwable> causes = LinkedCauses.chain(thrown);
         int reason = reason(thrown);
         if (route instanceof Route.Bindings && (reason == CMQC.MQRC_MODULE_NOT_FOUND
@@ -63,6 +68,10 @@ public final class ConnectFailure extends MQException {
             if (TableFault.isReason(reason) || !ConnectionProperties.CCDT_URL.show(url).equals(url)) {
                 return Optional.of(ofTable(reason, table, thrown));
             }
+        }
+        String cipher = config.get(SecurityProperties.CIPHER_SUITE);
+        if (reason == CMQC.MQRC_UNSUPPORTED_CIPHER_SUITE && !cipher.isEmpty()) {
+            return Optional.of(invalid(CipherSuites.unusable(cipher)));
         }
         return MQConstants.lookupReasonCode(reason).matches(".*(JSSE|SSL|CIPHER).*")
                 ? Optional.of(ofTls(reason, causes.get(causes.size() - 1))) : Optional.empty();

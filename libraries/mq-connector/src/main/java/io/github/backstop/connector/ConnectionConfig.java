@@ -117,6 +117,8 @@ public final class ConnectionConfig {
     Map<String, Object> clientOptions() {
         Map<String, Object> all = new LinkedHashMap<>(options);
         SocketFactories.of(values).ifPresent(factory -> all.put(WMQConstants.WMQ_SSL_SOCKET_FACTORY, factory));
+        all.computeIfPresent(WMQConstants.WMQ_SSL_CIPHER_SUITE, (key, name) ->
+                CipherSuites.onThisJvm(name.toString(), !get(SecurityProperties.SOCKET_FACTORY).isEmpty()));
         all.replaceAll((key, value) -> value instanceof List<?> list ? new Vector<>(list) : value);
         return all;
     }

@@ -86,7 +86,7 @@ final class JmsConnections<C extends Connection> implements Client<C, JMSExcepti
             return new Reached<>(connection, queueManagerId(connection),
                     property(connection, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER));
         } catch (JMSException e) {
-            throw ConnectFailure.explain(e, route).or(() -> ConnectFailure.ofWholeTable(e, route))
+            throw ConnectFailure.explain(e, route, config).or(() -> ConnectFailure.ofWholeTable(e, route))
                     .map(clear -> wrap(clear, e.getErrorCode())).orElse(e);
         }
     }

@@ -114,14 +114,11 @@ public record MessageSource(String port, String bean, MqConnections connections,
      * @throws InvalidPropertyException for a value that is refused, a selector say: no attempt to connect would mend it
      */
     public ProviderException notStarted(Throwable thrown) {
-        if (thrown instanceof InvalidPropertyException refused) {
-            throw refused;
-        }
         if (thrown instanceof InvalidSelectorException) {
             throw InvalidPropertyException.because(AdapterProperties.MESSAGE_SELECTOR.name(), selector,
                     MqFailure.of(thrown).text());
         }
-        return new ProviderException(destination + " of " + connections, thrown, advice(thrown));
+        return ProviderException.ofStart(destination + " of " + connections, thrown, advice(thrown));
     }
 
     private Optional<String> advice(Throwable thrown) {

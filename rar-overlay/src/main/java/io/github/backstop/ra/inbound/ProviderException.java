@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.connector.internal.LinkedCauses;
 import io.github.backstop.port.internal.status.Reason;
+import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.Optional;
 
@@ -23,6 +25,20 @@ public final class ProviderException extends Exception {
                 .orElseGet(() -> subject + ": " + MqFailure.explain(thrown)));
         detail = MqFailure.explain(thrown);
         original = thrown;
+    }
+
+    /**
+     * Returns the failure of a start, which the port retries.
+     *
+     * @throws InvalidPropertyException if that is among the causes, because no further attempt can succeed
+     */
+    public static ProviderException ofStart(String subject, Throwable thrown, Optional<String> advice) {
+        for (Throwable cause : LinkedCauses.chain(thrown)) {
+            if (cause instanceof InvalidPropertyException refused) {
+                throw refused;
+            }
+        }
+        return new ProviderException(subject, thrown, advice);
     }
 
     /** Returns what the client threw. */

@@ -91,7 +91,7 @@ final class Readers {
             if (MqConnections.isPausedLogin(e)) {
                 activation.notAttempted();
             }
-            throw new ProviderException(roster.connections().toString(), e,
+            throw ProviderException.ofStart(roster.connections().toString(), e,
                     ConnectAdvice.of(e, roster.connections().settings()));
         }
     }
