@@ -17,6 +17,8 @@ enum ConfigurationMessage {
     STATE_NOT_DIVIDED("BSTP5151W", "port %s: shares the saved state in %s with the other beans of its class, because "
             + "that cannot be copied for each of them: %s; repair or delete the file, and restart the application"),
     CLIENT_ID_OVERRIDDEN("BSTP5155W", "port %s: %s; %s"),
+    REPEATED_NAME("BSTP6702W", "port %s: otherProperties has %s more than once, and only the last value counts; "
+            + "remove the others"),
     UNKNOWN_EXCEPTION("BSTP1713W", "port %s: %s is listed in outageExceptions or poisonExceptions, but the bean cannot "
             + "see such a class; check the spelling, and write a nested class as Outer$Inner"),
     OBJECT_WITHHELD("BSTP2408W", "port %s: Liberty withholds %s from the port, as it does when the adapter is inside "

@@ -7,6 +7,7 @@ import io.github.backstop.port.settings.Spelling;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.LibertyServer;
+import io.github.backstop.ra.config.PropertyPairs;
 import io.github.backstop.ra.config.SubscriptionSettings;
 import io.github.backstop.ra.config.UnusedSettings;
 import io.github.backstop.ra.internal.check.ClientIdConflict;
@@ -64,6 +65,12 @@ final class ConfigurationWarnings {
             UnusedSettings.log(subject, spec, AdapterProperties.SUBSCRIPTION_NAME.name(),
                     "Why: only a durable or shared subscription has a name.");
         }
+    }
+
+    /** Only a warning, as earlier releases have started such a port. */
+    static void logRepeatedNames(String port, Map<String, String> administered) {
+        PropertyPairs.repeatedNames(administered.getOrDefault("otherProperties", ""))
+                .forEach(name -> ConfigurationMessage.REPEATED_NAME.log(port, name));
     }
 
     /** Only a warning, as a driver can throw a class that the bean cannot see. */

@@ -185,7 +185,7 @@ final class EndpointActivation implements ActiveBean {
                 .crashNotes(PortNames.crashNotes(config, identity.name()));
         // a start waits for the network and a stop for deliveries, so neither runs on a thread of the server
         return builder.settings(this::settings).configuration(config.inForce())
-                .store(SettingsStores.of(config, () -> saved(() -> true)))
+                .store(SettingsStores.of(config, () -> config.portSettings(saved(() -> true))))
                 .surroundings(new PortSurroundings(factory, config, identity.name(), ibm)::of)
                 .work(task -> OwnThreads.start("port", identity.name(), task))
                 .time(threads.time()).scheduler(threads.scheduler()).listener(sameQueue).build();
@@ -275,17 +275,19 @@ final class EndpointActivation implements ActiveBean {
     }
 
     /** @param impatient whether to do without a thread of the server if none comes at once */
-    private PortSettings saved(BooleanSupplier impatient) {
+    private Map<String, String> saved(BooleanSupplier impatient) {
         Map<String, String> administered = config.listenerPortJndi().isBlank() ? overrides : threads.call(
                 portObject::values, new QueuedWork(port().health(), config.startTimeout(), threads.time()), impatient);
         config.requireSameBinding(administered);
-        return config.portSettings(administered);
+        return administered;
     }
 
     /** Asked at each start of the port. */
     private PortSettings settings() {
-        PortSettings settings = saved(closed::get);
+        Map<String, String> administered = saved(closed::get);
+        PortSettings settings = config.portSettings(administered);
         if (port().outages().status().isEmpty()) {
+            ConfigurationWarnings.logRepeatedNames(portName(), administered);
             ConfigurationWarnings.logUnknownExceptions(portName(), settings, this::beanClass);
         }
         if (settings.maximumMessages() > 1 && !batches) {

@@ -5,6 +5,8 @@ import io.github.backstop.port.settings.AllowedValues;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Properties of an adapter whose properties are not ours, in one text: {@code name=value; name=value}. Only the first
@@ -23,6 +25,19 @@ public final class PropertyPairs {
      */
     public static Map<String, String> parse(String text) {
         Map<String, String> pairs = new LinkedHashMap<>();
+        read(text, pairs::put);
+        return Collections.unmodifiableMap(pairs);
+    }
+
+    /** Returns the names that a readable text has more than once. */
+    public static Set<String> repeatedNames(String text) {
+        Map<String, Boolean> repeated = new LinkedHashMap<>();
+        read(text, (name, value) -> repeated.put(name, repeated.containsKey(name)));
+        repeated.values().removeIf(again -> !again);
+        return repeated.keySet();
+    }
+
+    private static void read(String text, BiConsumer<String, String> pairs) {
         StringBuilder name = null;
         StringBuilder part = new StringBuilder();
         for (int i = 0; i <= text.length(); i++) {
@@ -43,17 +58,16 @@ public final class PropertyPairs {
                 part.append(c);
             }
         }
-        return Collections.unmodifiableMap(pairs);
     }
 
-    private static void add(Map<String, String> pairs, StringBuilder name, StringBuilder value) {
+    private static void add(BiConsumer<String, String> pairs, StringBuilder name, StringBuilder value) {
         if (name == null && value.toString().isBlank()) {
             return; // the end, or one semicolon too many
         }
         if (name == null || name.toString().isBlank()) {
             throw new IllegalArgumentException("not name=value: " + value);
         }
-        pairs.put(name.toString().strip(), value.toString().strip());
+        pairs.accept(name.toString().strip(), value.toString().strip());
     }
 
     private static boolean isReadable(String text) {

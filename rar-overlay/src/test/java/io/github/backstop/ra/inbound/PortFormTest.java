@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopListenerPort;
+import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
@@ -77,6 +78,18 @@ class PortFormTest {
 
         assertThat(Ports.awaitState(NAME, "STARTED").getSettings()).containsAllEntriesOf(Map.of("maximumRetries", "-1",
                 "maximumSessions", "2", "retryFor", "60", "poisonExceptions", "state:23505", "stateRetention", "NONE"));
+    }
+
+    @Test
+    void aRepeatedNameInOtherPropertiesGetsAWarningAndItsLastValue() throws Exception {
+        form.setOtherProperties("retryFor=600; stateRetention=NONE; retryFor=60");
+        try (AdapterLog log = new AdapterLog()) {
+            activate();
+
+            assertThat(Ports.awaitState(NAME, "STARTED").getSettings()).containsEntry("retryFor", "60");
+            assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP6702W")).singleElement().asString()
+                    .contains("has retryFor more than once");
+        }
     }
 
     @Test
