@@ -26,6 +26,17 @@ class InstallationTest {
     }
 
     @Test
+    void aGroupGetsTheSettingsInItsConfigurationAndAReferenceToEachResource() throws Exception {
+        TestCell cell = new TestCell(directory).factory("XAEnabled='false'", "");
+        cell.migrate();
+
+        assertThat(cell.written("payara-group.sh")).doesNotContain("server-config")
+                .contains("$2.transaction-service.automatic-recovery=true", "$2.transaction-service.timeout-in-seconds",
+                        "create-resource-ref lp/ClaimsPort\n", "create-resource-ref jms/ClaimsIn\n",
+                        "create-resource-ref recovery/");
+    }
+
+    @Test
     void aPoisonMessageDoesNotFailReadiness() throws Exception {
         TestCell cell = new TestCell(directory);
         cell.migrate();

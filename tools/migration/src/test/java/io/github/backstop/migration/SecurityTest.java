@@ -91,7 +91,7 @@ class SecurityTest {
         assertThat(cell.run(cell.root).out()).contains("XMSC_PASSWORD", "token", "default-auth")
                 .doesNotContain("LEAKED");
         try (Stream<Path> files = Files.walk(cell.output)) {
-            assertThat(files.filter(Files::isRegularFile)).hasSize(12)
+            assertThat(files.filter(Files::isRegularFile)).hasSize(13)
                     .allSatisfy(file -> assertThat(file).content().doesNotContain("LEAKED"));
         }
     }

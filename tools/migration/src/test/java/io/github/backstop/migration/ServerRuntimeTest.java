@@ -42,7 +42,7 @@ class ServerRuntimeTest {
         TestCell cell = withTransactions(attributes);
 
         assertThat(cell.migrate().contains("BSTP2414I")).isEqualTo(finding);
-        assertThat(cell.written("payara.sh")).contains("transaction-service.timeout-in-seconds=" + seconds + "'\n");
+        assertThat(cell.written("payara.sh")).contains("transaction-service.timeout-in-seconds=" + seconds + "\n");
         assertThat(cell.written("wildfly.cli")).contains("name=default-timeout, value=" + seconds + ")");
         assertThat(cell.written("liberty-server.xml")).contains("totalTranLifetimeTimeout=\"" + seconds + "s\"");
     }

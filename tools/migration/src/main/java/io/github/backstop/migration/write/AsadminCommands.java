@@ -63,7 +63,7 @@ public final class AsadminCommands {
         return withProperties(words, properties, jndiName);
     }
 
-    private static List<String> command(List<String> options, String operand) {
+    static List<String> command(List<String> options, String operand) {
         List<String> words = new ArrayList<>(options);
         if (operand.startsWith("-")) {
             words.add("--");
@@ -92,30 +92,36 @@ public final class AsadminCommands {
         return command(words, operand);
     }
 
-    /** By default Payara shows an adapter's classes only to applications that have a reference to it. */
-    private static Stream<List<String>> visibleClasses(ServerPlan plan) {
-        return plan.applications().stream().filter(application -> application.contents().needsMqClient()).limit(1)
-                .map(any -> List.of("set",
-                        "configs.config.server-config.connector-service.class-loading-policy=global"));
+    /** Returns what the plan sets in a server's configuration, by dotted names below that. */
+    static List<String> configuration(ServerPlan plan) {
+        List<String> settings = new ArrayList<>(List.of("transaction-service.automatic-recovery=true"));
+        plan.setup().timeout(TargetServer.PAYARA)
+                .ifPresent(seconds -> settings.add("transaction-service.timeout-in-seconds=" + seconds));
+        // By default Payara shows an adapter's classes only to applications that have a reference to it.
+        if (plan.applications().stream().anyMatch(application -> application.contents().needsMqClient())) {
+            settings.add("connector-service.class-loading-policy=global");
+        }
+        return settings;
     }
 
-    private static Stream<List<String>> serverSettings(ServerPlan plan) {
-        return Stream.concat(plan.setup().timeout(TargetServer.PAYARA).stream().map(seconds ->
-                        List.of("set", "configs.config.server-config.transaction-service.timeout-in-seconds="
-                                + seconds)),
-                plan.setup().runtime().propertiesOn(TargetServer.PAYARA).entrySet().stream().map(property ->
-                        command(List.of("create-system-properties"), Quoting.properties(Map.ofEntries(property)))));
+    /** Returns the lines that set the system properties. */
+    static String systemProperties(ServerPlan plan) {
+        return "asadmin create-system-properties " + ServerSettings.READINESS_PROPERTY + "=" + ServerSettings.READINESS
+                + "\n" + lines(plan.setup().runtime().propertiesOn(TargetServer.PAYARA).entrySet().stream()
+                        .map(property -> command(List.of("create-system-properties"),
+                                Quoting.properties(Map.ofEntries(property)))));
+    }
+
+    static String lines(Stream<List<String>> commands) {
+        return commands.map(words -> words.stream().map(Quoting::shell)
+                .collect(Collectors.joining(" ", "asadmin ", "\n"))).collect(Collectors.joining());
     }
 
     /** For a POSIX shell; ends at the first command that fails. */
     static String script(ServerPlan plan) {
         return "#!/bin/sh\n# Listener ports of " + Quoting.line(plan.server().path())
                 + ". Before: asadmin deploy --name backstop backstop.rar\nset -e\n"
-                + "asadmin set configs.config.server-config.transaction-service.automatic-recovery=true\n"
-                + "asadmin create-system-properties " + ServerSettings.READINESS_PROPERTY + "="
-                + ServerSettings.READINESS + "\n"
-                + Stream.of(serverSettings(plan), visibleClasses(plan), of(plan).stream()).flatMap(all -> all)
-                        .map(words -> words.stream().map(Quoting::shell)
-                .collect(Collectors.joining(" ", "asadmin ", "\n"))).collect(Collectors.joining());
+                + configuration(plan).stream().map(one -> "asadmin set configs.config.server-config." + one + "\n")
+                        .collect(Collectors.joining()) + systemProperties(plan) + lines(of(plan).stream());
     }
 }

@@ -79,6 +79,7 @@ public final class Output {
     private void scriptsAndReport(Path server, ServerPlan plan) throws IOException {
         if (plan.namespace().servers().contains(TargetServer.PAYARA)) {
             file(server.resolve(PAYARA), AsadminCommands.script(plan));
+            file(server.resolve(PayaraGroupScript.FILE), PayaraGroupScript.of(plan));
         }
         file(server.resolve(LIBERTY_OPTIONS), "-D" + ServerSettings.READINESS_PROPERTY + "=" + ServerSettings.READINESS
                 + "\n" + plan.setup().runtime().propertiesOn(TargetServer.LIBERTY).entrySet().stream()
@@ -96,7 +97,7 @@ public final class Output {
 
     private static void removeScriptsAndReport(Path server) throws IOException {
         for (String name : List.of(REPORT, PAYARA, WILDFLY, LIBERTY, LIBERTY_OPTIONS, ConsoleFiles.PAYARA,
-                ConsoleFiles.WILDFLY, ConsoleFiles.LIBERTY, ProductionQueues.FILE)) {
+                ConsoleFiles.WILDFLY, ConsoleFiles.LIBERTY, ProductionQueues.FILE, PayaraGroupScript.FILE)) {
             if (Files.isRegularFile(server.resolve(name))) {
                 Files.delete(server.resolve(name));
             }
