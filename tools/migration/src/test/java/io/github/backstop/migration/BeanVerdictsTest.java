@@ -172,7 +172,7 @@ class BeanVerdictsTest {
         input.migrate(input.write("shop.war", zip("WEB-INF/web.xml", """
                 <web-app xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.1'><context-param>
                 <param-name>com.ibm.ws.jsf.JSP_UPDATE_CHECK</param-name></context-param></web-app>""",
-                "WEB-INF/lib/a.jar", zip(Late.class))));
+                "WEB-INF/lib/a.jar", zip(Late.class, Locator.class))));
 
         assertThat(input.runsOn()).hasSize(3);
     }
@@ -183,7 +183,7 @@ class BeanVerdictsTest {
         "javax/faces/event/ActionEvent, jakarta, 3"})
     void anApiThatJakartaHasRemovedNeedsTheJavaxEdition(String api, String target, int servers) throws Exception {
         input.migrate(input.write("shop.war", zip("WEB-INF/lib/a.jar", zip("Any.class", TestInput.classNaming(api)),
-                "WEB-INF/lib/b.jar", zip(Late.class))), "--target", target);
+                "WEB-INF/lib/b.jar", zip(Late.class, Locator.class))), "--target", target);
 
         assertThat(input.runsOn()).hasSize(servers);
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.bcel.generic.ClassGen;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DataSourcesTest {
     private static final String DB2 = "com.ibm.db2.jcc.DB2XADataSource";
     private static final String REFERENCE = "<resource-ref name='jdbc/db' binding-name='jdbc/Claims'/>";
+
+    static class BaseDriver {
+        public void setSslConnection(boolean on) { }
+
+        public void setConnRetries(int count) { }
+    }
 
     @TempDir
     private Path directory;
@@ -141,6 +148,34 @@ class DataSourcesTest {
     void saysWhatADriversOwnClassRisksAndWhichDatabasesHaveRun() throws Exception {
         assertThat(cell("com.microsoft.sqlserver.jdbc.SQLServerXADataSource", REFERENCE).migrate())
                 .contains("can lose a row on Payara;", "never against Db2, Oracle or SQL Server", "so update it");
+    }
+
+    @Test
+    void namesEachPropertyThatIsNotKnownToBeTheDrivers() throws Exception {
+        TestCell cell = cell(DB2, REFERENCE, "databaseName=CLAIMS", "sslConnection=true",
+                "clearSQLWarningsOnConnectionCleanup=false");
+
+        assertThat(cell.migrate("--profile=production")).containsPattern("BSTP6701W .* property sslConnection, ")
+                .containsOnlyOnce("BSTP6701W").containsPattern("BSTP0707I .*clearSQLWarningsOnConnectionCleanup");
+        assertThat(cell.written("payara.sh")).contains("sslConnection").doesNotContain("clearSQLWarnings");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--profile=production, FAILS_IF_CALLED", "--target=jakarta, NOTHING_FOUND"})
+    void theDriversJarTellsWhichPropertiesItHas(String option, String onPayara) throws Exception {
+        TestInput input = new TestInput(directory);
+        input.write("db2jcc4.jar", TestInput.zip("a/XADriver.class",
+                new ClassGen("a.XADriver", BaseDriver.class.getName(), "", 0, null).getJavaClass().getBytes()));
+        input.write("pdq.jar", TestInput.zip(BaseDriver.class));
+        TestCell cell = cell("a.XADriver", REFERENCE, "sslConnection=true", "connRetries=2", "novelty=1")
+                .variables("", "DRIVERS=" + directory);
+
+        assertThat(input.migrate(cell.profile, option, "--ear", input.write("claims.ear",
+                TestInput.zip("claims-ejb.jar", TestInput.zip("a", "b")))).lines())
+                .filteredOn(line -> line.startsWith("BSTP6701W")).singleElement().asString()
+                .contains("novelty, which its driver does not have");
+        assertThat(input.written("payara.sh")).contains("sslConnection", "connRetries", "novelty");
+        assertThat(input.results()).isEqualTo(onPayara + " FAILS_IF_CALLED NOTHING_FOUND");
     }
 
     @Test

@@ -10,6 +10,8 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever is added to a messaging resource, wherever in it, becomes a finding. */
 class UnknownAttributesTest {
@@ -43,5 +45,19 @@ class UnknownAttributesTest {
                 "><%s>%s</%1$s>", "><propertySet><resourceProperties name='%s' value='%s'/></propertySet>",
                 "><resourceProperties name='arbitraryProperties' value='%s=\"%s\"'/>");
         return forms.get(random.nextInt(forms.size())).formatted(name, value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"connectionFactoryLookup=jms/cf", "hostName=mq", "connectionNameList=mq(1414)",
+        "ccdtURL=file:/table.json", "userName=shop"})
+    void whatIsAssumedForAnArchiveAloneIsNotReportedAsLeftBehind(String property, @TempDir Path directory)
+            throws Exception {
+        TestInput input = new TestInput(directory);
+
+        assertThat(input.migrate(input.write("a.jar", TestInput.zip("META-INF/ejb-jar.xml", """
+                <ejb-jar version='3.2'><enterprise-beans><message-driven><ejb-name>OrderBean</ejb-name>
+                <activation-config>%s</activation-config></message-driven></enterprise-beans></ejb-jar>"""
+                .formatted(TestCell.property(property))))))
+                .contains("port OrderBean:").doesNotContain("BSTP0512W", "Left behind");
     }
 }

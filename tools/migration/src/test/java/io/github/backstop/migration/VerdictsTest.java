@@ -151,7 +151,7 @@ class VerdictsTest {
         assertThat(input.migrate(input.write("beans.jar", zip("META-INF/ejb-jar.xml", """
                 <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><enterprise-beans><session>
                 <ejb-name>Prices</ejb-name><ejb-class>com.acme.Prices</ejb-class></session></enterprise-beans>
-                </ejb-jar>""")))).contains("ejb-jar.xml uses the packages [com.acme]");
+                </ejb-jar>""")))).contains("ejb-jar.xml needs [com.acme.Prices]");
         assertThat(input.runsOn()).isEmpty();
     }
 

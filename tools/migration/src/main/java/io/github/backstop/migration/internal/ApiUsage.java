@@ -41,6 +41,7 @@ public final class ApiUsage {
     private static final Pattern ALSO_LIBERTY = Pattern.compile("com\\.ibm\\.(wsspi\\.uow|websphere\\.(uow"
             + "|jtaextensions))\\..*|.*\\.WebSphere(UowTransactionManager|\\w*JtaPlatform)|"
             + LibertyFeatures.IBM_JSON + "|" + LibertyFeatures.IBM_SUBJECT);
+    private static final String JAX_RPC = "xml\\.(rpc|registry)\\..*";
     private static final Pattern IBM_ADAPTER = Pattern.compile("com\\.ibm\\.mq\\..*");
     private static final Pattern RESTRICTED = Pattern.compile("method-permission[^>]{0,200}>\\s*"
             + "(<description.{0,2000}?</description>\\s*)?<role-name|<exclude-list", Pattern.DOTALL);
@@ -143,6 +144,17 @@ public final class ApiUsage {
         return files.keySet().stream().filter(wanted).findFirst().map(files::get);
     }
 
+    /** Returns the servers that lack a class of IBM's products or of JAX-RPC, and nothing for any other class. */
+    Optional<Set<TargetServer>> lacking(String name, Set<TargetServer> others) {
+        if (!isVendor(name)) {
+            return Optional.of(others).filter(any -> name.matches("javax\\." + JAX_RPC));
+        } else if (MQ.matcher(name).matches()) {
+            return Optional.of(Set.of());
+        }
+        return Optional.of(ALSO_LIBERTY.matcher(name).matches() ? TargetServer.LIBERTY.others()
+                : IBM_ADAPTER.matcher(name).matches() ? TargetServer.ALL : others);
+    }
+
     /** Returns the uses of what the conversion renames to a class that does not exist. */
     List<Change> jakartaChanges() {
         List<Change> changes = new ArrayList<>();
@@ -174,7 +186,7 @@ public final class ApiUsage {
                 + "kind of server does not have; replace that with standard APIs")));
         libertyOnly.forEach((file, names) -> changes.add(new Change(TargetServer.LIBERTY.others(), file, "uses " + names
                 + ", which needs WebSphere or Liberty; use Jakarta's API, or Spring's JtaTransactionManager")));
-        uses("xml\\.(rpc|registry)\\..*").ifPresent(file -> changes.add(new Change(others, file,
+        uses(JAX_RPC).ifPresent(file -> changes.add(new Change(others, file,
                 "uses JAX-RPC or JAXR, which the new servers do not have; move to JAX-WS")));
         return changes.stream().map(Change::whenCalled).toList();
     }

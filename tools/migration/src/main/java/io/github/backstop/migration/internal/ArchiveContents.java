@@ -59,6 +59,8 @@ public final class ArchiveContents {
     private final ApiUsage apis = new ApiUsage();
     private final DatabaseSignOn signOn = new DatabaseSignOn();
     private final Libraries libraries = new Libraries();
+    private final DeclaredClasses declared = new DeclaredClasses();
+    private final List<PersistenceUnit> persistenceUnits = new ArrayList<>();
     private final List<Repair> repairs = new ArrayList<>();
     private final List<Repair> cdiRepairs = new ArrayList<>();
     private final List<Repair> classRepairs = new ArrayList<>();
@@ -144,13 +146,22 @@ public final class ArchiveContents {
         return warnings;
     }
 
+    public void addChange(Change change) {
+        changes.add(change);
+    }
+
     private void unreadable(Path file, IOException e) {
         changes.add(new Change(file, "cannot be read: " + e.getMessage() + "; correct it"));
     }
 
     /** Notes a class that may be a part of a bean. */
     public void addClass(Path file, String prefix, String entry, byte[] bytes) {
-        ClassOutline.read(file, bytes).ifPresent(type -> index.add(moduleOf(prefix), type));
+        ClassOutline.read(file, bytes).ifPresent(type -> {
+            index.add(moduleOf(prefix), type);
+            if (type.webComponent() && (prefix + entry).contains("WEB-INF/")) {
+                declared.add(moduleOf(prefix), type);
+            }
+        });
         if (AnnotationRepair.mayApply(bytes)) {
             annotatedClasses.put(new AnnotatedClass(prefix + entry, file), bytes);
         }
@@ -165,7 +176,9 @@ public final class ArchiveContents {
         String path = prefix + entry;
         if (DESCRIPTOR.matcher(entry).matches()) {
             Element root = XmlDocuments.parse(new ByteArrayInputStream(bytes));
-            libraries.add(file, prefix, root);
+            if (moduleOf(prefix).equals(prefix)) { // no server reads a descriptor in a library of a WAR
+                declared.add(prefix, file, root);
+            }
             descriptors.add(new Descriptor(prefix, path, file, root, new ArrayList<>(DescriptorRepair.apply(root))));
             DescriptorRepair.invalidUrlPatterns(root).forEach(pattern -> changes.add(new Change(
                     Set.of(TargetServer.PAYARA), file, "has the url-pattern " + ClassFile.oneLine(pattern)
@@ -176,6 +189,7 @@ public final class ArchiveContents {
             List<Element> units = XmlDocuments.children(XmlDocuments.parse(new ByteArrayInputStream(bytes)),
                     "persistence-unit");
             units.forEach(unit -> libraries.provider(file, DescriptorRepair.text(unit, "provider")));
+            units.forEach(unit -> persistenceUnits.add(PersistenceUnit.of(file, unit)));
             units.stream().flatMap(unit -> XmlDocuments.texts(unit, "(non-)?jta-data-source").stream())
                     .filter(JndiNames::isGlobal)
                     .forEach(name -> dataSources.putIfAbsent(JndiNames.plain(name), file));
@@ -220,6 +234,8 @@ public final class ArchiveContents {
         List<EnterpriseBean> all = new ArrayList<>();
         classes.forEach((module, own) ->
                 all.addAll(own.beans(module, Optional.ofNullable(ejbJars.get(module)), index)));
+        all.forEach(bean -> bean.hierarchy().stream().limit(1).forEach(type -> declared.add(bean.module(), type)));
+        declared.resolve(index);
         ApplicationBeans beans = new ApplicationBeans(all, index);
         changes.addAll(beans.changes());
         remoteBeans.addAll(beans.remote());
@@ -263,10 +279,11 @@ public final class ArchiveContents {
         Set<ModuleSettings.EnvironmentEntry> undeclared = new LinkedHashSet<>(entries);
         entries.forEach(entry -> strings.add(entry.file(), entry.value()));
         for (Descriptor one : descriptors.stream().filter(one -> one.prefix().equals(prefix)).toList()) {
-            EnvironmentEntries own = new EnvironmentEntries(one.root());
+            EnvironmentEntries own = new EnvironmentEntries(one.root(), one.path().contains("WEB-INF/"));
+            undeclared.removeIf(own::declares);
             List<String> changed = new ArrayList<>();
             for (ModuleSettings.EnvironmentEntry entry : entries) {
-                if (own.declares(entry) && undeclared.remove(entry) && own.set(entry)) {
+                if (own.set(entry)) {
                     changed.add("gave the env-entry " + entry.name() + " its value from " + entry.file());
                 }
             }
@@ -349,7 +366,15 @@ public final class ArchiveContents {
 
     /** Takes the servers that do not have the old server's libraries. */
     public List<Change> missingLibraries(Set<TargetServer> servers) {
-        return libraries.missing(servers);
+        return Stream.concat(declared.missing(name -> libraries.has(name) ? Set.of()
+                        : apis.lacking(name, servers).orElseGet(() -> libraries.lacking(name, servers))).stream(),
+                libraries.missing(servers).stream()).toList();
+    }
+
+    /** Returns the persistence units that do not bring their own provider. */
+    public List<PersistenceUnit> unitsOnServersProvider() {
+        return persistenceUnits.stream()
+                .filter(unit -> unit.provider().isEmpty() || !libraries.hasPackageOf(unit.provider())).toList();
     }
 
     /** @param others the servers of another kind than the old one */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The classes of an application. A module sees its own before those of the other modules and the libraries. */
 final class ClassIndex {
@@ -38,6 +39,17 @@ final class ClassIndex {
             next = find(module, next.get().superclass());
         }
         return hierarchy;
+    }
+
+    /** Returns the names of the classes and all their supertypes, which the JVM loads with them. */
+    Set<String> withSupertypes(String module, List<String> names) {
+        Set<String> seen = new HashSet<>(names);
+        Deque<String> waiting = new ArrayDeque<>(seen);
+        while (!waiting.isEmpty()) {
+            find(module, waiting.pop()).ifPresent(type -> Stream.concat(Stream.of(type.superclass()),
+                    type.interfaces().stream()).filter(seen::add).forEach(waiting::add));
+        }
+        return seen;
     }
 
     /** Returns the class that names java:comp/env while an object of this class is constructed. */

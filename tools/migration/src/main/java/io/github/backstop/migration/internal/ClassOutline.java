@@ -11,8 +11,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.bcel.classfile.AnnotationEntry;
 import org.apache.bcel.classfile.ArrayElementValue;
@@ -30,14 +32,17 @@ import org.apache.bcel.generic.LDC;
  * What a class adds to the enterprise beans that extend, implement or call it.
  *
  * @param remote the interfaces that its {@code @Remote} lists, which may be none
+ * @param memberTypes the classes that its fields, methods and constructors declare, except the JDK's
+ * @param webComponent whether an annotation makes it a servlet, a filter or a listener
  * @param bodies by method name: what its constructors run, and all its methods if it names java:comp/env
  */
 record ClassOutline(Path file, String name, String superclass, List<String> interfaces, boolean beanManaged,
                     boolean hasTransactionAttributes, Optional<List<String>> remote, Optional<String> remoteHome,
-                    Map<String, Body> bodies) {
+                    List<String> memberTypes, boolean webComponent, Map<String, Body> bodies) {
 
     static final String CONSTRUCTOR = "<init>";
     private static final String ENVIRONMENT = "java:comp/env";
+    private static final Pattern CLASS_IN_SIGNATURE = Pattern.compile("L([^;]+);");
 
     record Call(String className, String method) { }
 
@@ -54,10 +59,22 @@ record ClassOutline(Path file, String name, String superclass, List<String> inte
                     values(annotations, "ejb/TransactionManagement").orElse(List.of()).contains("BEAN"),
                     text.contains("/ejb/TransactionAttribute;"), values(annotations, "ejb/Remote"),
                     values(annotations, "ejb/RemoteHome").flatMap(all -> all.stream().findFirst()),
+                    memberTypes(type),
+                    ClassFile.find(annotations, "servlet/annotation/Web(Servlet|Filter|Listener)").isPresent(),
                     bodies(type, text.contains(ENVIRONMENT))));
         } catch (IOException | RuntimeException damaged) {
             return Optional.empty();
         }
+    }
+
+    private static List<String> memberTypes(JavaClass type) {
+        Stream<String> signatures = Stream.concat(Stream.of(type.getFields()), Stream.of(type.getMethods()))
+                .flatMap(member -> CLASS_IN_SIGNATURE.matcher(member.getSignature()).results())
+                .map(found -> found.group(1).replace('/', '.'));
+        Stream<String> thrown = Stream.of(type.getMethods()).map(Method::getExceptionTable).filter(Objects::nonNull)
+                .flatMap(table -> Stream.of(table.getExceptionNames()));
+        return Stream.concat(signatures, thrown).filter(name -> !name.startsWith("java.")).distinct()
+                .map(String::intern).toList();
     }
 
     private static Optional<List<String>> values(AnnotationEntry[] annotations, String name) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.internal;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,22 +9,37 @@ import org.w3c.dom.Element;
 
 /** Writes the values that were in force into a descriptor's {@code env-entry} elements, which every server reads. */
 final class EnvironmentEntries {
-    private final Map<List<String>, Element> declared = new HashMap<>();
+    private final Map<List<String>, List<Element>> declared = new HashMap<>();
+    private final boolean web;
 
-    EnvironmentEntries(Element root) {
+    /** @param web whether the descriptor is in a web module, whose components share one environment */
+    EnvironmentEntries(Element root, boolean web) {
+        this.web = web;
         for (Element entry : XmlDocuments.descendants(root, "env-entry")) {
-            declared.put(List.of(DescriptorRepair.text((Element) entry.getParentNode(), "ejb-name"),
-                    JndiNames.inEnvironment(DescriptorRepair.text(entry, "env-entry-name"))), entry);
+            declared.computeIfAbsent(key(DescriptorRepair.text((Element) entry.getParentNode(), "ejb-name"),
+                    JndiNames.inEnvironment(DescriptorRepair.text(entry, "env-entry-name"))),
+                    any -> new ArrayList<>()).add(entry);
         }
     }
 
+    private List<String> key(String bean, String name) {
+        return List.of(web ? "" : bean, name);
+    }
+
     boolean declares(ModuleSettings.EnvironmentEntry entry) {
-        return declared.containsKey(List.of(entry.bean(), entry.name()));
+        return declared.containsKey(key(entry.bean(), entry.name()));
     }
 
     /** Returns whether the descriptor had another value. */
     boolean set(ModuleSettings.EnvironmentEntry entry) {
-        Element element = declared.get(List.of(entry.bean(), entry.name()));
+        boolean changed = false;
+        for (Element element : declared.getOrDefault(key(entry.bean(), entry.name()), List.of())) {
+            changed |= set(element, entry);
+        }
+        return changed;
+    }
+
+    private static boolean set(Element element, ModuleSettings.EnvironmentEntry entry) {
         List<Element> values = XmlDocuments.children(element, "env-entry-value");
         if (!values.isEmpty() && ClassFile.oneLine(values.get(0).getTextContent()).strip().equals(entry.value())) {
             return false;

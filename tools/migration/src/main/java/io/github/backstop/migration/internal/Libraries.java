@@ -21,8 +21,6 @@ import org.apache.bcel.classfile.ClassFormatException;
 import org.apache.bcel.classfile.Constant;
 import org.apache.bcel.classfile.ConstantClass;
 import org.apache.bcel.classfile.ConstantPool;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
 /**
  * Finds the packages that an application's modules use and its archive lacks, such as those of a shared library. The
@@ -30,24 +28,32 @@ import org.w3c.dom.NodeList;
  */
 final class Libraries {
     private static final Pattern BEAN = Pattern.compile("/ejb/(MessageDriven|Stateless|Stateful|Singleton);");
-    private static final Pattern COMPONENT = Pattern.compile("(ejb|interceptor|servlet|filter|listener)-class");
     private static final Pattern PLATFORM = Pattern.compile("(java|javax|jakarta|jdk|sun|com/sun|org/(w3c|xml|ietf|omg"
             + "|eclipse/microprofile))/.*");
     private static final Pattern IN_WILDFLY = Pattern.compile("org/(jboss|wildfly|hibernate|slf4j"
             + "|apache/(commons/logging|logging/log4j))(/.*)?");
+    /** What Payara may show an application: its own libraries, and the JDBC drivers that were added to it. */
+    private static final Pattern MAYBE_IN_PAYARA = Pattern.compile("(fish/payara|org/(glassfish|eclipse/persistence"
+            + "|hibernate/validator|postgresql)|com/(fasterxml|hazelcast|ibm/db2|microsoft/sqlserver)|oracle)/.*");
     /** The bytes before a class file's constant pool. */
     private static final int HEADER = 8;
 
     private final Set<String> defined = new HashSet<>();
+    private final Set<String> classes = new HashSet<>();
     private final Set<String> modules = new HashSet<>();
     /** By nested archive: the first file that uses each package. */
     private final Map<String, Map<String, Path>> used = new TreeMap<>();
     private final Map<String, Path> persistenceProviders = new TreeMap<>();
+    /** The classes of an embedded resource adapter are not read, and its application sees them. */
+    private boolean hasAdapter;
 
     void entry(String prefix, String entry) {
         if (entry.endsWith(".class")) {
-            defined.add(packageOf(entry.replaceFirst("^(WEB-INF/classes|META-INF/versions/\\d+)/", "")));
+            String name = entry.replaceAll("^(WEB-INF/classes|META-INF/versions/\\d+)/|\\.class$", "");
+            classes.add(name);
+            defined.add(packageOf(name));
         }
+        hasAdapter |= entry.endsWith(".rar");
         if (entry.equals("META-INF/ejb-jar.xml") || entry.startsWith("WEB-INF/")) {
             modules.add(prefix);
         }
@@ -65,26 +71,37 @@ final class Libraries {
         }
     }
 
-    /** Notes the classes that a deployment descriptor has the server load. */
-    void add(Path file, String prefix, Element descriptor) {
-        NodeList all = descriptor.getElementsByTagNameNS("*", "*");
-        for (int i = 0, count = all.getLength(); i < count; i++) {
-            if (COMPONENT.matcher(all.item(i).getLocalName()).matches()) {
-                use(file, prefix, all.item(i).getTextContent().strip().replace('.', '/'));
-            }
-        }
-    }
-
     /** Notes the class that a persistence.xml names as its provider. */
     void provider(Path file, String className) {
-        if (!className.isEmpty() && !ApiUsage.isVendor(className)) {
+        if (!className.isEmpty()) {
             persistenceProviders.putIfAbsent(className, file);
         }
     }
 
+    boolean has(String className) {
+        return classes.contains(className.replace('.', '/'));
+    }
+
+    boolean hasPackageOf(String className) {
+        return defined.contains(packageOf(className.replace('.', '/')));
+    }
+
+    /** Returns those of the servers that certainly cannot supply a class which the archive lacks. */
+    Set<TargetServer> lacking(String className, Set<TargetServer> servers) {
+        String name = className.replace('.', '/');
+        if (hasAdapter || PLATFORM.matcher(name).matches()) {
+            return Set.of();
+        }
+        return servers.stream().filter(server -> switch (server) {
+            case PAYARA -> !MAYBE_IN_PAYARA.matcher(name).matches();
+            case WILDFLY -> !IN_WILDFLY.matcher(name).matches();
+            case LIBERTY -> true;
+        }).collect(Collectors.toSet());
+    }
+
     private Stream<Change> missingProviders(Set<TargetServer> servers) {
         return persistenceProviders.keySet().stream()
-                .filter(name -> !defined.contains(packageOf(name.replace('.', '/'))))
+                .filter(name -> !hasPackageOf(name))
                 .map(name -> new Change(servers.stream().filter(server -> !name.startsWith(
                         server == TargetServer.WILDFLY ? "org.hibernate." : "org.eclipse.persistence."))
                         .collect(Collectors.toSet()), persistenceProviders.get(name), "names the provider "

@@ -27,7 +27,9 @@ public final class PropertyNames {
             poolTimeout nonASFTimeout nonASFRollbackEnabled receiveConversion receiveCCSID
             maxSequentialDeliveryFailures readAheadClosePolicy baseQueueName baseQueueManagerName baseTopicName
             targetClient encoding persistence priority expiry totalTranLifetimeTimeout
-            propogatedOrBMTTranLifetimeTimeout maxConcurrency""".split("\\s+", -1))
+            propogatedOrBMTTranLifetimeTimeout maxConcurrency moduleName binding-name activation-spec-binding-name
+            activation-spec-auth-alias destination-binding-name isolation-level transaction-time-out
+            """.strip().split("\\s+", -1))
             .collect(Collectors.toMap(name -> name.toLowerCase(Locale.ROOT), name -> name));
 
     private PropertyNames() { }

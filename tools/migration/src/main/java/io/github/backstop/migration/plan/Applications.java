@@ -71,6 +71,7 @@ final class Applications {
         boolean bind = target.isPresent() || reference.declared() || reference.type() != Reference.Type.RESOURCE_ENV;
         findings.add(Kind.REFERENCE, reference.source(), subject + " binds reference " + reference.name() + " to "
                 + reference.jndiName() + (reference.alias().isEmpty() ? "" : " with alias " + reference.alias())
+                + (isolation.isEmpty() ? "" : " at " + isolation)
                 + ", which is not an IBM MQ resource or a data source of this server; "
                 + (bind ? "create it under that name before you deploy" : "if it is a resource, create and bind it"));
         return bind ? Optional.of(new BoundReference(reference, reference.jndiName(), Target.OTHER)) : Optional.empty();

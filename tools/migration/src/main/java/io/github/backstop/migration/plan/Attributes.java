@@ -21,6 +21,8 @@ final class Attributes {
     private final Map<String, String> remaining;
     private final Map<String, Source> overriddenAt = new HashMap<>();
     private final String jndiName;
+    /** What the migration made up itself is no loss, and is never reported as one. */
+    private final Map<String, String> assumed;
 
     Attributes(String subject, Source source, Map<String, String> values, Findings findings) {
         this.subject = subject;
@@ -28,12 +30,16 @@ final class Attributes {
         this.findings = findings;
         remaining = new LinkedHashMap<>(values);
         jndiName = peek("jndiName");
+        assumed = findings.areResourcesAssumed() ? values : Map.of();
     }
 
     static Attributes of(String type, Resource resource, Findings findings) {
         Attributes attributes = new Attributes(type + " " + resource.jndiName(), resource.source(), resource.values(),
                 findings);
         attributes.take("jndiName");
+        if (resource.isActivationSpec()) {
+            attributes.take("name"); // the port's
+        }
         attributes.withoutEffect("label", "name", "description", "category", "providerType");
         return attributes;
     }
@@ -84,6 +90,7 @@ final class Attributes {
 
     /** Lists attributes in the report that have no effect on messaging in WebSphere either. */
     void withoutEffect(String reason, String... names) {
+        Stream.of(names).forEach(name -> remaining.remove(name, assumed.get(name)));
         List<String> present = Stream.of(names).filter(remaining::containsKey).map(name -> name + "=" + take(name))
                 .toList();
         if (!present.isEmpty()) {
@@ -100,6 +107,7 @@ final class Attributes {
     }
 
     void reportRemaining(String usualRemedy) {
+        assumed.forEach(remaining::remove);
         remaining.forEach((name, value) -> findings.add(jndiName, new Finding(Kind.NO_EQUIVALENT,
                 overriddenAt.getOrDefault(name, source), subject + " has " + name + "=" + value
                         + ", which is not carried over; " + remedy(name, usualRemedy))));

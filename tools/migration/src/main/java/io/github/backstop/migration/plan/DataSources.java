@@ -2,15 +2,21 @@
 package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.Resource;
+import io.github.backstop.migration.internal.Change;
+import io.github.backstop.migration.internal.DriverClass;
 import io.github.backstop.migration.internal.PostgresAdvice;
 import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.internal.XaWrapper;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The data sources of one new server. Each needs its driver, so only those that an application names are made. */
@@ -28,7 +34,7 @@ final class DataSources {
             + "|nonTransactionalDataSource|freeResourcesOnClose|connectionSharing|enableClientInformation|enable2Phase"
             + "|.*TrustedContext.*|unbindClientRerouteListFromJndi|transactionBranchesLooselyCoupled|useRRASetEquals"
             + "|syncQueryTimeoutWithTransactionTimeout|optimizeDB2ForGetUseClose|commitOrRollbackOnCleanup"
-            + "|JDBCTimingThreshold", Pattern.CASE_INSENSITIVE);
+            + "|JDBCTimingThreshold|clearSQLWarningsOnConnectionCleanup", Pattern.CASE_INSENSITIVE);
 
     private final Findings findings;
     private final UniqueNames names;
@@ -37,6 +43,7 @@ final class DataSources {
     private final DriverJars drivers = new DriverJars();
     private final Map<List<String>, DataSourcePlan> byNameAndAlias = new LinkedHashMap<>();
     private final Set<String> used = new HashSet<>();
+    private final Map<String, List<Change>> refusals = new HashMap<>();
 
     DataSources(Findings findings, UniqueNames names, Credentials credentials, boolean production) {
         this.production = production;
@@ -93,15 +100,20 @@ final class DataSources {
         if (!alias.isEmpty()) {
             from.withoutEffect("the alias wins", DRIVER + "user", DRIVER + "password");
         }
-        Map<String, String> properties = driverProperties(from);
+        String className = from.take(CLASS);
+        boolean xa = from.takeIf("provider.xa", "true") || className.contains("XA");
+        List<DataSourcePlan.DriverJar> jars = drivers.take(from);
+        DriverClass driver = new DriverClass(className, jars.stream().flatMap(jar -> jar.original().stream()).toList());
+        Map<String, String> properties = driverProperties(from, driver);
+        refusals.put(jndiName, properties.keySet().stream()
+                .filter(name -> driver.isRead() && !driver.isKnownToHave(name))
+                .map(name -> new Change(refusing(className, xa), dataSource.source().file(), "gives " + jndiName
+                        + " the property " + name + ", which its driver lacks; remove it").whenCalled()).toList());
         Map<String, Placeholder> secrets = new LinkedHashMap<>();
         credentials.signOn(jndiName, "user", from, properties, secrets);
         credentials.unresolved(jndiName, from, properties, secrets);
-        String className = from.take(CLASS);
-        boolean xa = from.takeIf("provider.xa", "true") || className.contains("XA");
         int maximum = Numbers.isIn(from.peek(POOL_SIZE), 1, Integer.MAX_VALUE)
                 ? Integer.parseInt(from.take(POOL_SIZE)) : 10;
-        List<DataSourcePlan.DriverJar> jars = drivers.take(from);
         Stream.of(Rules.DATA_SOURCE, Rules.POOLS).forEach(rules -> Rule.apply(rules, from));
         from.reportRemaining("set it on the new server's data source if you need it");
         from.report(Finding.Kind.DATA_SOURCE, isolation.isEmpty() ? "gets the new server's isolation level and "
@@ -111,6 +123,18 @@ final class DataSources {
                 .ifPresent(wrapper -> advise(from, className, wrapper));
         return new DataSourcePlan(jndiName, names.claim(PoolPlan.nameOf(jndiName)), className, xa, maximum, jars,
                 properties, secrets, isolation);
+    }
+
+    /** Returns the properties for which a server would refuse the connections of a data source. */
+    List<Change> refusals(String jndiName) {
+        return refusals.get(jndiName);
+    }
+
+    /** The other servers skip a property that the driver lacks. */
+    private Set<TargetServer> refusing(String driver, boolean xa) {
+        return TargetServer.ALL.stream().filter(server -> server == TargetServer.WILDFLY
+                        || (xa && production && XaWrapper.of(driver, server).equals(Optional.of(XaWrapper.ANY))))
+                .collect(Collectors.toSet());
     }
 
     private void advise(Attributes from, String driver, XaWrapper wrapper) {
@@ -126,15 +150,28 @@ final class DataSources {
         }
     }
 
-    private static Map<String, String> driverProperties(Attributes from) {
+    private static Map<String, String> driverProperties(Attributes from, DriverClass driver) {
+        List<String> switchedOff = new ArrayList<>();
         Map<String, String> properties = new LinkedHashMap<>();
         for (String attribute : from.names(DRIVER)) {
             String name = attribute.substring(DRIVER.length());
-            if (WEBSPHERE_PROPERTY.matcher(name).matches()) {
-                from.takeIf(attribute, "false");
+            if (driver.isKnownToHave(name)) {
+                properties.put(name, from.take(attribute));
+            } else if (WEBSPHERE_PROPERTY.matcher(name).matches()) {
+                if (from.takeIf(attribute, "false")) {
+                    switchedOff.add(name);
+                }
             } else if (name.matches("[A-Za-z]\\w*")) {
                 properties.put(name, from.take(attribute));
+                from.report(Finding.Kind.DRIVER_PROPERTY, "has the property " + name + (driver.isRead()
+                        ? ", which its driver does not have" : ", and its driver could not be read to look for that")
+                        + ". It is carried over, as it may secure the connection; remove it unless it is the "
+                        + "driver's, or WildFly and Backstop's wrapper refuse every connection");
             }
+        }
+        if (!switchedOff.isEmpty()) {
+            from.report(Finding.Kind.DATA_SOURCE, "has WebSphere's own properties " + switchedOff + " set to false; "
+                    + "they are left out");
         }
         return properties;
     }

@@ -49,7 +49,9 @@ public record Finding(Kind kind, Source source, String text) {
         POSTGRESQL("BSTP2802W"),
         ORDER("BSTP2419I"),
         CLIENT_ID("BSTP5156W"),
-        CONCURRENCY("BSTP5157W");
+        CONCURRENCY("BSTP5157W"),
+        PERSISTENCE_PROVIDER("BSTP6700W"),
+        DRIVER_PROPERTY("BSTP6701W");
 
         private final String id;
 

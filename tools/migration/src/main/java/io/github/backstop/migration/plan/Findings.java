@@ -13,6 +13,16 @@ final class Findings {
     private final Set<Finding> found = new LinkedHashSet<>();
     private final Map<String, Set<Finding>> byResource = new HashMap<>();
     private final Set<String> remarks = new LinkedHashSet<>();
+    private final boolean assumedResources;
+
+    /** @param assumedResources whether the migration has made the resources up, as it does for an archive alone */
+    Findings(boolean assumedResources) {
+        this.assumedResources = assumedResources;
+    }
+
+    boolean areResourcesAssumed() {
+        return assumedResources;
+    }
 
     /** Adds a finding about the resource of that JNDI name, which then counts for the applications that use it. */
     void add(String jndiName, Finding finding) {

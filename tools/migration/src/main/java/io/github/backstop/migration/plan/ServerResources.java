@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** The resources that one server sees, and what they become. */
 final class ServerResources {
-    final Findings findings = new Findings();
+    final Findings findings;
     final UniqueNames jndiNames = new UniqueNames();
     final Origin origin;
     final Destinations destinations;
@@ -29,6 +29,7 @@ final class ServerResources {
         this.cell = cell;
         this.server = server;
         origin = cell.origin();
+        findings = new Findings(origin.type() == Origin.Type.ARCHIVE);
         Credentials credentials = new Credentials(cell.security(), server, origin);
         destinations = new Destinations(findings, credentials, origin);
         factories = new Factories(findings, jndiNames, credentials, origin);

@@ -60,6 +60,9 @@ final class Verdicts {
                 new Source(repair.file(), 1), "application " + application.name() + ": " + repair.reason()));
         application.contents().sizeWarnings(namespace).forEach((file, text) -> resources.findings.add(
                 Kind.APPLICATION, new Source(file, 1), "application " + application.name() + " " + text));
+        application.contents().unitsOnServersProvider().forEach(unit -> resources.findings.add(
+                Kind.PERSISTENCE_PROVIDER, new Source(unit.file(), 1),
+                "application " + application.name() + " " + unit.providerChange(resources.origin)));
         Set<Change> changes = new LinkedHashSet<>(application.contents().changes(namespace, resources.origin.others()));
         changes.addAll(application.contents().missingLibraries(resources.origin.others()));
         modules.stream().flatMap(module -> module.module().components().changes().stream())
@@ -103,6 +106,9 @@ final class Verdicts {
         List<String> all = new ArrayList<>(NEVER_CHECKED);
         if (resources.origin.type() == Origin.Type.ARCHIVE) {
             all.add("what it needs of its cell, such as JVM properties");
+        }
+        if (!application.contents().unitsOnServersProvider().isEmpty()) {
+            all.add("whether another JPA provider accepts its mappings (" + Kind.PERSISTENCE_PROVIDER.id() + ")");
         }
         Stream<Kind> ofModules = application.modules().stream().filter(module -> !module.notes().isEmpty())
                 .map(module -> Kind.APPLICATION);
@@ -203,6 +209,7 @@ final class Verdicts {
         Optional<DataSourcePlan> dataSource = resources.dataSources.all().stream()
                 .filter(one -> one.jndiName().equals(jndiName)).findFirst();
         if (dataSource.isPresent()) {
+            changes.addAll(resources.dataSources.refusals(jndiName));
             dataSource.get().jars().stream().filter(jar -> jar.original().isEmpty()).forEach(jar -> changes.add(
                     new Change(file, "needs the driver of " + jndiName + "; copy it to " + jar.path())));
         } else if (JndiNames.isGlobal(jndiName) && !resources.destinations.has(jndiName)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A connection factory that finds its queue manager by a client channel definition table. */
 class ConnectionsTest {
-    private final Findings findings = new Findings();
+    private final Findings findings = new Findings(false);
 
     private Map<String, String> migrate(Map<String, String> values) {
         return Connections.of(new Attributes("jms/CF", new Source(Path.of("resources.xml"), 1), values, findings));
