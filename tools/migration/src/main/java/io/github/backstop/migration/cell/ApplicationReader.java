@@ -30,6 +30,7 @@ final class ApplicationReader {
     private final List<Resource> resources = new ArrayList<>();
     private Map<String, ModuleFiles> packed = Map.of();
     private ArchiveContents contents = new ArchiveContents();
+    private ServerBindings serverBindings = new ServerBindings();
     private Archive archive;
     private boolean archiveWins;
 
@@ -75,6 +76,10 @@ final class ApplicationReader {
         contents = read.contents();
     }
 
+    void useBindings(ServerBindings bindings) {
+        serverBindings = bindings;
+    }
+
     boolean hasModules(ArchiveReader.Packed other) {
         Set<String> own = (deployed.isEmpty() ? packed : deployed).keySet();
         return !own.isEmpty() && other.modules().keySet().containsAll(own);
@@ -95,15 +100,17 @@ final class ApplicationReader {
                 .filter(path -> merged.get(path).isLibrary(path))
                 .toList().stream().flatMap(path -> merged.remove(path).classes.stream()).toList();
         merged.values().forEach(module -> module.libraryClasses.addAll(libraries));
+        boolean alone = archive != null && archive.isModule();
         List<ModuleConfig> modules = new ArrayList<>();
         for (Map.Entry<String, ModuleFiles> module : merged.entrySet()) {
             List<String> own = moduleTargets.getOrDefault(module.getKey(), List.of());
             modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own.isEmpty() ? targets : own,
-                    origin).read());
+                    origin).read(moduleName -> serverBindings.claim(moduleName, alone)));
         }
+        serverBindings.changes().forEach(contents::addChange);
         for (ModuleConfig module : modules) {
             try {
-                contents.bind(archive != null && archive.isModule() ? "" : module.path() + "/",
+                contents.bind(alone ? "" : module.path() + "/",
                         module.components().settings().entries());
             } catch (IOException e) {
                 throw new UnreadableCellException(module.source(), e.getMessage());

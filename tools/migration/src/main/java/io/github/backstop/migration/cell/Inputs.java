@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
@@ -89,8 +90,9 @@ final class Inputs {
             return wildFly(file, WildFlyXml.read(root), archives);
         } else if (root.name().equals("server")) {
             LibertyConfig config = new LibertyConfig(file);
-            return new LibertyReader(file, config)
-                    .read(applications(archives, Origin.Type.LIBERTY, config.places.propertyNames()));
+            LibertyDeployments deployments = new LibertyDeployments(config, archives);
+            return new LibertyReader(file, config, deployments)
+                    .read(applications(archives, Origin.Type.LIBERTY, config.places.propertyNames(), deployments::of));
         } else if (root.name().equals("domain") && root.children("configs").findAny().isPresent()) {
             throw new UnreadableCellException(root.source(), "Payara's and GlassFish's domain.xml is not read; pass "
                     + "the application's archive, or keep the domain and switch its adapter as "
@@ -106,6 +108,11 @@ final class Inputs {
 
     private static List<Application> applications(List<Path> archives, Origin.Type origin, Set<String> names)
             throws UnreadableCellException {
+        return applications(archives, origin, names, any -> new ServerBindings());
+    }
+
+    private static List<Application> applications(List<Path> archives, Origin.Type origin, Set<String> names,
+            Function<Path, ServerBindings> bindings) throws UnreadableCellException {
         Map<String, Application> applications = new TreeMap<>();
         for (Path file : archives) {
             if (!Files.isRegularFile(file)) {
@@ -114,6 +121,7 @@ final class Inputs {
             Archive archive = new Archive(file, "");
             ApplicationReader reader = new ApplicationReader(archive.fileName());
             reader.useArchive(archive, ArchiveReader.read(file, file, archive.isModule(), names));
+            reader.useBindings(bindings.apply(file));
             if (applications.put(archive.fileName(), reader.read(origin)) != null) {
                 throw new UnreadableCellException(file + ": another archive was already given for "
                         + archive.fileName());

@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 final class LibertyConfig {
     /** The elements whose attributes are read. Those of the others keep their spelling. */
     private static final Pattern READ = Pattern.compile("jms.*|wmq.*|resourceAdapter|authData|connectionManager"
-            + "|variable|include|transaction");
+            + "|variable|include|transaction|\\w*[aA]pplication");
     private static final Pattern SINGLE = Pattern.compile("wmq(Jms|Messaging)Client|transaction");
-    private static final Pattern SINGLE_CHILD = Pattern.compile("properties.*|\\w*[aA]uthData|connectionManager");
+    private static final Pattern SINGLE_CHILD = Pattern.compile("properties.*|\\w*[aA]uthData|connectionManager"
+            + "|jca-adapter|authentication-alias|(global|local)-transaction");
 
     final List<XmlElement> elements = new ArrayList<>();
     /** The includes that could not be followed. */
@@ -197,14 +198,18 @@ final class LibertyConfig {
                 earlier.attributes.clear();
                 earlier.children.clear();
             }
-            earlier.attributes.putAll(element.attributes);
-            for (XmlElement child : element.children) {
-                earlier.children(child.name()).filter(one -> SINGLE_CHILD.matcher(one.name()).matches()).findFirst()
-                        .ifPresentOrElse(one -> {
-                            one.attributes.putAll(child.attributes);
-                            one.children.addAll(child.children);
-                        }, () -> earlier.children.add(child));
-            }
+            merge(earlier, element);
+        }
+    }
+
+    /** A child joins an earlier one if there can be only one of its kind, or if both have the same id. */
+    private static void merge(XmlElement earlier, XmlElement later) {
+        earlier.attributes.putAll(later.attributes);
+        for (XmlElement child : later.children) {
+            boolean single = SINGLE_CHILD.matcher(child.name()).matches();
+            String id = child.get("id");
+            earlier.children(child.name()).filter(one -> single || (!id.isEmpty() && id.equals(one.get("id"))))
+                    .findFirst().ifPresentOrElse(one -> merge(one, child), () -> earlier.children.add(child));
         }
     }
 

@@ -32,6 +32,7 @@ final class LibertyReader {
 
     private final ServerInput server;
     private final LibertyConfig config;
+    private final LibertyDeployments deployments;
     private final Set<String> adapters = new HashSet<>(Set.of("wmqJms"));
     private final Map<String, String> adapterValues = new LinkedHashMap<>();
     private final Map<String, String> destinationsById = new HashMap<>();
@@ -43,9 +44,10 @@ final class LibertyReader {
     private final Map<String, String> ids = new HashMap<>();
     private final Set<Path> ofOtherProviders = new TreeSet<>();
 
-    LibertyReader(Path file, LibertyConfig config) {
+    LibertyReader(Path file, LibertyConfig config, LibertyDeployments deployments) {
         server = new ServerInput(file);
         this.config = config;
+        this.deployments = deployments;
     }
 
     Cell read(List<Application> applications) throws UnreadableCellException {
@@ -233,11 +235,11 @@ final class LibertyReader {
         });
     }
 
-    /** Liberty takes a listener port's name for a specification's, and prefers the bean's destination. */
+    /** Liberty prefers a bean's default specification to its listener port, and prefers the bean's destination. */
     private BeanBinding bind(BeanBinding bean) {
-        String specification = bean.activationSpec() + bean.port();
+        String specification = bean.activationSpec();
         if (specification.isEmpty()) {
-            specification = byDefaultName(bean).orElse("");
+            specification = byDefaultName(bean).orElse(bean.port());
         }
         String destination = Stream.of(bean.destination(), bean.properties().getOrDefault("destination", ""))
                 .filter(name -> !name.isEmpty()).map(name -> destinationsById.getOrDefault(name, name))
@@ -266,7 +268,10 @@ final class LibertyReader {
             Source source = server.resources.get(id).source();
             server.note(source, "has activation specification " + id + ", but its bean was not given; pass the "
                     + "application with --ear to check and convert it, and to apply the bean's own properties");
-            beans.add(new BeanBinding("", "", id.replaceFirst(".*/(?=.)", ""), "", id, false, "", List.of(), source));
+            XmlElement adapter = deployments.adapterOf(id).orElse(new XmlElement("", source));
+            beans.add(bind(new BeanBinding("", "", id.replaceFirst(".*/(?=.)", ""), "", id, false, "", List.of(),
+                    source, adapter.get("destination-binding-name"), adapter.get("activation-spec-auth-alias"),
+                    Map.of())));
         }
         return beans.isEmpty() ? List.of() : List.of(new Application("", Optional.empty(), List.of(new ModuleConfig("",
                 beans, List.of(), Map.of(), Map.of(), Set.of(), List.of(), List.of(), server.source)), List.of(),

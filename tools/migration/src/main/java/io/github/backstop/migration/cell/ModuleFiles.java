@@ -14,7 +14,7 @@ final class ModuleFiles {
     /** Group 1 is the module's directory, if any, and group 2 the file name. */
     static final Pattern DESCRIPTOR = Pattern.compile("(?:(.*)/)?(?:META|WEB)-INF/((?:ejb-jar|ejb-jar_merged|web"
             + "|glassfish-ejb-jar|glassfish-web|payara-web|jboss-ejb3|jboss-web)\\.xml"
-            + "|ibm-(?:ejb-jar|web)-(?:bnd|ext)\\.xm[il])");
+            + "|ibm-(?:ejb-jar|web)-(?:bnd|ext)\\.xm[il]|ibm-managed-bean-bnd\\.xml)");
 
     final Map<String, Descriptor> descriptors = new TreeMap<>();
     final List<Declarations> classes = new ArrayList<>();
@@ -27,7 +27,8 @@ final class ModuleFiles {
     }
 
     boolean isLibrary(String path) {
-        return descriptors.isEmpty() && !ModuleConfig.isWeb(path) && classes.stream().noneMatch(type ->
+        boolean described = descriptors.keySet().stream().anyMatch(name -> !name.contains("managed-bean"));
+        return !described && !ModuleConfig.isWeb(path) && classes.stream().noneMatch(type ->
                 type.beanType().equals("message-driven") || (!type.beanType().isEmpty() && !path.startsWith("lib/")));
     }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the bindings of one module: .xml files from Java EE 5 on, and .xmi files before. */
@@ -46,11 +47,14 @@ final class ModuleReader {
         references = new ReferenceReader(notes, origin != Origin.Type.CELL);
     }
 
-    ModuleConfig read() throws UnreadableCellException {
+    /** @param server returns what Liberty's configuration has for a module of that name, by element */
+    ModuleConfig read(Function<String, Map<String, XmlElement>> server) throws UnreadableCellException {
         Optional<XmlElement> ejbJar = parse("ejb-jar.xml");
         Optional<XmlElement> web = parse("web.xml");
         boolean isWeb = ModuleConfig.isWeb(path);
         Optional<XmlElement> own = isWeb ? web : ejbJar;
+        Map<String, XmlElement> configured = server.apply(own.map(root -> root.textOf("module-name"))
+                .filter(name -> !name.isEmpty()).orElse(path.replaceFirst("\\.[jw]ar$", "")));
         boolean modern = own.map(root -> root.get("version").compareTo(isWeb ? "2.5" : "3.0") >= 0).orElse(true);
         // a web module's metadata-complete does not cover its enterprise beans
         boolean annotated = modern && ejbJar.filter(root -> root.get("metadata-complete").equals("true")).isEmpty();
@@ -68,10 +72,13 @@ final class ModuleReader {
         }
         Set<String> withoutBindings = new LinkedHashSet<>(declared.keySet());
         Optional<XmlElement> ejbBindings = binding("ibm-ejb-jar-bnd", ejbJar, "3.0", "ejb-jar-bnd", "EJBJarBinding");
-        ejbBindings.ifPresent(root -> ejbBindings(root, withoutBindings));
+        XmlElement webBindings = followedBy(binding("ibm-web-bnd", web, "2.5", "web-bnd", "WebAppBinding"),
+                configured.get("web-bnd"));
+        ejbBindings(followedBy(ejbBindings, configured.get("ejb-jar-bnd")), withoutBindings);
+        followedBy(parse("ibm-managed-bean-bnd.xml"), configured.get("managed-bean-bnd")).children
+                .forEach(references::other);
         withoutBindings.forEach(name -> references.read(name, declared.get(name).name(), none(),
                 Optional.of(declared.get(name))));
-        XmlElement webBindings = binding("ibm-web-bnd", web, "2.5", "web-bnd", "WebAppBinding").orElse(none());
         references.destinations(webBindings);
         if (origin != Origin.Type.LIBERTY) { // which keeps its own virtual hosts
             components.virtualHost(webBindings);
@@ -81,12 +88,24 @@ final class ModuleReader {
         Set<String> unbound = new TreeSet<>(activation.keySet());
         beans.forEach(bean -> unbound.remove(bean.bean()));
         unbound.forEach(bean -> add(bean, "", "", "", "", files.source));
-        Components found = components.read(files, modern, settings.read(files, modern));
+        Components found = components.read(files, modern, settings.read(files, modern, configured));
+        if (isWeb) {
+            references.shareBindings();
+        }
         if (!files.classes.isEmpty()) {
             references.keepOnly(found.beans().keySet());
         }
         return new ModuleConfig(path, beans, references.list(), bindings, beanIds,
                 Set.copyOf(files.descriptors.keySet()), notes, targets, files.source, found);
+    }
+
+    /** Liberty appends what its configuration binds to the archive's bindings. That is null if it has nothing. */
+    private XmlElement followedBy(Optional<XmlElement> archive, XmlElement server) {
+        XmlElement all = archive.orElseGet(this::none);
+        if (server != null) {
+            all.children.addAll(server.children);
+        }
+        return all;
     }
 
     private XmlElement none() {
@@ -162,7 +181,9 @@ final class ModuleReader {
         return Optional.of(root.get().requireRoot(name, xmi ? xmiRoot : xmlRoot));
     }
 
+    /** A later element for a bean replaces all its references, but its activation only if it names another. */
     private void ejbBindings(XmlElement root, Set<String> withoutBindings) {
+        Map<String, XmlElement> inForce = new LinkedHashMap<>();
         references.destinations(root);
         for (XmlElement binding : root.children) {
             boolean xmi = binding.name().equals("ejbBindings");
@@ -174,19 +195,26 @@ final class ModuleReader {
             if (binding.is("MessageDrivenBeanBinding")) {
                 add(name, binding.get("listenerInputPortName"), binding.get("activationSpecJndiName"),
                         binding.get("destinationJndiName"), binding.get("activationSpecAuthAlias"), binding.source());
-            } else if (binding.name().equals("message-driven")) {
+            } else if (binding.name().equals("message-driven")
+                    && (!inForce.containsKey(name) || binding.children("jca-adapter").findAny().isPresent())) {
+                if (inForce.containsKey(name)) {
+                    beans.removeIf(earlier -> earlier.bean().equals(name));
+                }
                 add(name, binding.get("listener-port", "name"),
                         binding.get("jca-adapter", "activation-spec-binding-name"),
                         binding.get("jca-adapter", "destination-binding-name"),
                         binding.get("jca-adapter", "activation-spec-auth-alias"), binding.source());
             }
             if (!name.isEmpty()) {
-                withoutBindings.remove(name);
-                settings.binding(name, binding);
-                Optional<XmlElement> declaration = Optional.ofNullable(declared.get(name));
-                references.read(name, declaration.orElse(binding).name(), binding, declaration);
+                inForce.put(name, binding);
             }
         }
+        inForce.forEach((name, binding) -> {
+            withoutBindings.remove(name);
+            settings.binding(name, binding);
+            Optional<XmlElement> declaration = Optional.ofNullable(declared.get(name));
+            references.read(name, declaration.orElse(binding).name(), binding, declaration);
+        });
     }
 
     private void add(String bean, String port, String specification, String destination, String alias, Source source) {
@@ -195,9 +223,11 @@ final class ModuleReader {
         Map<String, String> properties = origin == Origin.Type.WILDFLY ? own : FlatAttributes.of(own);
         boolean mapped = origin == Origin.Type.ARCHIVE && destination.isEmpty() && !own.containsKey("destination")
                 && !own.containsKey("destinationLookup");
+        String link = declared.getOrDefault(bean, none()).textOf("message-destination-link");
+        String bound = origin == Origin.Type.LIBERTY && destination.isEmpty() ? references.linked(link) : destination;
         beans.add(new BeanBinding(application, path, bean, port, specification,
                 "Durable".equalsIgnoreCase(properties.get("subscriptionDurability")),
                 properties.getOrDefault("subscriptionName", ""), targets, source,
-                mapped ? mappedNames.getOrDefault(bean, "") : destination, alias, properties));
+                mapped ? mappedNames.getOrDefault(bean, "") : bound, alias, properties));
     }
 }

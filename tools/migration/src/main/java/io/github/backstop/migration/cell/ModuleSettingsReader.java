@@ -19,7 +19,8 @@ final class ModuleSettingsReader {
     private static final Set<String> BEAN_NAMES = Set.of("simple-binding-name", "local-home-binding-name",
             "remote-home-binding-name", "jndiName");
     /** The extensions that change what a bean's transaction or identity is. */
-    private static final Pattern UNSUPPORTED = Pattern.compile("local-?[tT]ransaction|run-?[aA]s.*");
+    private static final Pattern UNSUPPORTED = Pattern.compile("local-?[tT]ransaction|run-?[aA]s.*"
+            + "|commit-?[pP]riority|branch-?[cC]oupling|send-wsat-context");
 
     private final List<ModuleConfig.Note> notes;
     private final Map<String, String> beanIds;
@@ -51,11 +52,13 @@ final class ModuleSettingsReader {
     }
 
     private void entry(String bean, String name, String value, boolean bound, XmlElement at) {
+        entries.remove(List.of(bean, JndiNames.inEnvironment(name))); // so that it is applied after all earlier ones
         entries.put(List.of(bean, JndiNames.inEnvironment(name)), new ModuleSettings.EnvironmentEntry(bean,
                 JndiNames.inEnvironment(name), value, bound, at.source().file()));
     }
 
-    ModuleSettings read(ModuleFiles files, boolean modern) {
+    /** @param server the module's elements in Liberty's configuration, by name */
+    ModuleSettings read(ModuleFiles files, boolean modern, Map<String, XmlElement> server) {
         Map<String, byte[]> inForce = new TreeMap<>();
         for (String base : List.of("ibm-ejb-jar-ext", "ibm-web-ext")) {
             Stream.of(modern ? ".xml" : ".xmi", modern ? ".xmi" : ".xml").map(suffix -> base + suffix)
@@ -67,8 +70,19 @@ final class ModuleSettingsReader {
                         }
                     });
         }
+        Stream.of("ejb-jar-ext", "web-ext").filter(server::containsKey).map(server::get).forEach(this::override);
         return new ModuleSettings(isolation, timeouts, List.copyOf(entries.values()), beanNames, inForce,
                 Optional.ofNullable(files.descriptors.get("jboss-ejb3.xml")).map(Descriptor::bytes));
+    }
+
+    /** As with bindings, Liberty replaces a bean's extensions as a whole, and a web module's one by one. */
+    private void override(XmlElement root) {
+        extension("", root);
+        root.children.stream().filter(child -> child.name().matches("session|message-driven")).forEach(bean -> {
+            isolation.keySet().removeIf(key -> key.get(0).equals(bean.get("name")));
+            timeouts.remove(bean.get("name"));
+            extension(bean.get("name"), bean);
+        });
     }
 
     private void extensions(Descriptor file) {
@@ -89,13 +103,17 @@ final class ModuleSettingsReader {
             String timeout = child.get("transaction-time-out") + child.get("componentTransactionTimeout");
             String reference = child.get("name").isEmpty()
                     ? referenceIds.getOrDefault(child.referencedId("resourceRef"), "") : child.get("name");
+            boolean lost = child.attributes.keySet().stream().anyMatch(name -> UNSUPPORTED.matcher(name).matches()
+                    && !child.get(name).matches("false|0"));
             if (level.matches("TRANSACTION_(SERIALIZABLE|REPEATABLE_READ|READ_(UN)?COMMITTED)")
                     && child.name().matches("resource-ref|resourceRefExtensions")) {
                 isolation.put(List.of(bean, JndiNames.inEnvironment(reference)), level);
             } else if (timeout.matches("[1-9]\\d{0,8}")) {
                 timeouts.put(bean, Integer.parseInt(timeout));
-            } else if (!level.matches("|TRANSACTION_NONE") || !timeout.matches("0?")
-                    || UNSUPPORTED.matcher(child.name()).matches()) {
+            } else {
+                lost |= !level.matches("|TRANSACTION_NONE") || !timeout.matches("0?");
+            }
+            if (lost || UNSUPPORTED.matcher(child.name()).matches()) {
                 notes.add(new ModuleConfig.Note(child.source(), "has the extension " + child.name() + " "
                         + FlatAttributes.of(child) + ", which Payara and WildFly do not get"));
             }

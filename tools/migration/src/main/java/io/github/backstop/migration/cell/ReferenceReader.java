@@ -25,7 +25,7 @@ final class ReferenceReader {
 
     /** Without these bindings, code gets no value or signs on as another user. */
     private static final Set<String> SUPPLIES_VALUE = Set.of("env-entry", "data-source", "default-auth", "defaultAuth",
-            "custom-login-configuration");
+            "custom-login-configuration", "interceptor", "managed-bean");
 
     private record Declaration(Reference.Type type, XmlElement element) {
         String name() {
@@ -43,6 +43,7 @@ final class ReferenceReader {
     private final Map<String, String> destinations = new HashMap<>();
     private final Map<List<String>, String> wildFlyNames = new HashMap<>();
     private final Map<List<String>, Integer> positions = new HashMap<>();
+    private final Map<List<String>, XmlElement> explicit = new LinkedHashMap<>();
     private final Map<List<String>, XmlElement> withoutBinding = new LinkedHashMap<>();
     private final Map<String, String> types = new TreeMap<>();
     private final List<Change> unsupplied = new ArrayList<>();
@@ -104,6 +105,19 @@ final class ReferenceReader {
         return List.of(bean, JndiNames.inEnvironment(name));
     }
 
+    /** The components of a web module share one environment, so the binding of a name holds for all of them. */
+    void shareBindings() {
+        Map<String, Reference> byName = new HashMap<>();
+        explicit.keySet().forEach(key -> byName.put(key.get(1), references.get(positions.get(key))));
+        references.replaceAll(own -> explicit.containsKey(key(own.bean(), own.name())) ? own
+                : boundLike(own, byName.getOrDefault(JndiNames.inEnvironment(own.name()), own)));
+    }
+
+    private static Reference boundLike(Reference own, Reference other) {
+        return new Reference(own.bean(), own.beanType(), own.type(), own.name(), own.declared(), other.jndiName(),
+                other.alias(), other.source());
+    }
+
     /** In Payara's and WildFly's descriptors, the bindings of a bean that is gone would declare that bean. */
     void keepOnly(Set<String> beans) {
         List<Reference> stale = references.stream()
@@ -120,6 +134,12 @@ final class ReferenceReader {
     /** Reads the logical destinations that a {@code message-destination-link} can name. */
     void destinations(XmlElement root) {
         root.children("message-destination").forEach(one -> destinations.put(one.get("name"), one.get("binding-name")));
+    }
+
+    /** Returns the JNDI name behind a bean's link, which on Liberty is the link's own name unless that is bound. */
+    String linked(String link) {
+        String name = link.replaceFirst(".*#", "");
+        return destinations.getOrDefault(name, name);
     }
 
     void read(String bean, String beanType, XmlElement bindings, Optional<XmlElement> component) {
@@ -140,6 +160,13 @@ final class ReferenceReader {
             if (type.isEmpty()) {
                 other(binding);
                 continue;
+            }
+            Stream.of("custom-login-configuration", "default-auth", "defaultAuth").flatMap(binding::children)
+                    .forEach(this::other);
+            XmlElement earlier = explicit.get(key(bean, name));
+            if (earlier != null) {
+                rebind(positions.get(key(bean, name)), earlier, binding, resource);
+                continue;
             } else if (name.isEmpty() || resource.isEmpty()) {
                 notes.add(new Note(binding.source(), "has a binding (" + name + resource + ") without a JNDI name, or "
                         + "for a reference that its descriptor lacks; fix it and migrate again"));
@@ -149,10 +176,23 @@ final class ReferenceReader {
             add(new Reference(bean, beanType, declared.map(Declaration::type).orElse(type.get()),
                     declared.map(Declaration::name).orElse(name), declared.isPresent(), resource, alias(binding),
                     binding.source()), declared.map(Declaration::javaType).orElse(""));
-            Stream.of("custom-login-configuration", "default-auth", "defaultAuth").flatMap(binding::children)
-                    .forEach(this::other);
+            explicit.put(key(bean, name), binding);
         }
         unbound.values().forEach(declaration -> unbound(bean, beanType, declaration));
+    }
+
+    /** A later binding of a name keeps what it does not set itself. */
+    private void rebind(int position, XmlElement earlier, XmlElement later, String resource) {
+        Reference old = references.get(position);
+        String target = resource.isEmpty() ? old.jndiName() : resource;
+        if (!type(earlier).equals(type(later)) && !target.equals(old.jndiName())) {
+            unsupplied.add(new Change(TargetServer.LIBERTY.others(), later.source().file(), "binds " + old.name()
+                    + " to " + old.jndiName() + " as " + earlier.name() + ", and to " + target + " as " + later.name()
+                    + "; the latter is taken, so remove the one that is not meant").whenCalled());
+        }
+        references.set(position, new Reference(old.bean(), old.beanType(), old.type(), old.name(), old.declared(),
+                target, alias(later).isEmpty() ? old.alias() : alias(later), later.source()));
+        type(target, types.get(old.jndiName()));
     }
 
     private void unbound(String bean, String beanType, Declaration declaration) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.internal.LibertyEditor;
 import io.github.backstop.migration.internal.Origin.ConfigElement;
 import io.github.backstop.migration.plan.ApplicationPlan;
@@ -10,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Joins the converted applications with the elements that a Liberty input keeps. */
 final class LibertyApplications {
@@ -29,10 +32,22 @@ final class LibertyApplications {
             Optional<ConfigElement> own = configured.stream().filter(element -> LibertyEditor
                     .isLocationOf(element.attributes().getOrDefault("location", ""), file, alone)).findFirst();
             own.ifPresent(elements::remove);
-            elements.add(pointedAt(application, own.orElse(new ConfigElement(
+            Set<String> withPorts = plan.ports().stream().flatMap(port -> port.beans().stream())
+                    .filter(bean -> bean.application().equals(application.name())).map(BeanBinding::bean)
+                    .collect(Collectors.toSet());
+            elements.add(pointedAt(application, own.map(one -> unbind(one, withPorts)).orElse(new ConfigElement(
                     file.endsWith(".jar") ? "ejbApplication" : "application", Map.of(), "", List.of()))));
         }
         return elements;
+    }
+
+    /** The old specifications are gone, and their names would override those in the converted archive. */
+    private static ConfigElement unbind(ConfigElement element, Set<String> beans) {
+        String name = element.children().stream().filter(child -> child.name().equals("name"))
+                .map(ConfigElement::text).findFirst().orElse(element.attributes().getOrDefault("name", ""));
+        return new ConfigElement(element.name(), element.attributes(), element.text(), element.children().stream()
+                .filter(child -> !(child.name().equals("jca-adapter") && beans.contains(name.strip())))
+                .map(child -> unbind(child, beans)).toList());
     }
 
     private static ConfigElement pointedAt(ApplicationPlan application, ConfigElement element) {
