@@ -43,6 +43,10 @@ final class ClientQueues implements AutoCloseable {
         return queueManager.port();
     }
 
+    void mqsc(String commands) {
+        queueManager.mqsc(commands);
+    }
+
     /** Puts the texts in this order and in one unit of work. */
     void send(String queue, List<String> texts) {
         try (Client client = new Client(factory.createContext(JMSContext.SESSION_TRANSACTED))) {

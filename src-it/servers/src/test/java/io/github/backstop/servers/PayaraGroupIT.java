@@ -2,13 +2,8 @@
 package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.testing.FreePorts;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -18,15 +13,13 @@ import org.junit.jupiter.api.Timeout;
 /** A deployment group, set up and operated with the manual's commands. One test, because its starts take minutes. */
 @Tag("domains")
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // many starts; each step has a limit of its own
-class PayaraGroupIT extends ManagedDomain {
+class PayaraGroupIT extends PayaraDomain {
 
     private static final String TRANSACTIONS = "configs.config.shop-config.transaction-service.";
 
     @Test
     void twoInstancesBookEachMessageOnceThroughACrashRestartsAndAnUpgrade() throws Exception {
-        // Instances detach themselves from the process that starts them.
-        Thread atExit = new Thread(this::killInstances);
-        Runtime.getRuntime().addShutdownHook(atExit);
+        shop.run("env | grep -E '^(MQ_|DB_|BACKSTOP_H)' > server.env");
         ServerProcess administration = startDomain();
         try (administration) {
             for (String command : guide().subList(0, 2)) {
@@ -50,32 +43,7 @@ class PayaraGroupIT extends ManagedDomain {
                     .isEmpty();
             shop.proveUpgrade(httpPorts.get(0), NAMES.size());
             shop.assertNewDataSource(instances());
-        } finally {
-            killInstances();
-            Runtime.getRuntime().removeShutdownHook(atExit);
         }
-    }
-
-    private ServerProcess startDomain() throws IOException {
-        Path home = shop.install("payara");
-        shop.change("payara/glassfish/domains/domain1/config/domain.xml", "<jms-service ",
-                "<jms-service start-args='-Dimq.hostname=127.0.0.1' ");
-        // For "localhost", the built-in broker's proxy listens on every address.
-        shop.change("payara/glassfish/domains/domain1/config/domain.xml", "_JMS_host\" host=\"localhost\"",
-                "_JMS_host\" host=\"127.0.0.1\"");
-        for (int i = 0; i < NAMES.size(); i++) {
-            int base = FreePorts.offset(80, 9, 37, 38, 39, 48, 66, 76, 81, 86);
-            httpPorts.add(base + 80);
-            shop.change("setup/domain/payara.asadmin", (21 + i) + "000 " + NAMES.get(i), base + " " + NAMES.get(i));
-        }
-        shop.run("env | grep -E '^(MQ_|DB_|BACKSTOP_H)' > server.env");
-        Payara payara = new Payara();
-        ServerProcess server = payara.launch(shop.site(), home.resolve("bin/asadmin"),
-                home.resolve("glassfish/domains"));
-        shop.set("AS_ADMIN_HOST", "127.0.0.1");
-        shop.set("AS_ADMIN_PORT", payara.adminPort());
-        shop.set("BACKSTOP_URL", "http://127.0.0.1:" + httpPorts.get(0) + "/backstop");
-        return server;
     }
 
     private void breakAndFixTheSetUp() throws InterruptedException {
@@ -114,15 +82,5 @@ class PayaraGroupIT extends ManagedDomain {
                 traffic.awaitProgress();
             }
         }
-    }
-
-    private List<ProcessHandle> instances() {
-        return NAMES.stream().map(name -> shop.file("payara/glassfish/nodes/localhost-domain1/" + name + "/config/pid"))
-                .filter(Files::exists).map(file -> Long.parseLong(contentOf(file.toFile()).strip()))
-                .flatMap(id -> ProcessHandle.of(id).stream()).toList();
-    }
-
-    private void killInstances() {
-        instances().forEach(ProcessHandle::destroyForcibly);
     }
 }
