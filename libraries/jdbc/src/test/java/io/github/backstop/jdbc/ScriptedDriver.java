@@ -23,21 +23,21 @@ import org.apache.derby.jdbc.ClientXADataSource;
 /** A driver for what no database here can be made to do: a failover, a heuristic outcome, any error code. */
 public final class ScriptedDriver extends ClientXADataSource {
     /** The state of one database. */
-    static final class Script {
+    public static final class Script {
         final Set<Xid> prepared = ConcurrentHashMap.newKeySet();
         final List<String> ended = new CopyOnWriteArrayList<>();
         final AtomicInteger scans = new AtomicInteger();
         /** What a commit or rollback throws, or null. */
-        volatile Integer code;
+        public volatile Integer code;
         volatile boolean scanFails;
-        volatile boolean down;
+        public volatile boolean down;
         volatile boolean listsNull;
         /** What a start or a prepare throws, by the method's name. */
         final Map<String, XAException> refusals = new ConcurrentHashMap<>();
         volatile ConnectionEventListener listener;
     }
 
-    static final Map<String, Script> BY_DATABASE = new ConcurrentHashMap<>();
+    public static final Map<String, Script> BY_DATABASE = new ConcurrentHashMap<>();
 
     @Override
     public XAConnection getXAConnection() throws SQLException {

@@ -138,6 +138,20 @@ class BranchCompleterTest {
         assertThatThrownBy(call).isInstanceOf(XAException.class).hasFieldOrPropertyWithValue("errorCode", code);
     }
 
+    /** Payara closes recovery's connections when a scan has waited for two minutes, and then goes on using them. */
+    @Test
+    void recoveryCommitsThroughAConnectionThatTheServerHasClosed() throws Exception {
+        resource.prepare(xid);
+        connect();
+        session.close();
+        connections.get(1).close();
+
+        assertThatThrownBy(() -> resource.recover(XAResource.TMSTARTRSCAN)).isInstanceOf(XAException.class);
+        resource.commit(xid, false);
+
+        awaitMessages(1);
+    }
+
     @Test
     void aCommitIsFinishedOnTheStandbyWhenTheFirstHostFreezes() throws Exception {
         resource.rollback(xid);

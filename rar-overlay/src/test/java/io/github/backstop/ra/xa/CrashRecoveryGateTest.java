@@ -101,6 +101,18 @@ class CrashRecoveryGateTest {
     }
 
     @Test
+    void aCrashsMarkerOutlastsAStopBeforeRecoveryHasScanned() throws JMSException {
+        queueManager.mqsc("START CHANNEL(SYSTEM.DEF.SVRCONN)");
+        CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory));
+        gate.connect(settings("QM1"), new MqConnections(settings("QM1"))::xaConnection, MqConnections::queueManagerId)
+                .close();
+
+        gate.stop();
+
+        assertThat(directory.resolve("QM1.active")).hasContent("\nformat=2\nQM1");
+    }
+
+    @Test
     void onlyTheFirstScanAfterACrashIsRepeated() throws Exception {
         queueManager.mqsc("START CHANNEL(SYSTEM.DEF.SVRCONN)");
         CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory));
