@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
@@ -33,6 +34,7 @@ public final class DataSourceCost implements Benchmark {
     private static final int WARM_UPS = 10;
     private static final int ROUNDS = 41;
     private static final int TRANSACTIONS = 1000;
+    private static final String PAYARA = "com.sun.aas.instanceRoot";
     private static final String DRIVER = "the driver";
     private static final String CONTROL = "the driver again (A/A)";
     private static final BranchId ID = new BranchId(1, "A".repeat(48), "B".repeat(48));
@@ -44,9 +46,13 @@ public final class DataSourceCost implements Benchmark {
         Path state = Files.createTempDirectory("backstop-decisions");
         boolean smoke = setting.form().name().equals("smoke");
         List<Map<String, Long>> rounds = new ArrayList<>();
+        // the data sources do most on Payara, where they keep crash markers
+        System.setProperty(PAYARA, state.toString());
         try (DatabaseServer database = DatabaseProduct.POSTGRESQL.create()) {
             database.sql("create table booking (id text)");
             Map<String, XADataSource> sources = sources(database, state);
+            measure(sources, 1);
+            deleteMarkers(state.resolve("backstop"));
             for (int round = smoke ? ROUNDS - 1 : -WARM_UPS; round < ROUNDS; round++) {
                 Map<String, Long> nanos = measure(sources, smoke ? 10 : TRANSACTIONS);
                 if (round >= 0) {
@@ -55,15 +61,30 @@ public final class DataSourceCost implements Benchmark {
             }
         } catch (SQLException | XAException e) {
             throw new IOException(e);
+        } finally {
+            System.clearProperty(PAYARA);
         }
-        // fails if a decision was ever saved, because its subdirectory would still be there
+        // fails if a later transaction wrote a file, because its subdirectory would still be there
         Files.delete(state);
         return report(rounds, setting);
     }
 
+    private static void deleteMarkers(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            List<Path> markers = files.toList();
+            if (markers.size() != 2) {
+                throw new IOException("expected one crash marker for each data source, but found " + markers);
+            }
+            for (Path marker : markers) {
+                Files.delete(marker);
+            }
+        }
+        Files.delete(directory);
+    }
+
     private static Section report(List<Map<String, Long>> rounds, Setting setting) {
         Section section = new Section("15. XA data sources").say("Each transaction inserts a row, prepares and commits "
-                + "on a local PostgreSQL without fsync. No file was written.");
+                + "on a local PostgreSQL without fsync. Only the first wrote a file.");
         Table table = new Table("data source", "rate / the driver's");
         for (String name : rounds.get(0).keySet()) {
             for (int i = 0; i < rounds.size(); i++) {
