@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import javax.transaction.xa.Xid;
 
 /**
  * A file that says that one resource may hold prepared branches of this server. It is written before the first prepare
@@ -28,7 +27,7 @@ public final class CrashMarker {
 
     // guarded by this
     private final Set<String> written = new HashSet<>();
-    private final Set<Xid> undecided = new HashSet<>();
+    private final Set<Record> undecided = new HashSet<>();
     private final Set<Thread> recoveries = new HashSet<>();
     private boolean crashed;
     private boolean own;
@@ -81,13 +80,13 @@ public final class CrashMarker {
         recoveries.clear();
     }
 
-    /** Keeps the file until the branch, which must compare by value, is {@link #settled}. */
-    public synchronized void keepFor(Xid branch) {
+    /** Keeps the file until the branch is {@link #settled}. */
+    public synchronized void keepFor(Record branch) {
         undecided.add(branch);
     }
 
     /** Notes that the branch's outcome is done or saved. */
-    public synchronized void settled(Xid branch) {
+    public synchronized void settled(Record branch) {
         undecided.remove(branch);
     }
 
