@@ -27,7 +27,7 @@ final class Fingerprint {
     long of(Object value) {
         long hash = value == null ? 1 : 2;
         if (value instanceof Enum || value instanceof Boolean || value instanceof Integer || value instanceof Path
-                || (value instanceof String word && word.indexOf(' ') < 0)) {
+                || (value instanceof String word && !word.isEmpty() && word.indexOf(' ') < 0)) {
             hash = value.hashCode();
         } else if (value instanceof Collection<?> elements) {
             for (Object element : elements) {

@@ -58,12 +58,16 @@ final class Resource {
     }
 
     List<Object> wholeState() {
-        return List.of(state(mayWait || askedToPrepare), branch, askedToPrepare && !toldOutcome,
-                health != Health.UP && mayBeBrief);
+        return List.of(state(run.manager.needsGate() && (mayWait || askedToPrepare)), branch,
+                askedToPrepare && !toldOutcome, health != Health.UP && mayBeBrief);
     }
 
     private Branch withoutConnection() {
         return branch == Branch.RUNNING ? Branch.ABSENT : branch;
+    }
+
+    boolean isOpen() {
+        return branch == Branch.RUNNING || branch == Branch.PREPARED;
     }
 
     void heal() {
@@ -91,7 +95,7 @@ final class Resource {
 
     private void mayFail(Health fault, String when) {
         if (kind != Kind.BROKER && health != Health.DOWN && health != fault
-                && run.fault(name + " " + fault + " " + when)) {
+                && run.outage(this, name + " " + fault + " " + when)) {
             health = fault;
             mayBeBrief = true;
             if (fault == Health.DOWN) {

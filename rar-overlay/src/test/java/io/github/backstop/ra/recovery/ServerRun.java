@@ -23,6 +23,8 @@ final class ServerRun {
     /** Longer than a completer watches for a late prepare. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST = PAUSE.multipliedBy(20);
+    /** A further fault is played only while it can change an outcome. The others would take most of the time. */
+    private static final int FAULTS_ANYWHERE = 3;
 
     final Choices choices;
     final List<Resource> resources = new ArrayList<>();
@@ -90,9 +92,21 @@ final class ServerRun {
         history.add(event);
     }
 
-    /** Returns whether this fault happens now. */
-    boolean fault(String event) {
-        if (faults == search.depth || !choices.maybe()) {
+    /** Returns whether this fault of the resource happens now. It can hold up the recovery of the other one too. */
+    boolean outage(Resource resource, String event) {
+        return fault(manager.recovering ? isOpen() : resource.isOpen(), event);
+    }
+
+    private boolean isOpen() {
+        return resources.stream().anyMatch(Resource::isOpen);
+    }
+
+    private boolean hasFaultsLeft(boolean meetsOpenBranch) {
+        return faults < search.depth && (meetsOpenBranch || faults < FAULTS_ANYWHERE);
+    }
+
+    private boolean fault(boolean meetsOpenBranch, String event) {
+        if (!hasFaultsLeft(meetsOpenBranch) || !choices.maybe()) {
             return false;
         }
         faults++;
@@ -102,7 +116,7 @@ final class ServerRun {
 
     /** A kill runs no code, so this process can note what it would leave, and go on. */
     void mayBeKilled(String when) {
-        if (faults < search.depth && choices.isNew()) {
+        if (hasFaultsLeft(isOpen()) && choices.isNew()) {
             search.add(new Start(world(one -> one.mayWait || one.askedToPrepare), faults + 1,
                     Stream.concat(history.stream(), Stream.of("kill " + when)).toList()));
         }
@@ -118,7 +132,7 @@ final class ServerRun {
 
     private void mayEnd(String when) {
         mayBeKilled(when);
-        if (fault("orderly restart " + when)) {
+        if (fault(isOpen(), "orderly restart " + when)) {
             search.deployment.stop();
             jvm.hooks.forEach(Runnable::run);
             search.add(new Start(world(one -> (one.mayWait && manager.recovering)
