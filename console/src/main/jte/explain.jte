@@ -52,7 +52,9 @@
     </div>
     <details open="${page.usesOtherFields()}">
       <summary>More values</summary>
-      <div class="fields">@for(ExplainField field : ExplainField.OTHERS)@template.part.question(page, field)@endfor</div>
+      <div class="fields">
+        @for(ExplainField field : ExplainField.OTHERS)@template.part.question(page, field)@endfor
+      </div>
     </details>
     <p class="buttons">
       <button class="primary" name="run" value="true">Explain</button>

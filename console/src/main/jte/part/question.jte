@@ -13,7 +13,8 @@
     <select id="${field.name()}" name="${field.name()}">
       <option value="">Unchanged${value.isEmpty() && !inForce.isEmpty() ? ": " + field.inWords(inForce) : ""}</option>
       @for(ExplainField.Choice choice : field.choicesWith(value))
-        <option value="${choice.value()}" selected="${choice.value().equalsIgnoreCase(value)}">${choice.label()}</option>
+        <option value="${choice.value()}"
+                selected="${choice.value().equalsIgnoreCase(value)}">${choice.label()}</option>
       @endfor
     </select>
   @endif

@@ -139,7 +139,8 @@ class ExplainServletTest {
         "0, 0, 1 > Port stops > Every start ends the same way", "-1, 0, 1 > 2 > Repeats for ever",
         "-1, 900, 1 > 2 > 897 more fail > 900 > Moved to BOQ"})
     void drawsTheDeliveriesUpToTheStopOrMove(String retries, String threshold, String drawing) throws Exception {
-        String page = explainWithTheRealRules(Map.of("maximumRetries", retries, "BOTHRESH", threshold, "BOQNAME", "BOQ"));
+        String page = explainWithTheRealRules(
+                Map.of("maximumRetries", retries, "BOTHRESH", threshold, "BOQNAME", "BOQ"));
 
         assertThat(Pattern.compile("<li><span[^>]*>([^<]*)").matcher(page).results()
                 .map(stage -> stage.group(1).replaceAll("Delivery (\\d+) fails", "$1")))
@@ -152,6 +153,6 @@ class ExplainServletTest {
         assertThat(explainWithTheRealRules(Map.of("maximumRetries", "3", "backoutQueueReason", "2030")))
                 .containsSubsequence("as an outage can.",
                         "Recommended:</b> set profile=production in place of maximumRetries<", "Other remedies",
-                        "<details open", "value=\"2030\" selected");
+                        "<details open", "value=\"2030\"", "selected>2030");
     }
 }

@@ -34,7 +34,8 @@ public record SettingsSection(String server, PortConfiguration configuration, Li
 
         static Setting of(CompositeData data, Ports ports) {
             String unit = data.containsKey("unit") ? (String) data.get("unit") : "";
-            return new Setting((String) data.get("name"), Quantities.of(ShortText.cut((String) data.get("value")), unit),
+            return new Setting((String) data.get("name"),
+                    Quantities.of(ShortText.cut((String) data.get("value")), unit),
                     ports.sourceLabel((String) data.get("source")), (String) data.get("meaning"));
         }
 

@@ -165,7 +165,8 @@ public final class Ports {
 
     /** @param maxAge of what the queue manager has said */
     public OpenForecast forecast(String portName, Duration maxAge) {
-        return OpenForecast.from((CompositeData) invoke(portName, "forecast", new Object[] {maxAge.toMillis()}, "long"));
+        return OpenForecast.from(
+                (CompositeData) invoke(portName, "forecast", new Object[] {maxAge.toMillis()}, "long"));
     }
 
     public SavedSettings saved(String portName) {
