@@ -101,6 +101,12 @@ class ServerBindingsTest {
     }
 
     @Test
+    void aBindingDoesNotDeclareABeanThatTheModuleLacks() throws Exception {
+        assertThat(migrate(bean(LIVE).replace("OrderBean", "Gone"))).contains("has no message-driven bean Gone");
+        assertThat(input.written("bound.jar/bound.jar/jboss-ejb3.xml")).doesNotContain("Gone");
+    }
+
+    @Test
     void aDropInBindsAnEntry() throws Exception {
         input.write("configDropins/overrides/a.xml", "<server><ejbApplication id='a'>"
                 + bean("<env-entry name='mode' value='${stage}'/>") + "</ejbApplication></server>");

@@ -102,8 +102,13 @@ final class ModuleReader {
     /** Liberty appends what its configuration binds to the archive's bindings. That is null if it has nothing. */
     private XmlElement followedBy(Optional<XmlElement> archive, XmlElement server) {
         XmlElement all = archive.orElseGet(this::none);
-        if (server != null) {
-            all.children.addAll(server.children);
+        for (XmlElement binding : server == null ? List.<XmlElement>of() : server.children) {
+            if (binding.name().equals("message-driven") && !activation.containsKey(binding.get("name"))) {
+                notes.add(new Note(binding.source(), "has no message-driven bean " + binding.get("name")
+                        + ", so this binding is ignored, as it is by Liberty"));
+            } else {
+                all.children.add(binding);
+            }
         }
         return all;
     }
