@@ -121,7 +121,7 @@ public class PortResource {
     }
 
     private Port state(PortSignals port) {
-        return Port.of(port, fleet.flow().stall(port.view().name()));
+        return Port.of(port, fleet.flow().stall(port.view()));
     }
 
     private static JsonObject only(String fields, JsonObject port) {

@@ -139,7 +139,7 @@ public class HealthServlet extends HttpServlet {
             known.refusedHere().forEach(port -> data.add(port, "REFUSED: its page in the console has the reason"));
         });
         for (PortView port : all) {
-            String stall = fleet.map(some -> some.flow().stall(port.name())).orElse("");
+            String stall = fleet.map(some -> some.flow().stall(port)).orElse("");
             Condition condition = port.conditionWith(stall);
             if (condition == Condition.NOT_FLOWING || condition == Condition.FAILING) {
                 data.add(port.name(), condition + ": " + (stall.isEmpty() ? port.failing().text() : stall));

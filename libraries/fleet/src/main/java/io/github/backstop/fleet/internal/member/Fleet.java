@@ -181,7 +181,7 @@ public final class Fleet implements OtherPorts, AutoCloseable {
     }
 
     private PortReport report(PortView own) {
-        return PortReport.of(own, flow.stall(own.name()));
+        return PortReport.of(own, flow.stall(own));
     }
 
     /** Returns the condition of each port that this server has or should have. Never waits for the database. */
@@ -189,7 +189,7 @@ public final class Fleet implements OtherPorts, AutoCloseable {
         Map<String, Condition> conditions = new TreeMap<>();
         known.missingHere(own).orElse(List.of()).forEach(port -> conditions.put(port, Condition.MISSING));
         known.refusedHere().forEach(port -> conditions.put(port, Condition.REFUSED));
-        own.forEach(port -> conditions.put(port.name(), port.conditionWith(flow.stall(port.name()))));
+        own.forEach(port -> conditions.put(port.name(), port.conditionWith(flow.stall(port))));
         return conditions;
     }
 

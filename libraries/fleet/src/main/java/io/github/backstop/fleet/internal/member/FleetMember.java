@@ -194,7 +194,7 @@ final class FleetMember implements AutoCloseable {
     private void exchange() {
         Map<Command, Result> results = commands.results(); // first, so that no result is ahead of its port's row
         List<PortView> views = ports.list();
-        Map<String, PortReport> current = views.stream().map(port -> PortReport.of(port, flow.stall(port.name())))
+        Map<String, PortReport> current = views.stream().map(port -> PortReport.of(port, flow.stall(port)))
                 .collect(Collectors.toMap(PortReport::port, report -> report, (first, second) -> first));
         boolean sure = publishedIsSure;
         publishedIsSure = false; // a commit can succeed and its answer get lost

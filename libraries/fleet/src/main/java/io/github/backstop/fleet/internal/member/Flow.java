@@ -40,7 +40,7 @@ public final class Flow {
     }
 
     private final Ports ports;
-    private Map<String, Track> tracks = Map.of(); // guarded by this
+    private volatile Map<String, Track> tracks = Map.of();
     private volatile Map<String, String> stalls = Map.of();
 
     Flow(Ports ports) {
@@ -48,8 +48,10 @@ public final class Flow {
     }
 
     /** Returns why the port's messages do not flow on this server, or an empty string. */
-    public String stall(String port) {
-        return stalls.getOrDefault(port, "");
+    public String stall(PortView port) {
+        Track track = tracks.get(port.name());
+        // Until the next sample, a page would say "no commit" beside the commit.
+        return track == null || port.committed() > track.ownCommits() ? "" : stalls.getOrDefault(port.name(), "");
     }
 
     /** Returns the stall that says most, with the running deliveries of all stalled servers if they are several. */
@@ -84,8 +86,8 @@ public final class Flow {
                 ports.pollQueues(name, quiet.dividedBy(POLLS_PER_QUIET_TIME)); // the next regular poll may be far off
             }
         }
+        stalls = found; // first, so that no reader has an old stall with the new commits
         tracks = next;
-        stalls = found;
     }
 
     private static String running(PortView port, Instant seenSince, Instant now) {

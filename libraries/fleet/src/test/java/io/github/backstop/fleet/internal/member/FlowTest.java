@@ -136,7 +136,7 @@ class FlowTest {
                 new PortFigures(0, commitsElsewhere, 0, 0, 0, 0, 0, 0, FailingMessages.NONE), 1, "two");
         flow.sample(new FleetView("one", List.of(), List.of(FleetPort.of(List.of(own, other), Optional.empty(),
                 Optional.empty())), List.of(), ""), QUIET, Instant.ofEpochSecond(second));
-        return flow.stall("orders");
+        return flow.stall(ports.view("orders"));
     }
 
     private String polledAt(int second, long depth) {
@@ -151,6 +151,7 @@ class FlowTest {
         assertThat(polledAt(3645, 145)).isEqualTo("145 messages wait, with no commit for 45 s");
 
         port.committed++;
+        assertThat(flow.stall(ports.view("orders"))).as("before the next sample").isEmpty();
         assertThat(at(3648)).isEmpty();
     }
 
