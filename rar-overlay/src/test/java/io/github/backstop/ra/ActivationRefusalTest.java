@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
@@ -94,7 +95,10 @@ class ActivationRefusalTest {
         assertThat(refused).hasMessage(property + "=" + value + " is invalid; "
                 + (allowed.startsWith("it ") ? "" : "expected ") + allowed);
         assertThat(refused.getInvalidPropertyDescriptors()).extracting("name").containsExactly(property);
-        assertThatThrownBy(spec::validate).hasMessage(refused.getMessage());
+        try (AdapterLog log = new AdapterLog()) { // WildFly goes no further than validate
+            assertThatThrownBy(spec::validate).hasMessage(refused.getMessage());
+            assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP0101E") && line.contains(allowed));
+        }
         assertThat(Ports.all()).isEmpty();
     }
 

@@ -103,7 +103,8 @@ class FirstMistakesIT {
                         .formatted(one.name()), FirstMistake.UNBOUND)
                 + each(one -> "<application type='ejb' location='${BACKSTOP_HOME}/" + one.name() + ".jar'/>");
         site.write(setup("liberty.xml").replace("\"9080\"", "\"" + httpPort + "\"").replaceFirst(".*sample.jar.*", "")
-                .replace("</server>", elements + "</server>"), Liberty.SERVER + "server.xml");
+                .replace("</server>", elements + "<executor coreThreads='20'/></server>"),
+                Liberty.SERVER + "server.xml");
         site.write("BACKSTOP_HOME=" + site.directory() + "\nOPERATOR_PASSWORD=" + PASSWORD + "\n",
                 Liberty.SERVER + "server.env");
         try (ServerProcess server = new Liberty().launch(site)) {
