@@ -42,7 +42,13 @@ public abstract class DatabaseServer implements AutoCloseable {
 
     abstract List<String> command();
 
-    abstract void end(Process running, boolean orderly);
+    void end(Process running, boolean orderly) {
+        if (orderly) {
+            running.destroy();
+        } else {
+            running.destroyForcibly();
+        }
+    }
 
     /** Lists the XA branches that have outlived their work. */
     public abstract List<String> prepared() throws SQLException;
@@ -132,7 +138,7 @@ public abstract class DatabaseServer implements AutoCloseable {
             return new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("output.log").toFile())).start();
         } catch (IOException e) {
-            throw new UncheckedIOException("install " + product + ", as \".ci/run packages\" does", e);
+            throw new UncheckedIOException("install " + command.get(0) + ", as .ci/run does", e);
         }
     }
 

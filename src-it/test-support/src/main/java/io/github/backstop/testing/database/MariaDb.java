@@ -25,15 +25,6 @@ final class MariaDb extends DatabaseServer {
     }
 
     @Override
-    void end(Process running, boolean orderly) {
-        if (orderly) {
-            running.destroy();
-        } else {
-            running.destroyForcibly();
-        }
-    }
-
-    @Override
     public List<String> prepared() throws SQLException {
         return sql("xa recover format='SQL'");
     }
