@@ -67,12 +67,13 @@ class PayaraMySqlIT {
             database.setClerksPassword("clerk-secret");
             install(queues.port(), database.port(), network.port());
             try (ServerProcess server = start()) {
-                queues.send("ORDERS", List.of("jdbc/shop", "java:global/own"));
-                await().until(() -> database.sql(ROWS).size() == 2);
+                queues.send("ORDERS", List.of("jdbc/shop", "java:global/own", "java:app/scoped"));
+                await().until(() -> database.sql(ROWS).size() == 3);
                 theCheckFailsEachMistake();
 
                 network.interrupt("XA COMMIT", false, () -> queues.send("ORDERS", List.of("java:app/twin")));
-                assertThat(server.output()).containsOnlyOnce("BSTP6100W").contains("java:global/own is unsafe");
+                assertThat(server.output()).containsOnlyOnce("BSTP6100W own: data source java:global/own")
+                        .containsOnlyOnce("BSTP6100W scoped").doesNotContain("BSTP6100W twin", "BSTP6100W shop");
                 server.kill();
                 await().until(server::hasEnded);
             }
@@ -84,8 +85,8 @@ class PayaraMySqlIT {
                 theWaitShows();
 
                 database.sql("grant XA_RECOVER_ADMIN on *.* to clerk");
-                await().untilAsserted(() -> assertThat(database.sql(ROWS))
-                        .containsExactlyInAnyOrder("jdbc/shop", "java:global/own", "java:app/twin", "jdbc/shop"));
+                await().untilAsserted(() -> assertThat(database.sql(ROWS)).containsExactlyInAnyOrder(
+                        "jdbc/shop", "java:global/own", "java:app/scoped", "java:app/twin", "jdbc/shop"));
                 assertThat(database.prepared()).isEmpty();
                 theWaitHasEnded();
             }
@@ -100,6 +101,7 @@ class PayaraMySqlIT {
                 .containsExactlyInAnyOrder("ERROR RECOVERY_SCAN_REFUSED, data source shop",
                         "ERROR NEVER_RECOVERED, data source java:global/own",
                         "ERROR NEVER_RECOVERED, data source java:comp/unwrapped",
+                        "ERROR NEVER_RECOVERED, data source java:app/scopedPool",
                         "ERROR UNIQUE_NAME_REPEATED, data source stock",
                         "ERROR UNIQUE_NAME_REPEATED, data source audit");
         assertThat(check.out()).doesNotContain("-secret").contains("XA_RECOVER_ADMIN",
@@ -120,7 +122,8 @@ class PayaraMySqlIT {
         awaitNotification("resolved", "no longer waits for database shop");
         assertThat(console.get("health").body()).doesNotContain(WAITING);
         await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(10)).untilAsserted(() ->
-                assertThat(console.attempt("check").out()).contains("NEVER_RECOVERED")
+                assertThat(console.attempt("check").out()).as("recovery has connected to the domain's pools alone")
+                        .contains("java:global/own: whether recovery", "java:app/scopedPool: whether recovery")
                         .doesNotContain("RECOVERY_WAITS", "data source shop:", "RECOVERY_SCAN_REFUSED"));
     }
 

@@ -44,6 +44,14 @@ public record JdbcPool(String name, List<String> jndiNames, String className, En
                 PoolDatabase.of(className, set));
     }
 
+    /** Returns this data source as it stands if recovery asks only those others. */
+    JdbcPool recoveredThrough(List<JdbcPool> others) {
+        return enlistment != Enlistment.XA || others.stream().anyMatch(other -> other.enlistment == Enlistment.XA
+                && other.className.equals(className) && other.database.equals(database)) ? this
+                : new JdbcPool(name, jndiNames, className, Enlistment.XA_WITHOUT_RECOVERY, socketTimeout, mistakes,
+                        database);
+    }
+
     /** Returns whether it is one of Backstop's data sources, and takes part in two-phase commits. */
     public boolean savesDecisions() {
         return !database.name().isEmpty()

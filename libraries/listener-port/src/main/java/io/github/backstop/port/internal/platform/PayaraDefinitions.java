@@ -39,8 +39,7 @@ public final class PayaraDefinitions {
         }
     }
 
-    /** @param configured a pool among these recovers a definition with the same settings */
-    static List<JdbcPool> read(List<JdbcPool> configured) throws ReflectiveOperationException {
+    static List<JdbcPool> read() throws ReflectiveOperationException {
         Object registry = PayaraSetup.service("org.glassfish.internal.data.ApplicationRegistry");
         Class<?> descriptor = Class.forName("com.sun.enterprise.deployment.Application");
         List<JdbcPool> found = new ArrayList<>();
@@ -49,24 +48,22 @@ public final class PayaraDefinitions {
             Object application = info == null || get(info, "AppClassLoader") == null ? null
                     : info.getClass().getMethod("getMetaData", Class.class).invoke(info, descriptor);
             if (application != null) {
-                within(application, (ClassLoader) get(info, "AppClassLoader"), configured).forEach(found::add);
+                within(application, (ClassLoader) get(info, "AppClassLoader")).forEach(found::add);
             }
         }
         return found.stream().distinct().toList();
     }
 
-    private static Stream<JdbcPool> within(Object part, ClassLoader outer, List<JdbcPool> configured) {
+    private static Stream<JdbcPool> within(Object part, ClassLoader outer) {
         ClassLoader loader = has(part, "ManagedBeans") && get(part, "ClassLoader") instanceof ClassLoader ofModule
                 ? ofModule : outer;
         return Stream.concat(all(part, "AllResourcesDescriptors")
                         .filter(one -> one.getClass().getSimpleName().equals("DataSourceDefinitionDescriptor"))
-                        .map(definition -> pool(definition, loader, configured)),
-                PARTS.stream().flatMap(kind -> all(part, kind)).flatMap(inner -> within(inner, loader, configured)));
+                        .map(definition -> pool(definition, loader)),
+                PARTS.stream().flatMap(kind -> all(part, kind)).flatMap(inner -> within(inner, loader)));
     }
 
-    private static JdbcPool pool(Object definition, ClassLoader loader, List<JdbcPool> configured) {
-        String name = text(definition, "Name");
-        String className = text(definition, "ClassName");
+    private static JdbcPool pool(Object definition, ClassLoader loader) {
         Map<String, String> properties = new HashMap<>();
         ((Map<?, ?>) get(definition, "Properties")).forEach((key, value) -> properties.put("" + key, "" + value));
         for (String attribute : List.of("Url", "ServerName", "PortNumber", "DatabaseName", "User")) {
@@ -77,11 +74,8 @@ public final class PayaraDefinitions {
         if (!properties.get("Url").isEmpty()) {
             properties.remove("ServerName", "localhost");
         }
-        Enlistment enlistment = enlistment(definition, loader);
-        JdbcPool pool = JdbcPool.of(name, className, enlistment, properties);
-        return enlistment != Enlistment.XA || configured.stream().anyMatch(other -> other.enlistment() == Enlistment.XA
-                && other.className().equals(className) && other.database().equals(pool.database())) ? pool
-                : JdbcPool.of(name, className, Enlistment.XA_WITHOUT_RECOVERY, properties);
+        return JdbcPool.of(text(definition, "Name"), text(definition, "ClassName"), enlistment(definition, loader),
+                properties);
     }
 
     private static Enlistment enlistment(Object definition, ClassLoader loader) {

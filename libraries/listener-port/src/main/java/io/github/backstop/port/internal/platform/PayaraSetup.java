@@ -38,13 +38,15 @@ final class PayaraSetup {
                 nodeId(), member(server), false, dataSources());
     }
 
+    /** An application's data source is recovered only through a pool of the domain that has the same settings. */
     static List<JdbcPool> dataSources() throws ReflectiveOperationException {
-        List<JdbcPool> configured = Stream.concat(Stream.of(resources()), resourcesOfApplications())
-                .flatMap(resources -> PayaraPools.read(resources).stream()).toList();
-        return Stream.concat(configured.stream(), PayaraDefinitions.read(configured).stream()).toList();
+        List<JdbcPool> ofDomain = PayaraPools.read(resources());
+        Stream<JdbcPool> ofApplications = Stream.concat(PayaraDefinitions.read().stream(),
+                resourcesOfApplications().flatMap(resources -> PayaraPools.read(resources).stream()));
+        return Stream.concat(ofDomain.stream(), ofApplications.map(pool -> pool.recoveredThrough(ofDomain))).toList();
     }
 
-    /** Those of each payara-resources.xml. They are in the configuration, so recovery asks them. */
+    /** Those of each glassfish-resources.xml. Recovery lists them, but fails to look up their java:app names. */
     private static Stream<List<?>> resourcesOfApplications() throws ReflectiveOperationException {
         Object server = ofThisServer(Class.forName(SERVER));
         return ((List<?>) get(get(service(DOMAIN), "Applications"), "Applications")).stream()
