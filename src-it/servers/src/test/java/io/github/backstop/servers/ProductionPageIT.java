@@ -28,6 +28,7 @@ class ProductionPageIT {
     /** Of the console's user. Payara's file realm refuses a space. */
     private static final String PASSWORD = "a&b$c" + UUID.randomUUID();
     private static final String SECRET = "a&b $c d";
+    private static final String NOT_SCANNED = "shop: whether recovery may list";
     private static final String HOOK = "/hook?key=k&token=$t%20u";
     private static final String BINDING = "examples/sample-bean/src/main/resources/META-INF/jboss-ejb3.xml";
 
@@ -98,7 +99,7 @@ class ProductionPageIT {
         useOwnBean(new Archive());
         try (ServerProcess server = shell("server-1", start).start()) {
             PayaraMicro.awaitStart(server);
-            assertThat(deliverAndPassTheCheck(httpPort)).doesNotContain("H2Pool", "__TimerPool");
+            assertThat(deliverAndPassTheCheck(httpPort)).doesNotContain("H2Pool", "__TimerPool", NOT_SCANNED);
             killDuringAPrepare(server);
         }
         try (ServerProcess server = shell("server-2", start).start()) {
@@ -118,7 +119,7 @@ class ProductionPageIT {
         try (ServerProcess server = shell("server", page(". setup", "mkdir ", "cp ", "OPERATOR_PASSWORD=")
                 .replace("choose-a-password", PASSWORD).replace("wlp/bin/", "bash \"$LIBERTY\"/bin/")).start()) {
             server.awaitOutput("CWWKF0011I");
-            deliverAndPassTheCheck(httpPort);
+            assertThat(deliverAndPassTheCheck(httpPort)).as("the sample bean uses no database").contains(NOT_SCANNED);
         }
     }
 
@@ -139,7 +140,7 @@ class ProductionPageIT {
         try (ServerProcess server = wildFly.launch(home, "-Djboss.tx.node.id=first")) {
             wildFly.configure(site, site.directory().resolve("setup/production/postgresql.cli"));
             wildFly.configure(site, site.directory().resolve("setup/production/wildfly.cli"));
-            assertThat(deliverAndPassTheCheck(wildFly.httpPort())).doesNotContain("ExampleDS");
+            assertThat(deliverAndPassTheCheck(wildFly.httpPort())).doesNotContain("ExampleDS", NOT_SCANNED);
             assertThat(server.output()).doesNotContain("IJ020016");
             assertThat(database.query("select body from invoice")).containsExactly("hello");
         }
@@ -189,7 +190,7 @@ class ProductionPageIT {
         String check = page("export ", "bin/backstop check");
         String report = await().ignoreExceptions().until(() -> run(check),
                 text -> text.contains("Passed: 0 errors and 0 warnings for 1 port"));
-        assertThat(report).doesNotContainPattern("data source \\S*shop");
+        assertThat(report).doesNotContainPattern(", data source \\S*shop");
         assertThat(report).as("MQ_KEEP_ORDER is in force").doesNotContain("ORDER_IMPLIED");
         return report;
     }
