@@ -74,7 +74,7 @@ class PayaraRestartsIT {
         assertThat(markers()).isEmpty();
 
         // recovery logs this for a pool that it goes on without
-        assertThat(restart().awaitOutput("RAR5005").output()).doesNotContain(WAITS);
+        assertThat(restart().awaitOutput("datasource.xadatasource_error").output()).doesNotContain(WAITS);
     }
 
     @Test
