@@ -27,7 +27,7 @@ final class SettingsStores {
         }
         return new SettingsStore(Optional.of(saved), server == Product.PAYARA, "Change " + object + switch (server) {
             case WILDFLY -> " in WildFly's configuration, then reload the server. Until then the change is not shown.";
-            case LIBERTY -> " in server.xml. Liberty reads that by itself; apply what then shows as pending.";
+            case LIBERTY -> " in server.xml. Liberty applies that by itself, and restarts the application.";
             default -> " in the server's configuration, then apply it.";
         });
     }
