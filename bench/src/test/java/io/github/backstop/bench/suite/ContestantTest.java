@@ -7,9 +7,11 @@ import io.github.backstop.bench.broker.Manner;
 import io.github.backstop.bench.broker.Provider;
 import io.github.backstop.bench.load.Loads;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ContestantTest {
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays what each release was asked and answered. The README beside the recordings describes them. */
+@Tag("slow")
 class ReleasedApiTest {
 
     @TempDir

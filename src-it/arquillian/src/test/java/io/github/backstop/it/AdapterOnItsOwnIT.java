@@ -15,11 +15,13 @@ import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Layout 2: the administrator deploys backstop.rar, makes an admin object, and deploys the EAR without the adapter. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class AdapterOnItsOwnIT {
 
     private static final String QUEUE = "ADMINISTERED";

@@ -19,11 +19,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The server's job works through the dead-letter queue by the rules that a port names; the command line sees why. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class DeadLetterIT {
     private static final String PORT = "MORTUARY";
     private static final Path RULES = Path.of("target", "mortuary.rules").toAbsolutePath();

@@ -13,11 +13,13 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A bean that sends through the adapter's connection factory in the transaction of its delivery. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class ForwardIT {
 
     static final String OUT = "java:app/mq/out";

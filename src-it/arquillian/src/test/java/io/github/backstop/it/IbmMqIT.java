@@ -2,8 +2,10 @@
 package io.github.backstop.it;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** IBM MQ by IBM's client, with the embedded queue manager. */
+@Tag("slow")
 class IbmMqIT extends ProviderContract {
 
     @Override

@@ -17,11 +17,13 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Three o'clock in the morning: a port was stopped by a message, and somebody has a command line. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class OperatorIT {
     private static final String PORT = "NIGHT";
 

@@ -21,11 +21,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Pools that reach a channel which requires a password and has no TLS. The credentials are the adapter's. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class PoolSecurityIT {
     private static final String PASSWORD = "app-Secret1";
     private static final Pattern LISTENING = Pattern.compile("listening on [\\d.]+:(\\d+)\\s");

@@ -11,12 +11,14 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** maxSequentialDeliveryFailures where IBM's adapter ignores it: on a server that is not Liberty (B23, B25). */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class SequentialFailuresIT {
 
     private static Queues queues;

@@ -18,11 +18,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a balancer and a scraper see while a message stops a port, and after it was started again. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class SignalsIT {
     private static final String PORT = "SIGNALS";
     private static final String OURS = "backstop/health/ready";

@@ -13,11 +13,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Beans on topics of IBM MQ: cases 5 and 32, C2 to C5, C12, C13, A20, B11. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class TopicIT {
 
     private static Queues queues;

@@ -13,11 +13,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The server fails before it begins the transaction, and says so neither in beforeDelivery nor at all. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("slow")
 class UnmakeableBeanIT {
 
     private static final String QUEUE = "UNMAKEABLE";

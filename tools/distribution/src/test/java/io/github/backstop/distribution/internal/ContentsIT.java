@@ -19,12 +19,14 @@ import org.cyclonedx.model.Bom;
 import org.cyclonedx.model.component.evidence.Occurrence;
 import org.cyclonedx.parsers.JsonParser;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a company's review asks of the download. */
+@Tag("slow")
 class ContentsIT {
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)");
     private static final Pattern CODE = Pattern.compile("(?s:```.*?```)|`[^`\n]*`");
