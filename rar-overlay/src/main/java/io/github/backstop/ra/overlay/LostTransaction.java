@@ -31,6 +31,7 @@ final class LostTransaction {
     }
 
     /** Resumes it, marked for rollback. If that fails, the end of the delivery rolls back the message's branch. */
+    @SuppressWarnings("BanJNDI") // the name is a constant
     static void takeBack(Transaction lost, String port) {
         try {
             TransactionManager manager = InitialContext.doLookup(PAYARA_MANAGER);

@@ -16,7 +16,8 @@ record BeanCell(Style style, Fault fault, boolean batches) {
 
     /** What goes wrong, and the text by which an operator knows its root cause. */
     enum Fault {
-        BAD("duplicate key"), COMMIT("foreign key"), FATAL("terminating connection"), OUTAGE("java.net.ConnectException");
+        BAD("duplicate key"), COMMIT("foreign key"), FATAL("terminating connection"),
+        OUTAGE("java.net.ConnectException");
 
         final String cause;
 
