@@ -123,4 +123,19 @@ class PortHealthTest {
 
         assertThat(delivery.started("ID:1", 5, true)).isTrue();
     }
+
+    @Test
+    void aFirstDeliveryThatWaitsForPayarasRecoverySaysSo() {
+        ListenerPort waiting = new PortFixture().open().port;
+        Delivery first = (Delivery) waiting.enter();
+
+        assertThat(waitForResync(waiting)).contains("until the server has finished its transaction recovery");
+        assertThat(waiting.health().problem()).isEmpty();
+        first.completed(DeliveryOutcome.COMMITTED, null);
+    }
+
+    /** Has the name of the method in which Payara holds the delivery's thread. */
+    private static String waitForResync(ListenerPort waiting) {
+        return waiting.health().problem();
+    }
 }
