@@ -107,6 +107,15 @@ class ServerBindingsTest {
     }
 
     @Test
+    void anUnusedSpecificationWithTheBeansDefaultNameDoesNotTakeItOver() throws Exception {
+        input.migrate(server("<jmsActivationSpec id='bound/OrderBean'><properties.wmqJms destinationRef='live'/>"
+                + "</jmsActivationSpec>"), "--ear", input.write("bound.jar", module()));
+
+        assertThat(input.written("liberty-server.xml")).containsOnlyOnce("id=\"bound/OrderBean\"")
+                .containsPattern("id=\"bound/OrderBean\"><[^>]*Q.test");
+    }
+
+    @Test
     void aDropInBindsAnEntry() throws Exception {
         input.write("configDropins/overrides/a.xml", "<server><ejbApplication id='a'>"
                 + bean("<env-entry name='mode' value='${stage}'/>") + "</ejbApplication></server>");

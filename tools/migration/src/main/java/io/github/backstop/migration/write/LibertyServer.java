@@ -14,7 +14,9 @@ import io.github.backstop.migration.plan.ServerPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The plan as Liberty's server.xml. A bean's specification is a {@code jmsActivationSpec}: what {@code activationSpec}
@@ -66,11 +68,17 @@ final class LibertyServer {
                     .empty("properties.backstop" + (castable ? ".BackstopMQ" + destination.type() : ""),
                             dialect.properties(destination, castable)).close();
         }
+        Set<String> ofConvertedBeans = plan.ports().stream().flatMap(port -> port.beans().stream())
+                .filter(bean -> !bean.application().isEmpty()).map(LibertyServer::specificationId)
+                .collect(Collectors.toSet());
         for (PortPlan port : plan.ports()) {
             element("adminObject", port.jndiName(), Map.of("jndiName", port.jndiName()), dialect.properties(port));
             for (BeanBinding bean : port.beans()) {
-                element("jmsActivationSpec", specificationId(bean), Map.of(),
-                        dialect.activation(port, bean, plan.namespace()));
+                // Liberty would merge an unused specification into that of the bean after which it is named.
+                if (!bean.application().isEmpty() || !ofConvertedBeans.contains(specificationId(bean))) {
+                    element("jmsActivationSpec", specificationId(bean), Map.of(),
+                            dialect.activation(port, bean, plan.namespace()));
+                }
             }
         }
         ServerDataSources.of(plan, TargetServer.LIBERTY).forEach(this::dataSource);
