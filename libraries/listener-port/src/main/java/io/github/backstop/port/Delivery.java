@@ -45,6 +45,7 @@ public final class Delivery implements Admission {
     long startedAtMillis = NOT_STARTED;
     long startedAtNanos;
     boolean acknowledged;
+    boolean keptInCount;
     boolean hung;
     Outcome outcome; // null until it has ended, or its transaction has timed out
     volatile Map<String, String> traits = Map.of();
@@ -144,6 +145,11 @@ public final class Delivery implements Admission {
     /** The message has left its queue for good, so {@link #started} must let it through rather than lose it. */
     public void alreadyAcknowledged() {
         acknowledged = true;
+    }
+
+    /** Keeps it in the message's count of deliveries, although it ends as {@link DeliveryOutcome#CONNECTION_BROKEN}. */
+    public void keepInCount() {
+        keptInCount = true;
     }
 
     /** Gives the cause of a rollback that was not an exception of the bean. Call it before {@link #completed}. */

@@ -117,7 +117,8 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             return;
         } else if (end == DeliveryOutcome.COMMITTED && strategy instanceof PausingStrategy pausing) {
             succeeded(pausing, delivery);
-        } else if (end == DeliveryOutcome.CONNECTION_BROKEN || end == DeliveryOutcome.REFUSED_BY_GATE) {
+        } else if ((end == DeliveryOutcome.CONNECTION_BROKEN && !delivery.keptInCount)
+                || end == DeliveryOutcome.REFUSED_BY_GATE) {
             strategy.interrupted(delivery.key(), end, delivery.providerCount, delivery.deliveryCount);
         }
     }

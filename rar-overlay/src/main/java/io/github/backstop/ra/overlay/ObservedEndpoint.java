@@ -48,7 +48,7 @@ final class ObservedEndpoint implements GatedEndpoint {
     private boolean commitsEmpty; // IBM's client may have moved a message in a get that returned none
     private Throwable thrown;
     private Predicate<Throwable> outage; // null if the adapter cannot tell
-    private DeliveryOutcome excusedAs = DeliveryOutcome.CONNECTION_BROKEN;
+    private boolean endedBatch;
     private BackoutRequeue.Move move; // null unless the message was kept from the bean
     private Optional<FailedDelivery> failure = Optional.empty();
 
@@ -184,7 +184,7 @@ final class ObservedEndpoint implements GatedEndpoint {
 
     /** The rollback is no failure of this message, but stays in its count of deliveries. */
     void endedBatch() {
-        excusedAs = DeliveryOutcome.BATCH_ROLLED_BACK;
+        endedBatch = true;
     }
 
     @Override
@@ -427,7 +427,10 @@ final class ObservedEndpoint implements GatedEndpoint {
         }
         boolean excused = seen == DeliveryOutcome.ROLLED_BACK && outage != null && ended.rejection().isEmpty()
                 && outage.test(thrown);
-        DeliveryOutcome outcome = excused ? excusedAs : seen;
+        if (excused && endedBatch) {
+            ended.keepInCount();
+        }
+        DeliveryOutcome outcome = excused ? DeliveryOutcome.CONNECTION_BROKEN : seen;
         if (move == null) {
             failure = ended.completed(late ? DeliveryOutcome.REFUSED_BY_GATE : outcome,
                     outcome == DeliveryOutcome.ROLLED_BACK ? cause.explain(ended, thrown, outage != null) : thrown);

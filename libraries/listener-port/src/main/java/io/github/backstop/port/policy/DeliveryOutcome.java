@@ -20,9 +20,7 @@ public enum DeliveryOutcome {
     /** The bean has not seen the message: it had failed too often, and the port took it away or tried to. */
     HELD_BACK("the message had failed too often"),
     /** The port was stopping or stopped and did not let the message in. */
-    REFUSED_BY_GATE("the port did not admit it"),
-    /** The bean failed in a transaction with earlier messages, any of which may be the cause. */
-    BATCH_ROLLED_BACK("its batch was rolled back");
+    REFUSED_BY_GATE("the port did not admit it");
 
     private final String text;
 
