@@ -51,7 +51,7 @@ class EventQueueTest {
     @ParameterizedTest
     @EnumSource(PortMessage.class)
     void hasAStableIdAndALevelForEachMessage(PortMessage message) {
-        assertThat(message.id()).matches("BSTP(00\\d|036|075|17[024]|181|261)\\d[IWE]");
+        assertThat(message.id()).matches("BSTP(00\\d|036|075|17[024]|181|261|650)\\d[IWE]");
         assertThat(Arrays.stream(PortMessage.values()).map(m -> m.id().substring(0, 8))).doesNotHaveDuplicates();
         assertThat(message.text("orders", 1, 2, 3, 4, 5)).startsWith(message.id() + " port orders: ");
     }
