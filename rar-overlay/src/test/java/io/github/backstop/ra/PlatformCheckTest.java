@@ -63,8 +63,8 @@ class PlatformCheckTest {
         "com.sun.aas.instanceRoot, PoolingException, exhausted connection pool",
         "com.sun.aas.instanceRoot, bean names, does not find its stored state",
         "jboss.server.data.dir, bean names, does not find its stored state",
-        "com.sun.aas.instanceRoot, getRemainingTimeout, can count against a good message",
-        "server.output.dir, completeTxTimeout, can count against a good message",
+        "com.sun.aas.instanceRoot, getRemainingTimeout, reported as another kind of rollback",
+        "server.output.dir, completeTxTimeout, reported as another kind of rollback",
         "server.output.dir, ServerQuiesceListener, drain one after another",
         "server.output.dir, MDBRuntimeImpl, drain one after another",
         "server.output.dir, TransactionManagerFactory, cannot commit"})

@@ -68,9 +68,8 @@ final class RunningFindings {
         found.add(Finding.unchecked("applications", "what a bean does outside its transaction, such as a REST call, "
                 + "and whether it gives up at some JMSXDeliveryCount", "make sure that a retry may repeat the call, "
                 + "and drop no message for its count, which an outage raises too"));
-        found.add(Finding.unchecked("settings", "changes that were saved after a port started, and whether retryFor, "
-                + "which is in seconds, leaves you time for a repair", "stop and start a changed port, and read "
-                + "its settings with backstop show"));
+        found.add(Finding.unchecked("settings", "whether retryFor, which is in seconds, leaves you time for a repair",
+                "read the port's settings with backstop show"));
         if (wholeFleet) {
             found.addAll(unseenServers(fleet, view));
         } else if (view.servers().size() > 1 || !view.problem().isEmpty()) {

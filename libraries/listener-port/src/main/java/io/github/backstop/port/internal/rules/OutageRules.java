@@ -33,7 +33,7 @@ public final class OutageRules {
             throw refused(settings, PortProperties.POISON_EXCEPTIONS,
                     "blank behind a wrapped adapter, unless the port moves messages (backoutThreshold)");
         } else if (settings.keepOrder()) {
-            throw refused(settings, PortProperties.KEEP_ORDER, "no value without retryFor");
+            throw refused(settings, PortProperties.KEEP_ORDER, "no value unless you set retryFor");
         } else if (settings.outageDetection()) {
             checkPauses(settings, kind);
         } else {
