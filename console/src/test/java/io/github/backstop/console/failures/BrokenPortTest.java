@@ -24,10 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One server with the embedded journal, whose port breaks while nobody looks. */
+@Tag("slow")
 class BrokenPortTest extends Incident {
     @RegisterExtension
     final PrivacyRules rules = new PrivacyRules();

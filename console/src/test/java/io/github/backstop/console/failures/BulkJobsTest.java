@@ -17,8 +17,10 @@ import java.util.stream.IntStream;
 import javax.management.JMX;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BulkJobsTest extends Incident {
     @BeforeEach
     void port() throws Exception {

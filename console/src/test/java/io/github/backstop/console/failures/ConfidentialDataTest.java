@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The bean quotes the body in its exception, and the body holds a card number. */
+@Tag("slow")
 class ConfidentialDataTest extends Incident {
     private static final String CARD = "4111111111111111";
     private static final String PART = "41111111";

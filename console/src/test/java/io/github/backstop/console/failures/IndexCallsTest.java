@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts at a proxy what the index costs beside the queue watch, whose calls the adapter's tests count. */
+@Tag("slow")
 class IndexCallsTest extends Incident {
     private static final Duration REFRESH = Duration.ofSeconds(2);
     private static final int CALLS_FOR_A_CHANGE = 80;

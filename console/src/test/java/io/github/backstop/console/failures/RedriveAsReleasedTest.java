@@ -29,11 +29,13 @@ import javax.management.ObjectName;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What programs saw of a redrive before it became a job. */
+@Tag("slow")
 class RedriveAsReleasedTest extends Incident {
     private static final String PORT = "LP.ORDERS";
     private static final RedriveWish ALL = new RedriveWish("", "", 0, 0, false);

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A real port with retryFor, whose delays are so long that only an operator ends them. */
+@Tag("slow")
 class WaitingMessagesTest extends Incident {
     private static final String PORT = "LP.ORDERS";
 

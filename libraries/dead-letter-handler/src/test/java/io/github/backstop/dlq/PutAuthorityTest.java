@@ -11,10 +11,12 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** By whose authority a message is put: PUTAUT of C-34. Messages are alice's. */
 @ClientTest
+@Tag("slow")
 class PutAuthorityTest {
     private static final String MQSC = """
             DEFINE CHANNEL(HANDLER.SVRCONN) CHLTYPE(SVRCONN)

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** B-33 to B-38, for so many random messages as the system property {@code journeys} says. */
+@Tag("slow")
 class RandomJourneysTest {
 
     private static final int JOURNEYS = Integer.getInteger("journeys", 10_000);

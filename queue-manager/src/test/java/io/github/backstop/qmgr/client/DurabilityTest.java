@@ -24,11 +24,13 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a queue manager with a store keeps over its end, in order or not. */
 @ClientTest
+@Tag("slow")
 class DurabilityTest {
 
     @TempDir

@@ -27,11 +27,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the classes for JMS make of a missing authority: the code of the exception, and the reason code at its end. */
 @ClientTest
+@Tag("slow")
 class JmsRefusalTest {
 
     private static SecuredQueueManager secured;

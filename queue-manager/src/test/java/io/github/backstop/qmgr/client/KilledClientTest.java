@@ -21,10 +21,12 @@ import javax.transaction.xa.Xid;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client's process is killed: what it held comes back exactly once, and what it had open is closed. */
 @ClientTest
+@Tag("slow")
 class KilledClientTest {
 
     private static final List<String> QUEUES =

@@ -27,11 +27,13 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients have of a start that is refused: nobody to connect to, and every message when the cause is gone. */
 @ClientTest
+@Tag("slow")
 class RefusedStartTest {
 
     private static final String SUITE = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";

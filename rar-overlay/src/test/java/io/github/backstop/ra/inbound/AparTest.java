@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * rar-overlay/src/test/conformance/cases.md.
  */
 @Tag("client")
+@Tag("slow")
 class AparTest {
     private static final String PORT = "apar";
     private final AdapterLog log = new AdapterLog();

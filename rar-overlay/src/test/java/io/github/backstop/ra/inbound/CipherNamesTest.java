@@ -13,12 +13,14 @@ import io.github.backstop.ra.server.TestBean;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** IBM Java's names of cipher suites, and names that cannot work, with the real client. */
+@Tag("slow")
 class CipherNamesTest {
     @TempDir
     private Path directory;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves and operator actions hit the message that was meant, although others have its MsgId. */
 @Tag("client")
+@Tag("slow")
 class DuplicateIdMovesTest extends MoverFixture {
 
     private static Original keyed(int key, String body) {

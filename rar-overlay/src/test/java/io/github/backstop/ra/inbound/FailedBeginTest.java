@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * C23).
  */
 @Tag("client")
+@Tag("slow")
 class FailedBeginTest {
     private Site site;
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages that meet a second fault, on a port with outageDetection, a threshold and IBM's client. */
 @Tag("client")
+@Tag("slow")
 class PauseGapsTest {
 
     private final Service service = new Service();

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JMSXDeliveryCount that a bean sees after a put-back. */
 @Tag("client")
+@Tag("slow")
 class PutBackCountTest extends IbmSite {
     private final List<Integer> counts = new CopyOnWriteArrayList<>();
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Guards throughput on a network by counting calls. A bare XA loop needs four per message. */
 @Tag("client")
+@Tag("slow")
 class RoundTripsTest {
 
     private final Site site = new Site("DEFINE QLOCAL(Q1)");

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** No damaged message stalls a port or costs a good one. Set backstop.seed and backstop.damaged for other runs. */
 @Tag("client")
+@Tag("slow")
 class UnreadableMessagesTest {
 
     private static final Original UNKNOWN_CCSID = Original.of("MQSTR", 273, 4711, new byte[] {'a'});

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
@@ -21,6 +22,7 @@ import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.messaging.handler.annotation.SendTo;
 
 /** Counts at a proxy what a message costs on a port and on Spring's container, from the 20th to the 80th. */
+@Tag("slow")
 class RoundTripTest {
     private static final int FIRST = 20;
     private static final int COUNTED = 60;

@@ -10,6 +10,7 @@ import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -22,6 +23,7 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 /** Each test runs on ports and on Spring's own container, which is the judge of what is right. */
 @ParameterizedClass(name = "ports={0}")
 @ValueSource(booleans = {true, false})
+@Tag("slow")
 class SameAsOnSpringTest {
     private static Site site;
     private final boolean ports;
