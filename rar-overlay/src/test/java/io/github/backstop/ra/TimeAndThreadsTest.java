@@ -33,6 +33,8 @@ class TimeAndThreadsTest {
                 // compared with the clock of a broker, a transaction manager, a data source or a file system
                 "MqQueueProbe", "JmsQueueProbe", "LadderRoute", "JmsMessages", "TransactionTrace", "CrashNotes",
                 "Lifetimes", "RollbackCause",
+                // paced by a page's requests, and no part of a decision
+                "RecentSurroundings",
                 // what is left of a wait on a lock or in a receive
                 "Drain", "Deliveries", "PutBacks", "ConsumerHandle");
     }
