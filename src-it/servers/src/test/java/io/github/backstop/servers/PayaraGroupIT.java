@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,11 +63,14 @@ class PayaraGroupIT extends PayaraDomain {
         List<String> steps = shop.page(DOMAINS, "Change a setting on Payara");
         shop.run(steps.get(0));
         assertThat(passTheCheck()).contains("NOTE SETTINGS_PENDING", "retryFor=1800 in place of 900");
-        shop.console(httpPorts.get(0)).run("apply LP.ORDERS --server shop-1");
+        ConsoleAccess console = shop.console(httpPorts.get(0));
+        console.run("apply LP.ORDERS --server "
+                + Pattern.compile("shop-1@\\S+").matcher(console.run("servers")).results().toList().get(0).group());
         awaitBoth();
         assertThat(passTheCheck()).contains("NOTE SETTINGS_DIFFER", "retryFor is 1800 on shop-1");
 
-        assertThat(shop.run(steps.get(1))).contains("shop-2: Applied retryFor=1800", "shop-1: There is no saved");
+        assertThat(shop.run(steps.get(1))).containsPattern("shop-2@\\S+: Applied retryFor=1800")
+                .containsPattern("shop-1@\\S+: There is no saved");
 
         awaitBoth();
         assertThat(passTheCheck()).doesNotContain("SETTINGS_DIFFER", "SETTINGS_PENDING");
