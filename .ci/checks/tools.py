@@ -57,8 +57,10 @@ def module_class_path(directory: Path) -> str:
 
 
 def joint_class_path(modules: list[Path]) -> list[str]:
-    return list(dict.fromkeys(entry for directory in modules
-                              for entry in module_class_path(directory).split(os.pathsep) if entry))
+    """The modules' own classes come first, because a shaded jar of one refers to relocated types."""
+    own = [str(directory / "target" / "classes") for directory in modules]
+    return list(dict.fromkeys(own + [entry for directory in modules
+                                     for entry in module_class_path(directory).split(os.pathsep) if entry]))
 
 
 def tool(name: str) -> str:
