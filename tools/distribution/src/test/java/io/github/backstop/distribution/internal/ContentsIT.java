@@ -151,8 +151,9 @@ class ContentsIT {
     @ValueSource(strings = {"payara.asadmin", "wildfly.cli", "javax/wildfly.cli", "bootstrap.properties",
         "production/settings.sh", "kubernetes/backstop.yaml"})
     void noSetUpLetsPoisonFailTheReadiness(String file) {
+        String reasons = file.startsWith("kubernetes") ? "ADAPTER_STOPPED,MISSING,REFUSED #.*" : "ADAPTER_STOPPED";
         assertThat(full.home().resolve("setup").resolve(file)).content()
-                .containsPattern("(?mi)^[^#\n]*backstop.health.down(:add\\(value=|=|: )ADAPTER_STOPPED\\)?$");
+                .containsPattern("(?mi)^[^#\n]*backstop.health.down(:add\\(value=|=|: )" + reasons + "\\)?$");
     }
 
     @Test
