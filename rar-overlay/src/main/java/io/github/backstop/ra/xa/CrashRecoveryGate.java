@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -22,7 +23,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
-import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /**
@@ -40,6 +40,8 @@ public final class CrashRecoveryGate {
     private final Set<Path> unreached = ConcurrentHashMap.newKeySet();
     /** The same, until recovery has no more need of its list of branches. */
     private final Set<Path> unscanned = ConcurrentHashMap.newKeySet();
+    /** What each of those listed while recovery connected, by QMID. */
+    private final Map<String, Set<BranchId>> listed = new ConcurrentHashMap<>();
 
     /** The gate of Payara. */
     CrashRecoveryGate(Optional<Path> directory) {
@@ -87,14 +89,62 @@ public final class CrashRecoveryGate {
             throws E {
         T connection = repeat(settings, attempt,
                 () -> unreached.stream().filter(file -> !isOneName(settings) || hasName(file, settings)));
-        answeredBy(settings, qmid.apply(connection)).forEach(unreached::remove);
+        String reached = qmid.apply(connection);
+        if (waits) {
+            listAhead(settings, reached);
+        }
+        answeredBy(settings, reached).forEach(unreached::remove);
         return connection;
     }
 
-    /** Lists the prepared branches. Payara's first scan after a crash is repeated until it succeeds. */
+    /**
+     * Waits for the lists that the scan will need. That cannot be left to Payara's own scan: two minutes into it, Payara
+     * closes every pool's connection, and would lose the commits of resources that are not Backstop's.
+     */
+    private void listAhead(ConnectionSettings settings, String reached) {
+        tryToList(settings, reached);
+        if (settings.mayHaveMembers()) {
+            try {
+                scanMembers(settings, () -> {
+                    new MqConnections(settings.withoutClientId()).alternativeQueueManagerIds()
+                            .forEach(member -> tryToList(settings, member));
+                    return listed.keySet();
+                });
+            } catch (XAException givenUp) {
+                // an operator or an interrupt has ended the wait, and the other members can still be recovered
+            }
+        }
+    }
+
+    private void tryToList(ConnectionSettings settings, String qmid) {
+        try {
+            if (!answeredBy(settings, qmid).isEmpty()) {
+                awaitList(settings, qmid);
+            }
+        } catch (XAException givenUp) {
+            // an operator or an interrupt has ended the wait, and the server's scan reports the failure
+        }
+    }
+
+    /** Any list since the crash has the crash's branches, so the first is kept. */
+    private Set<BranchId> awaitList(ConnectionSettings settings, String qmid) throws XAException {
+        Set<BranchId> branches = listed.get(qmid);
+        if (branches == null) {
+            branches = repeat(settings, () -> list(settings, qmid), answeredBy(settings, qmid)::stream);
+            listed.put(qmid, branches);
+        }
+        return branches;
+    }
+
+    /** Returns the QMIDs of the group's members for which there is an earlier list. */
+    List<String> listedMembers(ConnectionSettings settings) {
+        return listed.keySet().stream().filter(qmid -> answeredBy(settings, qmid).stream()
+                .anyMatch(file -> hasName(file, settings))).toList();
+    }
+
+    /** Lists the prepared branches. If Payara's first scan after a crash fails, it gets the earlier list. */
     Xid[] scan(ConnectionSettings settings, String qmid, Call<Xid[], XAException> first) throws XAException {
-        List<Path> answered = answeredBy(settings, qmid);
-        if (answered.isEmpty()) {
+        if (answeredBy(settings, qmid).isEmpty()) {
             return first.call();
         }
         Xid[] found;
@@ -104,17 +154,29 @@ public final class CrashRecoveryGate {
             if (!waits) {
                 throw broken;
             }
-            found = repeat(settings, () -> rescan(settings, qmid), answered::stream);
+            found = awaitList(settings, qmid).toArray(Xid[]::new);
         }
-        boolean empty = found == null || found.length == 0;
+        scanned(settings, qmid, found == null || found.length == 0);
+        return found;
+    }
+
+    /** Stands in for the scan of a member that has gone since recovery connected. */
+    Optional<List<Xid>> takeEarlierList(ConnectionSettings settings, String qmid) {
+        Optional<List<Xid>> earlier = Optional.ofNullable(listed.get(qmid)).map(List::copyOf);
+        earlier.ifPresent(branches -> scanned(settings, qmid, branches.isEmpty()));
+        return earlier;
+    }
+
+    private void scanned(ConnectionSettings settings, String qmid, boolean empty) {
         // the other servers take several scans to finish a branch
         if (waits || empty) {
+            List<Path> answered = answeredBy(settings, qmid);
             answered.stream().map(markers.orElseThrow()::at)
                     .forEach(empty ? CrashMarker::recovered : CrashMarker::scanned);
             answered.forEach(unscanned::remove);
             answered.forEach(unreached::remove);
+            listed.remove(qmid);
         }
-        return found;
     }
 
     /**
@@ -160,10 +222,9 @@ public final class CrashRecoveryGate {
                 || (isOneName(settings) && hasName(file, settings))).toList();
     }
 
-    private static Xid[] rescan(ConnectionSettings settings, String qmid) throws XAException {
+    private static Set<BranchId> list(ConnectionSettings settings, String qmid) throws XAException {
         try (XAConnection connection = new MqConnections(settings.withoutClientId()).xaConnection(qmid)) {
-            return connection.createXASession().getXAResource()
-                    .recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
+            return BranchId.preparedAt(connection.createXASession().getXAResource());
         } catch (JMSException e) {
             throw (XAException) new XAException(XAException.XAER_RMFAIL).initCause(e);
         }

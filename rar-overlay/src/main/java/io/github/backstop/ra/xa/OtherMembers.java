@@ -6,6 +6,7 @@ import io.github.backstop.ra.xa.Decision.Outcome;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,9 @@ final class OtherMembers {
         Map<BranchId, String> foundAt = new ConcurrentHashMap<>();
         Set<String> scanned = new HashSet<>(Set.of(guard.qmid()));
         completer.gate().scanMembers(guard.settings(), () -> {
-            for (String qmid : connections().alternativeQueueManagerIds()) {
+            Set<String> members = new LinkedHashSet<>(connections().alternativeQueueManagerIds());
+            members.addAll(completer.gate().listedMembers(guard.settings()));
+            for (String qmid : members) {
                 if (!scanned.contains(qmid)) {
                     list(qmid).ifPresent(branches -> {
                         scanned.add(qmid);
@@ -61,7 +64,8 @@ final class OtherMembers {
                     found.addAll(resource.recoverOwn(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN)));
             return Optional.of(found);
         } catch (XAException e) {
-            return Optional.empty(); // like a member that is down; the gate knows whether that matters
+            // without an earlier list it is like a member that is down; the gate knows whether that matters
+            return completer.gate().takeEarlierList(guard.settings(), qmid);
         }
     }
 

@@ -30,6 +30,7 @@ class FaultSequencesTest {
         MQ_AND_DATABASE(Kind.QUEUE_MANAGER, Kind.DATABASE),
         TWO_DATABASES(Kind.DATABASE, Kind.DATABASE),
         TWO_QUEUE_MANAGERS(Kind.QUEUE_MANAGER, Kind.QUEUE_MANAGER),
+        BROKER_AND_MQ(Kind.BROKER, Kind.QUEUE_MANAGER),
         BROKER_AND_DATABASE(Kind.BROKER, Kind.DATABASE);
 
         final Kind first;

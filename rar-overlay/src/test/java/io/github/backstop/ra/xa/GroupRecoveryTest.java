@@ -164,29 +164,33 @@ class GroupRecoveryTest {
         assertThat(committed(2)).isOne();
     }
 
-    @Test
-    void payarasOnePoolRecoversBothMembersAndWaitsForTheOneThatIsDown() throws Exception {
+    @ParameterizedTest(name = "down again at the scan: {0}")
+    @ValueSource(strings = {"", "1", "2", "12"})
+    void payarasOnePoolRecoversBothMembersAndWaitsOnlyWhileItConnects(String downAgain) throws Exception {
         startServer(true);
         Prepared first = prepareOn(1);
         Prepared second = prepareOn(2);
         crashAndRestart(true);
         group.down(2);
 
-        XAResource pool = poolResource();
-        FutureTask<Xid[]> scan = inBackground(() -> pool.recover(XAResource.TMSTARTRSCAN));
+        FutureTask<XAResource> connecting = inBackground(this::poolResource);
         awaitWarning("QM2.active");
-        assertThat(scan).isNotDone();
+        assertThat(connecting).isNotDone();
         group.up(2);
+        XAResource pool = connecting.get();
+        downAgain.chars().map(Character::getNumericValue).forEach(group::down);
 
-        assertThat(scan.get()).extracting(BranchId::of)
+        // the markers stay until the thread that scanned has ended
+        assertThat(inBackground(() -> pool.recover(XAResource.TMSTARTRSCAN)).get()).extracting(BranchId::of)
                 .containsExactly(BranchId.of(first.xid()), BranchId.of(second.xid()));
         pool.rollback(first.xid());
         group.down(2); // Payara would not repeat a commit
         pool.commit(second.xid(), false);
+        group.up(1);
         group.up(2);
-        await().until(() -> committed(2) == 1);
-        assertThat(group.depth(1, "Q1")).isZero();
 
+        await().until(() -> committed(2) == 1 && completer.status().getPendingBranches().isEmpty());
+        assertThat(group.depth(1, "Q1")).isZero();
         completer.stop(adapter);
         assertThat(directory).isDirectoryNotContaining("glob:**.active");
     }
