@@ -184,13 +184,15 @@ final class Deliveries {
             committed++;
             ledger.forget(delivery.messageId);
         }
+        if (outcome.countsAsFailure() || delivery.keptInCount) {
+            rolledBack++;
+        }
         if (!outcome.countsAsFailure()) {
             if (delivery.messageId != null) {
                 ledger.undone(delivery.messageId, delivery.deliveryCount);
             }
             return Optional.empty();
         }
-        rolledBack++;
         ledger.failed(delivery.ledgerKey(delivery.messageId), delivery.deliveryCount);
         lastFailure = failure(delivery, thrown, clock.instant()).withFingerprint(delivery.fingerprint());
         record.failed(lastFailure);

@@ -147,7 +147,10 @@ public final class Delivery implements Admission {
         acknowledged = true;
     }
 
-    /** Keeps it in the message's count of deliveries, although it ends as {@link DeliveryOutcome#CONNECTION_BROKEN}. */
+    /**
+     * Keeps it in the message's count of deliveries and in the port's count of rollbacks, although it ends as
+     * {@link DeliveryOutcome#CONNECTION_BROKEN}.
+     */
     public void keepInCount() {
         keptInCount = true;
     }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.port.internal.platform.ServerTransactions;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import jakarta.resource.ResourceException;
 import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,7 @@ public final class EndpointBatch {
     private final ObservedEndpoint first;
     private final Predicate<Throwable> outage;
     private final List<ObservedEndpoint> further = new ArrayList<>();
+    private ObservedEndpoint endedBy; // null unless the bean has failed in a further delivery
     private boolean shared;
 
     /**
@@ -71,6 +74,9 @@ public final class EndpointBatch {
     @SuppressWarnings("ReturnValueIgnored") // the rollback is excused either way
     private boolean excuse(Throwable thrown) {
         outage.test(thrown); // it reports one
+        if (ServerTransactions.reportsTimeout(thrown)) {
+            endedBy = null;
+        }
         return true;
     }
 
@@ -82,15 +88,26 @@ public final class EndpointBatch {
             first.forbidCommit();
         }
         if (!canCommit()) {
-            last.endedBatch();
+            endedBy = hasTimedOut() ? null : last;
             first.forbidCommit(); // so that the rollback is not logged as an error of the first message
         }
         last.releaseServersEndpoint(); // Payara's holds an instance of the bean's pool
     }
 
+    private boolean hasTimedOut() {
+        TransactionSynchronizationRegistry registry = factory.registry();
+        int status = registry.getTransactionStatus();
+        return isOld() || (status != Status.STATUS_ACTIVE && status != Status.STATUS_MARKED_ROLLBACK)
+                || first.branch().isPastTimeout(first.branch().secondsSinceStart())
+                || ServerTransactions.isExpired(registry.getTransactionKey());
+    }
+
     /** Tells the port how each further delivery has ended. Call it once, after the first endpoint's transaction. */
     public void end() {
         ObservedXaResource outcome = first.branch();
+        if (endedBy != null) {
+            endedBy.endedBatch();
+        }
         for (ObservedEndpoint endpoint : further) {
             if (outcome.wasCommitted()) {
                 endpoint.branch().committed();

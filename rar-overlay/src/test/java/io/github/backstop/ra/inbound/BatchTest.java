@@ -83,7 +83,7 @@ class BatchTest extends ReplyingSite {
 
         await().until(() -> port.getCommitted() == 5 && site.bodies("BOQ").size() == 1);
         assertThat(bean.bodies()).containsExactly("0", "1", "2", "3", "4", "0", "1", "2", "3", "4", "4", "5");
-        assertThat(port.getRolledBack()).as("the failures alone").isEqualTo(2);
+        assertThat(port.getRolledBack()).isEqualTo(3);
         assertBooked("0", "1", "2", "3", "5");
     }
 
@@ -97,7 +97,7 @@ class BatchTest extends ReplyingSite {
 
         await().until(() -> port.getRolledBack() > 0 && port.getState().equals("STOPPED"));
         assertThat(bean.bodies()).filteredOn("4"::equals).as("in the batch, and alone").hasSize(2);
-        assertThat(port.getRolledBack()).isEqualTo(1);
+        assertThat(port.getRolledBack()).isEqualTo(2);
         assertThat(site.backoutCounts("Q1")).containsExactly(2, 0);
     }
 
@@ -209,6 +209,7 @@ class BatchTest extends ReplyingSite {
         assertThat(site.bodies("BOQ")).allMatch(body -> body.endsWith("7"));
         assertThat(site.bodies("OUT")).hasSize(90).doesNotHaveDuplicates();
         assertThat(bean.bodies()).filteredOn(body -> body.endsWith("7")).hasSize(20);
+        assertThat(port.getRolledBack()).isEqualTo(20);
     }
 
     @ParameterizedTest

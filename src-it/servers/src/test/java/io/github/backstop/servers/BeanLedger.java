@@ -43,7 +43,9 @@ final class BeanLedger {
         if (cell.fault() != Fault.OUTAGE) {
             judgeCause(cell);
             long failures = port.number("RolledBack");
-            require(cell, !cell.movesAtOnce() || failures == 1, "failures", failures);
+            // a batch that failed in the bean, and not at its commit, counts too
+            boolean once = failures == 1 || (cell.batches() && failures == 2);
+            require(cell, !cell.movesAtOnce() || once, "failures", failures);
         }
     }
 
