@@ -37,7 +37,7 @@ class SharedQueueRetriesTest extends IbmSite {
         select(PORT, "color IS NULL");
 
         assertProcessedOnce("a", "b");
-        await().until(() -> site.depth("BOQ") == 9);
+        await().until(() -> site.queue("BOQ").isSettledAt(9) && site.queue("Q1").isSettledAt(1));
         assertThat(site.backoutCounts("Q1")).containsExactly(0);
     }
 
