@@ -73,6 +73,8 @@
     <test.memory>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions
       -XX:+UseTransparentHugePages</test.memory>
     <test.pool/>
+    <!-- JVMs for a large module's tests. Each takes seconds to warm up, so more pay only for tests that mostly wait. -->
+    <test.forks>1</test.forks>
     <argLine>${test.jvm}</argLine>
     <next-client.phase>none</next-client.phase>
     <!-- The tags that take a test out of "mvn verify". .ci/run reads this line, and runs each as a part. -->

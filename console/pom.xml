@@ -15,6 +15,7 @@
   <description>One page and a small REST API over the listener ports of this server. It reads them by JMX alone.</description>
 
   <properties>
+    <test.forks>2</test.forks>
     <jte.version>3.2.5</jte.version>
   </properties>
 
@@ -268,8 +269,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The modules that remain wait for this one, so it can have both cores. -->
-          <forkCount>4</forkCount>
+          <forkCount>${test.forks}</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -14,6 +14,7 @@
   <name>Backstop :: Queue manager</name>
 
   <properties>
+    <test.forks>2</test.forks>
     <!-- password hashing is many times slower without the optimizing compiler -->
     <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <!-- More arguments for the JVM of the tests. -->
@@ -89,8 +90,7 @@
         <configuration>
           <!-- What the IBM client writes about itself stays below target. -->
           <workingDirectory>${project.build.directory}</workingDirectory>
-          <!-- Tests wait for peers most of their time. -->
-          <forkCount>3</forkCount>
+          <forkCount>${test.forks}</forkCount>
           <argLine>${test.jvm} -Xmx512m -Dio.netty.leakDetection.level=paranoid
             -Dio.netty.leakDetection.targetRecords=0 ${test.arguments}</argLine>
           <systemPropertyVariables>

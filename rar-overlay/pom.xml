@@ -14,6 +14,7 @@
   <name>Backstop :: Resource adapter overlay</name>
 
   <properties>
+    <test.forks>3</test.forks>
     <rar.directory>${project.build.directory}/rar</rar.directory>
     <rar.file>${project.build.directory}/backstop.rar</rar.file>
     <accessors.generator>${project.build.directory}/accessor-generator</accessors.generator>
@@ -155,8 +156,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Tests wait for peers most of their time. -->
-          <forkCount>6</forkCount>
+          <forkCount>${test.forks}</forkCount>
           <!-- What the IBM client writes about itself stays below target. -->
           <systemPropertyVariables>
             <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms-${surefire.forkNumber}.log</com.ibm.msg.client.commonservices.log.outputName>

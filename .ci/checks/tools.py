@@ -17,7 +17,7 @@ RELEASES = {"acf054e": FIRST_MODULES, "1ec70a2e": SECOND_MODULES, "c18caf97": TH
 CHECKS = Path(__file__).resolve().parent
 ROOT = CHECKS.parent.parent
 WORK = ROOT / "target" / "checks"
-JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
+JAVA = ["java", *(ROOT / ".mvn/jvm.config").read_text(encoding="utf-8").split()]
 
 
 def run(*command: str | Path) -> subprocess.CompletedProcess[str]:

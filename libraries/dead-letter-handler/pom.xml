@@ -115,7 +115,7 @@
         <configuration>
           <!-- What the IBM client writes about itself stays below target. -->
           <workingDirectory>${project.build.directory}</workingDirectory>
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
         </configuration>
         <executions>
           <!-- Tests tagged "client" run once with each version of the IBM client; all others run with the first. -->

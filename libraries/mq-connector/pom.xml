@@ -78,8 +78,7 @@
         <configuration>
           <!-- What the IBM client writes about itself stays below target. -->
           <workingDirectory>${project.build.directory}</workingDirectory>
-          <!-- AddressTest waits for silent hosts most of its time. -->
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
         </configuration>
       </plugin>
     </plugins>

@@ -176,8 +176,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Tests wait for their containers most of the time. -->
-          <forkCount>3</forkCount>
+          <forkCount>${test.forks}</forkCount>
         </configuration>
         <executions>
           <execution>

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** queue-manager/docs/connecting-examples.md links the programs that run here, and shows what they print. */
 @ClientTest
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ConnectingExamplesTest {
 
     private final ChapterPrograms chapter;

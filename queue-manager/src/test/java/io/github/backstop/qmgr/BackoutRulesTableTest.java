@@ -4,9 +4,11 @@ package io.github.backstop.qmgr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** rar-overlay/src/test/conformance/poison-messages.md has the backout rules, and the tests that it names cite them. */
+@Tag("slow")
 class BackoutRulesTableTest {
 
     private final RuleTable rules;

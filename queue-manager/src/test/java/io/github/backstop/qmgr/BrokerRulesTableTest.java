@@ -3,12 +3,14 @@ package io.github.backstop.qmgr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * queue-manager/src/test/conformance/queued-publish-subscribe.md has the rules about its commands, and the tests that
  * it names cite them.
  */
+@Tag("slow")
 class BrokerRulesTableTest {
 
     private final RuleTable broker;

@@ -4,12 +4,14 @@ package io.github.backstop.qmgr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * queue-manager/src/test/conformance/channels.md has the rules about channels between queue managers, and the tests
  * that it names cite them.
  */
+@Tag("slow")
 class ChannelRulesTableTest {
 
     private final RuleTable channels;

@@ -4,12 +4,14 @@ package io.github.backstop.qmgr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * queue-manager/src/test/conformance/connecting.md has the rules about tables, certificates' names and bindings, and
  * the tests cite them.
  */
+@Tag("slow")
 class ConnectingRulesTableTest {
 
     private final RuleTable connecting;

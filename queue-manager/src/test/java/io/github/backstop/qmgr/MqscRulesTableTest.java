@@ -4,12 +4,14 @@ package io.github.backstop.qmgr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * queue-manager/src/test/conformance/mqsc.md has each rule about commands and each difference of sources, and the tests
  * that it names cite them.
  */
+@Tag("slow")
 class MqscRulesTableTest {
 
     private final RuleTable commands;

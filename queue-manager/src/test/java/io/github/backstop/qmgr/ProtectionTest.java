@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager.Builder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Where a queue manager listens, and what it needs for that. */
+@Tag("slow")
 class ProtectionTest {
 
     private static Builder everywhere() {

@@ -16,12 +16,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The MQSC of queue-manager/docs/security.md runs, and each refusal in queue-manager/src/test/conformance/security.md
  * is tested.
  */
+@Tag("slow")
 class SecurityChapterTest {
 
     private static final Pattern BLOCK = Pattern.compile("```mqsc\n(.*?)```", Pattern.DOTALL);

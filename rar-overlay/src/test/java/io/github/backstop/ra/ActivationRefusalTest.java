@@ -14,11 +14,13 @@ import jakarta.resource.spi.InvalidPropertyException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bad values are refused at activation with property, value and allowed range, also where nobody calls validate(). */
+@Tag("slow")
 class ActivationRefusalTest {
     private final TestServer server = new TestServer();
     private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the main sources, and names the classes that get time or threads by themselves. */
+@Tag("slow")
 class TimeAndThreadsTest {
     private static final String ADAPTER = "rar-overlay";
     private static final String PORT = "libraries/listener-port";

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of a real port's administered object, as the console shows and applies it. */
-@Tag("slow")
 class ApplyTest extends WatchedOrders {
 
     private static final String BUTTON = "data-action=\"apply\"";
@@ -60,6 +59,7 @@ class ApplyTest extends WatchedOrders {
         await().untilAsserted(() -> assertThat(console.text("/history")).containsPattern("alice.*Applied recovery"));
     }
 
+    @Tag("slow")
     @Test
     void anInvalidValueIsExplainedAndDoesNotEndAPause() throws Exception {
         start(FLOW);
@@ -74,6 +74,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(console.tab(PORT, "events")).contains("BSTP6501W");
     }
 
+    @Tag("slow")
     @Test
     void valuesThatTheQueueRefusesAreTakenBackUntilItIsAltered() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(1)");
@@ -92,6 +93,7 @@ class ApplyTest extends WatchedOrders {
     }
 
     /** With BOTHRESH(1), a good message that was backed out only once would be moved. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"", "engine=BACKSTOP", "nonASFTimeout=200", "maximumMessages=5"})
     void underTrafficEachMessageIsDeliveredOnce(String settings) throws Exception {
@@ -110,6 +112,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(port.getDelivered()).isEqualTo(600);
     }
 
+    @Tag("slow")
     @Test
     void aRetryingMessageKeepsItsClock() throws Exception {
         start(FLOW);
@@ -125,6 +128,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(port.getWaitingMessages().get(0).getFailedSeconds()).isGreaterThan(before.getFailedSeconds());
     }
 
+    @Tag("slow")
     @Test
     void aNonDurableSubscriptionIsRefused() throws Exception {
         start("queueName= destinationType=jakarta.jms.Topic destination=news");
@@ -134,6 +138,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(port.getMaximumRetries()).isZero();
     }
 
+    @Tag("slow")
     @Test
     void anotherQueueNeedsARestartOfTheApplication() throws Exception {
         start("");
@@ -142,6 +147,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(console.page(PORT)).contains("restart the application").doesNotContain(BUTTON);
     }
 
+    @Tag("slow")
     @Test
     void aPortWithoutAnObjectNeedsADeployment() throws Exception {
         deploy("");

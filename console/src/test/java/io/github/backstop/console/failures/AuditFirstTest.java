@@ -13,9 +13,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the audit has at the moment when an action outside a job reaches its port, and what it has afterwards. */
+@Tag("slow")
 class AuditFirstTest extends Incident {
     private static final Set<String> CHANGES =
             Set.of("handleMessage", "resendMessage", "redrive", "workOn", "workOnListed", "edit");

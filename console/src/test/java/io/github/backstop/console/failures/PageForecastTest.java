@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The sentence on a port's page is what then happens to a real message. */
-@Tag("slow")
 class PageForecastTest extends WatchedOrders {
 
     static Stream<Arguments> rowsOfTheGuide() throws IOException {
@@ -42,6 +41,7 @@ class PageForecastTest extends WatchedOrders {
         return queueManager.queue(queue).depth();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("rowsOfTheGuide")
     void withCounts(int retries, int threshold, String deliveries, String message, String itsPort) throws Exception {
@@ -74,6 +74,7 @@ class PageForecastTest extends WatchedOrders {
         assertThat(port.getMoved()).isZero();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0, keepOrder=false, false", "0, '', true", "3, '', false"})
     void withTime(int threshold, String settings, boolean ordered) throws Exception {
@@ -102,6 +103,7 @@ class PageForecastTest extends WatchedOrders {
         await().until(() -> depth("DLQ") == 2);
     }
 
+    @Tag("slow")
     @Test
     void anAlteredQueueShowsBothValuesUntilTheyAreApplied() throws Exception {
         start("BOTHRESH(2)", "maximumRetries=5");
@@ -123,6 +125,7 @@ class PageForecastTest extends WatchedOrders {
         assertThat(port.getDelivered()).isEqualTo(2 + 2 + 4);
     }
 
+    @Tag("slow")
     @Test
     void aSilentQueueManagerLeavesWhatThePortKnows() throws Exception {
         start("BOTHRESH(2)", "maximumRetries=5");
@@ -131,6 +134,7 @@ class PageForecastTest extends WatchedOrders {
         assertThat(port.forecast(0).outcome()).startsWith("Moved to BOQ after 2 deliveries");
     }
 
+    @Tag("slow")
     @Test
     void aSubscriptionsThresholdIsNotPassedOffAsZero() throws Exception {
         start("BOTHRESH(2)", "queueName= destinationType=jakarta.jms.Topic destination=news");

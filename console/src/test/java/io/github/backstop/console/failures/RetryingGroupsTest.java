@@ -23,12 +23,14 @@ import java.util.regex.Pattern;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two errors of one class from one line, as a database's driver throws them. Only an operator ends the delays. */
+@Tag("slow")
 class RetryingGroupsTest extends Incident {
 
     private static final String PORT = "LP.ORDERS";

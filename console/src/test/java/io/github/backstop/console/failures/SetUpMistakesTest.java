@@ -9,11 +9,13 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the overview says about a real port that is set up wrongly. */
+@Tag("slow")
 class SetUpMistakesTest extends Incident {
     private TestServer console;
 

@@ -13,11 +13,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A receiver that was written for a release gets the same fields, and the same values in those that it routes by. */
+@Tag("slow")
 class ReleasedWebhookTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released");
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dflow.first=N -Dflow.seeds=1} repeats one, and {@code -Dflow.full=true} prints the figures of both.
  */
 @ExtendWith(QuietPortLog.class)
+@Tag("slow")
 class GeneratedFlowTest {
 
     static LongStream seeds() {

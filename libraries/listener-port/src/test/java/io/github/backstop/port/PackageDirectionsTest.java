@@ -8,8 +8,10 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.junit.jupiter.api.Tag;
 
 @AnalyzeClasses(packages = "io.github.backstop.port", importOptions = DoNotIncludeTests.class)
+@Tag("slow")
 class PackageDirectionsTest {
 
     @ArchTest

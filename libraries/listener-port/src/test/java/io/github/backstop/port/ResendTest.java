@@ -8,6 +8,7 @@ import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.support.SimulatedQueue;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a port knows of a message ends with that message, and no sooner. */
+@Tag("slow")
 class ResendTest extends RetryForFixture {
 
     private static final int MESSAGES = 20;

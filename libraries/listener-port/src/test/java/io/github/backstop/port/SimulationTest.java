@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that only restructures must leave as it is.
  */
 @ExtendWith(QuietPortLog.class)
+@Tag("slow")
 class SimulationTest {
 
     private static final long QUICK_SEEDS = 20;

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Hashtable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each word and each parameter of a command either does what it says or is refused by name. */
 @ClientTest
+@Tag("slow")
 class CommandWordsTest {
 
     @RegisterExtension

@@ -17,12 +17,14 @@ import com.ibm.mq.headers.pcf.PCFException;
 import com.ibm.mq.headers.pcf.PCFMessage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** DISPLAY ENTAUTH, and Inquire Entity Authority in PCF: what somebody may do in the end, all records together. */
 @ClientTest
+@Tag("slow")
 class EntityAuthorityTest {
 
     /** MQZAET_PRINCIPAL and MQZAET_GROUP. */

@@ -25,11 +25,13 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** FORCE of ALTER and MQIACF_FORCE: changes that concern open handles need it, and end them (MQOPEN, usage notes). */
 @ClientTest
+@Tag("slow")
 class ForcedChangeTest {
 
     private static final int INPUT = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_INQUIRE;

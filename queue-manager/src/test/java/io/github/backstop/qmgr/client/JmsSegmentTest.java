@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What programs of JMS, which have no word for segments, meet of them (rules B-19 and B-20). */
 @ClientTest
+@Tag("slow")
 class JmsSegmentTest {
 
     @RegisterExtension

@@ -8,11 +8,13 @@ import io.github.backstop.qmgr.client.QueuedClient.Got;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One command with many topics holds nobody up: all streams are served in turn. */
 @ClientTest
+@Tag("slow")
 class ManyTopicsTest {
 
     private static final int TOPICS = 2_000;

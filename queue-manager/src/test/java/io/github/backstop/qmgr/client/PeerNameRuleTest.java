@@ -17,11 +17,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SET CHLAUTH TYPE(SSLPEERMAP): whom a channel lets in, and as whom, by the certificate. */
 @ClientTest
+@Tag("slow")
 class PeerNameRuleTest {
 
     @TempDir

@@ -18,11 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Hashtable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of clients when a file of users changes: nobody gets in by its becoming empty or unreadable. */
 @ClientTest
+@Tag("slow")
 class UsersFileTest {
 
     private static final String CLERK = QuickUsers.line("clerk", "", "clerk-Secret1");

@@ -22,10 +22,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Many connections, each on a thread of its own: nothing is lost, doubled or stuck. */
+@Tag("slow")
 class ConcurrencyTest {
 
     private static final int PUTTERS = 4;

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Time goes on while a queue manager does not: what expired or became due meanwhile has. */
+@Tag("slow")
 class DowntimeTest {
 
     private static final MessageDescriptor PERSISTENT = MessageDescriptor.builder().persistence(1).build();

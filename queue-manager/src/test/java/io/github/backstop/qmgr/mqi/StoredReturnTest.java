@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JMS server of WebSphere V5 moves a message that came back too often (C36): with a store, in one step. */
+@Tag("slow")
 class StoredReturnTest {
 
     private static final String DEAD_LETTERS = "SYSTEM.DEAD.LETTER.QUEUE";

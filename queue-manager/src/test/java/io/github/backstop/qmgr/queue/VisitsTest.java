@@ -19,11 +19,13 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How many messages a search looks at does not depend on how many there are. */
+@Tag("slow")
 class VisitsTest {
 
     private static final MessageDescriptor MD = MessageDescriptor.builder().build();

@@ -23,9 +23,11 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a client hears that it may not connect. */
+@Tag("slow")
 class EntranceTest {
 
     /** A timer that remembers the delays and does not wait. */

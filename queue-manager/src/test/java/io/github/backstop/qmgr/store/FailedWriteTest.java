@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was answered as failed is not there after a crash, however early that comes. */
+@Tag("slow")
 class FailedWriteTest {
 
     private static final StoreSettings SMALL = new StoreSettings(256 * 1024, 64 * 1024, 500_000, 0);

@@ -12,9 +12,11 @@ import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What outage detection and the failure record do behind a wrapped adapter. */
+@Tag("slow")
 class ActiveMqOutageTest extends ActiveMqFixture {
     private final List<String> processed = new CopyOnWriteArrayList<>();
     private volatile boolean down;

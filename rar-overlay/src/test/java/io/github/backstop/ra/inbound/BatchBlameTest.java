@@ -9,11 +9,13 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestTransaction;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** As with JPA, a bad message fails the next one of its transaction, or else the commit. */
+@Tag("slow")
 class BatchBlameTest extends ReplyingSite {
 
     private volatile TestTransaction spoiled;

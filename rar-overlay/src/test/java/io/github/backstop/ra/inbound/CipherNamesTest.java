@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** IBM Java's names of cipher suites, and names that cannot work, with the real client. */
-@Tag("slow")
 class CipherNamesTest {
     @TempDir
     private Path directory;
@@ -57,6 +56,7 @@ class CipherNamesTest {
         assertThat(Ports.awaitState("secure", "STARTED").getState()).isEqualTo("STARTED");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"SSL_RSA_WITH_RC4_128_SHA", "SSL_RSA_FIPS_WITH_3DES_EDE_CBC_SHA", "SSL_TYPO", "*TLS14",
         "TLS_DHE_RSA_WITH_AES_128_GCM_SHA256", "SSL_ECDHE_RSA_WITH_NULL_SHA", "TLS_AES_128_CCM_SHA256"})

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A port loses its queue manager after its get has prepared. The transaction manager never comes back for it. */
 @Tag("client")
+@Tag("slow")
 class InterruptedDeliveryTest {
     private final Site site = new Site("DEFINE QLOCAL(Q1)\nDEFINE CHANNEL(PORTS) CHLTYPE(SVRCONN)");
     private final Wire wire = new Wire(site.queueManager().port());

@@ -10,12 +10,14 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** localTransaction=true. */
+@Tag("slow")
 class LocalBacklogTest extends ReplyingSite {
 
     private final AtomicBoolean happened = new AtomicBoolean();

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The bean's connection breaks while the port's does not. That is an outage, although no exception says so. */
 @Tag("client")
+@Tag("slow")
 class LostPooledConnectionTest extends ReplyingSite {
 
     enum Cut { BEFORE_A_SEND_WHOSE_EXCEPTION_IS_CAUGHT, BEFORE_THE_END, BEFORE_THE_PREPARE }

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** IBM's consumer and the port, where both could act. */
 @Tag("client")
+@Tag("slow")
 class OneMoverTest {
     private Site site;
 

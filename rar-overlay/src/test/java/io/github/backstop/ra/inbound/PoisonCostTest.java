@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What one message of a run of poison costs with BOTHRESH(3), in calls that wait for the queue manager. */
 @Tag("client")
+@Tag("slow")
 class PoisonCostTest {
     private static final int MESSAGES = 4;
 

@@ -8,11 +8,13 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.TestBean;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One session keeps the order of the queue while it receives directly. */
+@Tag("slow")
 class QueueOrderTest extends ReplyingSite {
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The server makes the adapter anew and forgets the beans, as Payara does when its configuration changes. */
 @Tag("client")
+@Tag("slow")
 class RecreatedAdapterTest {
     private static final String PORT = "recreated";
     private final AdapterLog log = new AdapterLog();

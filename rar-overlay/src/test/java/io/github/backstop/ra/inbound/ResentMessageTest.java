@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A port's clock ends with its message, with IBM's client. Two ports on one queue stand for two servers. */
 @Tag("client")
+@Tag("slow")
 class ResentMessageTest extends MoverFixture {
 
     private static final int AN_HOUR = 3_600_000;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries leave sessions and time for new messages, with IBM's client. */
 @Tag("client")
+@Tag("slow")
 class RetryShareTest {
 
     private final Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOQNAME(BOQ)");

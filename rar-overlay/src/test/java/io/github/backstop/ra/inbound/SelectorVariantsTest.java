@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ports on queue managers whose selectors misread or refuse the backout count or the message id. */
 @Tag("client")
+@Tag("slow")
 class SelectorVariantsTest extends IbmSite {
 
     private static final String QUEUES = """

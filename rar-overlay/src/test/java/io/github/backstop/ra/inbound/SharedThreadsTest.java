@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The server has one thread for all ports, and whatever a port waits for, it must leave that to the others. */
 @Tag("client")
+@Tag("slow")
 class SharedThreadsTest {
     private static final int SESSIONS = 6;
 

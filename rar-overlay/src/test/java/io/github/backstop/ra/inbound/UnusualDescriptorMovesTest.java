@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Messages that a plain put of the rewritten message would fail on. */
 @Tag("client")
+@Tag("slow")
 class UnusualDescriptorMovesTest extends MoverFixture {
 
     private void deliver(String engine, Original... poison) throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Queues are the same unless they are known to differ: B8, B18. */
 @Tag("client")
+@Tag("slow")
 class SourceQueueTest {
     private static final String MQSC = "DEFINE QLOCAL(Q1)\nDEFINE QLOCAL(Q2)\nDEFINE QALIAS(A1) TARGET(Q1)";
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is written in a code page that Java does not know goes to the dead-letter queue all the same: C-12. */
 @Tag("client")
+@Tag("slow")
 class UnknownCodePageTest {
     /** Nobody's. */
     private static final int UNKNOWN = 40_000;

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A connection breaks between the end of a branch and its prepare. */
 @Tag("client")
+@Tag("slow")
 class UnpreparedBranchTest {
     @TempDir
     Path directory;

@@ -29,7 +29,7 @@ class BackoutThresholdAndMaximumRetriesIT {
         StringBuilder mqsc = new StringBuilder("DEFINE QLOCAL(DLQ)\nALTER QMGR DEADQ(DLQ)\n");
         ROWS.forEach(row -> mqsc.append(row.mqsc()));
         queues = TestQueues.start(mqsc.toString());
-        return TestApplication.withAdapterInside("c3", ROWS.stream().map(row -> TestQueues.connected(
+        return TestApplication.withoutConsole("c3", ROWS.stream().map(row -> TestQueues.connected(
                 PortSpec.scripted(row.queue()).with("maximumRetries", row.maximumRetries()), queues)).toList());
     }
 

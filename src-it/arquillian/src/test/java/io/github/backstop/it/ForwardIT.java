@@ -35,7 +35,7 @@ class ForwardIT {
                 DEFINE QLOCAL(REJECT) BOTHRESH(0) BOQNAME(REJECT.BOQ)
                 DEFINE QLOCAL(REJECT.BOQ)
                 """);
-        return TestApplication.withAdapterInside("forward", List.of(TestQueues.connected(
+        return TestApplication.withoutConsole("forward", List.of(TestQueues.connected(
                 PortSpec.scripted(QUEUE).beanClass("ForwardingBean").with("maximumRetries", 2), queues),
                 TestQueues.connected(PortSpec.scripted(REJECT).beanClass("ForwardingBean"), queues)))
                 .addAsManifestResource(new StringAsset("""

@@ -33,7 +33,7 @@ class NothingLostIT {
     static EnterpriseArchive application() {
         queues = TestQueues.start("DEFINE QLOCAL(BUSY) BOTHRESH(0)\nDEFINE QLOCAL(BUSY.NON.ASF) BOTHRESH(0)\n"
                 + "DEFINE QLOCAL(BUSY.OWN) BOTHRESH(0)\n");
-        return TestApplication.withAdapterInside("busy", List.of(TestQueues.connected(busy(QUEUE), queues),
+        return TestApplication.withoutConsole("busy", List.of(TestQueues.connected(busy(QUEUE), queues),
                 TestQueues.connected(busy(NON_ASF).with("nonASFTimeout", 1_000), queues),
                 TestQueues.connected(busy(OWN).with("engine", "BACKSTOP"), queues)));
     }

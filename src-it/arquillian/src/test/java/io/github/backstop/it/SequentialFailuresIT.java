@@ -26,7 +26,7 @@ class SequentialFailuresIT {
     @Deployment(testable = false)
     static EnterpriseArchive application() {
         queues = TestQueues.start("DEFINE QLOCAL(SEQ.0)\nDEFINE QLOCAL(SEQ.2)\n");
-        return TestApplication.withAdapterInside("sequential", List.of(port(0), port(2)));
+        return TestApplication.withoutConsole("sequential", List.of(port(0), port(2)));
     }
 
     private static PortSpec port(int limit) {

@@ -15,6 +15,10 @@ final class TestApplication {
     private static final String NAMESPACE = "https://jakarta.ee/xml/ns/jakartaee";
     private static final String BEANS = "it-beans.jar";
     private static final String NOT_SUPPORTED = "NotSupported";
+    private static final String ADAPTER_MODULE = "<module><connector>backstop.rar</connector></module>";
+    private static final String CONSOLE = "backstop-console.war";
+    private static final String CONSOLE_MODULE = "<module><web><web-uri>" + CONSOLE
+            + "</web-uri><context-root>/backstop</context-root></web></module>";
 
     private TestApplication() {
     }
@@ -22,8 +26,14 @@ final class TestApplication {
     /** Layout 1: adapter, console and beans in one EAR. */
     static EnterpriseArchive withAdapterInside(String name, List<PortSpec> ports) {
         EnterpriseArchive ear = renamed(Archives.ear("backstop.ear"), name);
-        return assemble(ear, ports, "<module><connector>backstop.rar</connector></module>",
-                binding(ports, name + "#backstop"));
+        return assemble(ear, ports, ADAPTER_MODULE, binding(ports, name + "#backstop"));
+    }
+
+    /** Layout 1 for tests that do not use the console, which is slow to deploy. */
+    static EnterpriseArchive withoutConsole(String name, List<PortSpec> ports) {
+        EnterpriseArchive ear = renamed(Archives.ear("backstop.ear"), name);
+        ear.delete(CONSOLE);
+        return assemble(ear, ports, ADAPTER_MODULE, binding(ports, name + "#backstop"));
     }
 
     /** Layout 2: the adapter is deployed on its own as backstop.rar. */
@@ -58,12 +68,10 @@ final class TestApplication {
                 <initialize-in-order>true</initialize-in-order>
                 %s
                 <module><ejb>%s</ejb></module>
-                <module><web>
-                <web-uri>backstop-console.war</web-uri><context-root>/backstop</context-root>
-                </web></module>
+                %s
                 <library-directory>lib</library-directory>
                 </application>
-                """.formatted(NAMESPACE, adapterModule, BEANS)));
+                """.formatted(NAMESPACE, adapterModule, BEANS, ear.contains(CONSOLE) ? CONSOLE_MODULE : "")));
         return ear;
     }
 

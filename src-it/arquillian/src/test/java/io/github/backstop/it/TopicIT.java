@@ -31,7 +31,7 @@ class TopicIT {
                 DEFINE QMODEL(MODEL.3) DEFTYPE(PERMDYN) BOTHRESH(3) BOQNAME(TOPICS.BOQ)
                 DEFINE TOPIC(MOVES) TOPICSTR('moves') MDURMDL(MODEL.3) MNDURMDL(MODEL.3)
                 """);
-        return TestApplication.withAdapterInside("topics", Stream.of(
+        return TestApplication.withoutConsole("topics", Stream.of(
                 port("TIES", "moves/ties").durable().with("maximumRetries", 3),
                 port("MOVES", "moves/on").with("maximumRetries", 5),
                 port("STOPS", "stops").durable().with("maximumRetries", 3),

@@ -28,7 +28,7 @@ class UnmakeableBeanIT {
     @Deployment(testable = false)
     static EnterpriseArchive application() {
         queues = TestQueues.start("DEFINE QLOCAL(UNMAKEABLE) BOTHRESH(0)\n");
-        return TestApplication.withAdapterInside("unmakeable", List.of(TestQueues.connected(
+        return TestApplication.withoutConsole("unmakeable", List.of(TestQueues.connected(
                 PortSpec.scripted(QUEUE).beanClass("UnmakeableBean").with("maximumRetries", 2), queues)));
     }
 

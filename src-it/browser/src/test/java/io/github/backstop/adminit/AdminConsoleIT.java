@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.cli.BackstopCommand;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
+import io.github.backstop.testing.JvmOptions;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import java.io.ByteArrayOutputStream;
@@ -71,7 +72,7 @@ class AdminConsoleIT {
     private static Path buildTheExample(Path directory) throws Exception {
         Path log = directory.resolve("build.log");
         new Program(log, Map.of(), "cp", "-r", Path.of("../../examples/billing").toAbsolutePath(), ".").awaitSuccess();
-        new Program(log, Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1"), "mvn", "-B", "-f", "billing", "package",
+        new Program(log, Map.of("MAVEN_OPTS", JvmOptions.QUICK_START), "mvn", "-B", "-f", "billing", "package",
                 "-pl", "ear", "-am", "-Dmaven.repo.local=" + System.getProperty("localRepository")).awaitSuccess();
         return directory.resolve("billing/ear/target/billing.ear");
     }

@@ -4,6 +4,7 @@ package io.github.backstop.adminit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.JvmOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,8 +85,7 @@ final class FullPayara {
         command.add(0, "sh");
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("AS_JAVA", System.getProperty("java.home"));
-        builder.environment().put("JAVA_TOOL_OPTIONS",
-                "-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -Dh2.bindAddress=127.0.0.1");
+        builder.environment().put("JAVA_TOOL_OPTIONS", JvmOptions.QUICK_START + " -Dh2.bindAddress=127.0.0.1");
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as(String.join(" ", words)).isTrue();

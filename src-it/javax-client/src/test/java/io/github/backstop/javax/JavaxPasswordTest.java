@@ -10,9 +10,11 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import javax.jms.JMSContext;
 import javax.jms.JMSException;
 import javax.jms.Queue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients up to 9.3.0 send their password in a shorter structure than later ones. */
+@Tag("slow")
 class JavaxPasswordTest {
 
     @Test

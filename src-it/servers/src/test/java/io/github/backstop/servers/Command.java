@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import io.github.backstop.testing.JvmOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,9 +15,6 @@ import java.util.concurrent.TimeUnit;
 final class Command {
 
     private static final long MINUTES = 10;
-    /** These JVMs do little but start. Only Linux knows the last option. */
-    private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m"
-            + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages";
 
     private final Path directory;
     private final String name;
@@ -34,7 +32,7 @@ final class Command {
                 .redirectInput(new File("/dev/null"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         // Payara's own H2 databases would listen on every address
-        builder.environment().put("JAVA_TOOL_OPTIONS", QUICK_START + " -Dh2.bindAddress=127.0.0.1");
+        builder.environment().put("JAVA_TOOL_OPTIONS", JvmOptions.QUICK_START + " -Dh2.bindAddress=127.0.0.1");
         builder.environment().put("JBOSS_JAVA_SIZING", "-Xms512m -Xmx512m");
     }
 

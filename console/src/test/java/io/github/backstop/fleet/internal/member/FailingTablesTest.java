@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Opens the tables of 2b354823. On the server "one", seven messages of LP.ORDERS kept failing, and the webhook had
  * answered with Retry-After. In PostgreSQL, a server that records no ports ran LP.OLD. Never change these files.
  */
+@Tag("slow")
 class FailingTablesTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released/2b354823");
 

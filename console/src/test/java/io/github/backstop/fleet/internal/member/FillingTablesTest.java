@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * LP.CLAIMS kept failing and filled its queue, and the webhook was down. Two beans had taken over the fleet-wide stop
  * of shop/Reader, and Orders was then started. Never change these files.
  */
+@Tag("slow")
 class FillingTablesTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released/29b144cf");
     private static final String RELEASE = "0.6.0 (commit 29b144cfc2ba)";

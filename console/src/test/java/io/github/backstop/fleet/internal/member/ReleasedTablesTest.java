@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * refusal, a move that was interrupted, and a login. On PostgreSQL the server "one" has a port that was stopped
  * everywhere. The server "two" has asked for its queues, and waits for a call. Never change these files.
  */
+@Tag("slow")
 class ReleasedTablesTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released/c18caf97");
     private static final Instant LOGGED_IN = Instant.parse("2026-01-01T00:00:00Z");

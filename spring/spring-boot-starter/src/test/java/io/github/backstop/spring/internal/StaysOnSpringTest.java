@@ -18,6 +18,7 @@ import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 import org.springframework.context.annotation.Bean;
@@ -32,6 +33,7 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.transaction.jta.JtaTransactionManager;
 
+@Tag("slow")
 class StaysOnSpringTest {
     static final String SECURED = Site.queues("ORDERS") + """
             DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the sources, because no module has all the others on its class path. */
+@Tag("slow")
 class RawSettingsTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern RAW = Pattern.compile("\\.(keepOrder|outageDetection)\\(\\)"
