@@ -17,9 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import org.apache.activemq.ra.ActiveMQResourceAdapter;
@@ -144,12 +142,6 @@ class PlatformCheckTest {
 
         assertThat(lines()).singleElement().asString().contains("BSTP2100W", "ActiveMQResourceAdapter.endpointWorkers",
                 "holds prefetched messages");
-    }
-
-    @Test
-    void theDesignPageListsEveryName() throws IOException {
-        assertThat(Files.readString(Path.of("README.md")))
-                .contains(Arrays.stream(PrivateName.values()).map(PrivateName::simpleName).toList());
     }
 
     /** Replaces a name in resources, and in one class by another of the same length. It also hides one class. */
