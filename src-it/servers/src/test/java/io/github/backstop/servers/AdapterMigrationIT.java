@@ -148,8 +148,8 @@ class AdapterMigrationIT {
                 assertThat(port.text("RolledBack")).isEqualTo("4");
                 assertThat(port.text("MaximumSessions")).isEqualTo("3");
                 assertThat(port.text("SettingsInForce"))
-                        .contains("name=recoveryRetries, source=admin object, value=3600}",
-                                "name=recoveryInterval, source=admin object, value=5}");
+                        .contains("name=recoveryRetries, source=admin object, unit=, value=3600}",
+                                "name=recoveryInterval, source=admin object, unit=seconds, value=5}");
             }));
         }
     }
