@@ -281,7 +281,7 @@ class BrokenPortsIT {
         browser.awaitText("tr.warn[data-port='LP.PAYMENTS']", "1 of 2", "Refused on two");
         browser.photographForms("overview-refused");
         browser.visit(console + "port?name=LP.INVOICES");
-        browser.awaitText("#trouble", "stateDirectory", "Correct the setting");
+        browser.awaitText("#trouble", "stateDirectory", "deploy the bean again");
         browser.photographForms("port-refused");
         patiently().untilAsserted(() -> {
             assertThat(monitoring.alerts())
