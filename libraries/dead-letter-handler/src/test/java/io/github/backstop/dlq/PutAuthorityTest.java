@@ -8,6 +8,7 @@ import com.ibm.mq.MQQueueManager;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.dlq.rules.RulesTable;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.QuickUsers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,8 @@ class PutAuthorityTest {
     @Test
     void defIsTheHandlersOwnAndCtxTheMessagesUsers() throws MQException {
         List<String> said = new ArrayList<>();
-        try (EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").user("handler", "secret")
-                .user("alice", "wonder").mqsc(MQSC).start()) {
+        try (EmbeddedQueueManager queueManager = QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("handler", "", "secret"), QuickUsers.line("alice", "", "wonder")).mqsc(MQSC).start()) {
             MQQueueManager connection = new MqConnector(Map.of("channel", "HANDLER.SVRCONN",
                     "connectionNameList", "127.0.0.1(" + queueManager.port() + ")",
                     "userName", "handler", "password", "secret")).baseConnection();

@@ -9,6 +9,7 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.qmgr.ClientChannel;
 import io.github.backstop.qmgr.ClientChannelTable;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.QuickUsers;
 import jakarta.jms.Connection;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -33,7 +34,8 @@ class SecretFileTest {
 
     @BeforeAll
     static void start() {
-        queueManager = EmbeddedQueueManager.named("QM1").user("app", SECRET, "mqm").mqsc("""
+        queueManager = QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("app", "mqm", SECRET)).mqsc("""
                 DEFINE AUTHINFO(RULES) AUTHTYPE(IDPWOS) CHCKCLNT(REQUIRED) ADOPTCTX(YES) FAILDLAY(0)
                 ALTER QMGR CONNAUTH(RULES) CHLAUTH(DISABLED)
                 REFRESH SECURITY TYPE(CONNAUTH)

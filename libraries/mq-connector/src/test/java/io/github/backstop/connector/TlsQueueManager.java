@@ -2,6 +2,7 @@
 package io.github.backstop.connector;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.QuickUsers;
 import java.io.OutputStream;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -12,13 +13,10 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -45,7 +43,8 @@ public record TlsQueueManager(EmbeddedQueueManager queueManager, Path directory)
         }
         write(both, directory.resolve("both.p12"));
         write(trust, directory.resolve("trust.p12"));
-        return new TlsQueueManager(EmbeddedQueueManager.named("QM1").users(usersFile(directory))
+        return new TlsQueueManager(QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("app", "", SECRET))
                 .keyStore(directory.resolve("QM1.p12"), SECRET).trustStore(directory.resolve("trust.p12"), SECRET)
                 .mqsc("""
                         DEFINE CHANNEL(TLS) CHLTYPE(SVRCONN) SSLCIPH(TLS_AES_128_GCM_SHA256) SSLPEER('CN=app')
@@ -64,15 +63,6 @@ public record TlsQueueManager(EmbeddedQueueManager queueManager, Path directory)
                 "sslKeyStore", directory.resolve("app.p12").toString(), "sslKeyStorePassword", SECRET,
                 "sslTrustStore", directory.resolve("trust.p12").toString(), "sslTrustStorePassword", SECRET));
         return properties;
-    }
-
-    /** Uses the fewest hash rounds that the queue manager accepts, to keep tests fast. */
-    private static Path usersFile(Path directory) throws Exception {
-        byte[] salt = new byte[16];
-        byte[] hash = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
-                .generateSecret(new PBEKeySpec(SECRET.toCharArray(), salt, 1000, 256)).getEncoded();
-        return Files.writeString(Files.createTempFile(directory, "users", ""), "app::pbkdf2-sha512$1000$"
-                + Base64.getEncoder().encodeToString(salt) + "$" + Base64.getEncoder().encodeToString(hash));
     }
 
     private static Certificate selfSigned(String name, KeyPair keys) throws Exception {

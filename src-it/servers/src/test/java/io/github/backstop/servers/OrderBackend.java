@@ -7,6 +7,7 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.qmgr.security.KeyStores;
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.QuickUsers;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -18,13 +19,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -61,16 +59,10 @@ final class OrderBackend implements AutoCloseable {
         client = connect();
     }
 
-    /** With few hash rounds, because the pools of a server sign on many times. */
-    private Path usersFile(String... others) throws GeneralSecurityException {
-        int rounds = 1000;
-        byte[] salt = new byte[16];
-        byte[] hash = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
-                .generateSecret(new PBEKeySpec(PASSWORD.toCharArray(), salt, rounds, 256)).getEncoded();
-        Base64.Encoder base64 = Base64.getEncoder();
+    private Path usersFile(String... others) {
         return site.write(Stream.concat(Stream.of("orders"), Stream.of(others))
-                .map(user -> "%s:apps:pbkdf2-sha512$%d$%s$%s\n".formatted(user, rounds, base64.encodeToString(salt),
-                        base64.encodeToString(hash))).collect(Collectors.joining()), "users.txt");
+                .map(user -> QuickUsers.line(user, "apps", PASSWORD) + "\n").collect(Collectors.joining()),
+                "users.txt");
     }
 
     private JMSContext connect() throws JMSException, GeneralSecurityException, IOException {

@@ -8,6 +8,7 @@ import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.QuickUsers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,8 @@ class ChannelDoctorTest {
     @Test
     void statesTheNeedUntilTheUserHasTheAuthoritiesOfTheManual(@TempDir Path directory) throws IOException {
         String password = Files.writeString(directory.resolve("password"), "secret").toString();
-        try (EmbeddedQueueManager secured = EmbeddedQueueManager.named("QM2").user("app", "secret").mqsc("""
+        try (EmbeddedQueueManager secured = QuickUsers.add(EmbeddedQueueManager.named("QM2")::users,
+                QuickUsers.line("app", "", "secret")).mqsc("""
                 DEFINE QLOCAL(A)
                 DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
                 SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)

@@ -4,6 +4,7 @@ package io.github.backstop.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.QuickUsers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,8 @@ class DoctorRulesTest {
 
     @Test
     void anAliasThatTakesNoPutsNeedsAuthorityOnItsTarget(@TempDir Path directory) throws IOException {
-        try (EmbeddedQueueManager secured = EmbeddedQueueManager.named("QM1").user("app", "secret").mqsc(QUEUES + """
+        try (EmbeddedQueueManager secured = QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("app", "", "secret")).mqsc(QUEUES + """
                 DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
                 SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
                 SET AUTHREC PROFILE('**') OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(GET,BROWSE,PUT,PASSALL,INQ)

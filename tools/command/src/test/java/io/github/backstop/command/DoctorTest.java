@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.connector.TlsQueueManager;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.QuickUsers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,8 @@ class DoctorTest {
 
     @Test
     void theProductionQueuesGrantWhatThePortNeeds(@TempDir Path directory) throws IOException {
-        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").user("orders", "secret")
+        try (EmbeddedQueueManager mq = QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("orders", "", "secret"))
                 .mqscFile(Path.of("../distribution/src/dist/setup/production/queues.mqsc")).start()) {
             mq.mqsc("ALTER CHANNEL(ORDERS.SVRCONN) CHLTYPE(SVRCONN) SSLCIPH(' ') SSLPEER(' ')");
 
@@ -126,7 +128,8 @@ class DoctorTest {
     @Test
     void thePrintedMqscGrantsTheMissingAuthorities(@TempDir Path directory) throws IOException {
         String password = Files.writeString(directory.resolve("password"), "secret").toString();
-        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").user("app", "secret").mqsc(QUEUES + """
+        try (EmbeddedQueueManager mq = QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("app", "", "secret")).mqsc(QUEUES + """
                 DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
                 SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
                 SET AUTHREC PROFILE(BOQ) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,PASSALL,INQ)

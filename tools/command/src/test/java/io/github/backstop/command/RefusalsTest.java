@@ -4,6 +4,7 @@ package io.github.backstop.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.QuickUsers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RefusalsTest {
     @Test
     void aRefusedLoginIsToldFromAMissingAuthority(@TempDir Path directory) throws IOException {
-        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").user("app", "secret").mqsc("""
+        try (EmbeddedQueueManager mq = QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("app", "", "secret")).mqsc("""
                 DEFINE QLOCAL(Q)
                 DEFINE AUTHINFO(RULES) AUTHTYPE(IDPWOS) CHCKCLNT(REQUIRED) ADOPTCTX(YES) FAILDLAY(0)
                 ALTER QMGR CONNAUTH(RULES) CHLAUTH(DISABLED)
