@@ -98,6 +98,7 @@
     <h2.version>2.5.252</h2.version>
     <json.version>20261213</json.version>
     <picocli.version>4.7.7</picocli.version>
+    <commons-dbcp.version>2.13.0</commons-dbcp.version>
     <slf4j.version>2.0.20</slf4j.version>
     <payara-embedded.version>6.2024.8</payara-embedded.version>
 
@@ -302,6 +303,18 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-dbcp2</artifactId>
+        <version>${commons-dbcp.version}</version>
+        <exclusions>
+          <!-- a version with javax packages, which only its XA pools need -->
+          <exclusion>
+            <groupId>jakarta.transaction</groupId>
+            <artifactId>jakarta.transaction-api</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

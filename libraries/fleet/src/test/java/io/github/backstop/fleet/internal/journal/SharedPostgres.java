@@ -15,7 +15,9 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.management.MBeanServer;
 import javax.sql.DataSource;
+import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -25,9 +27,12 @@ import org.postgresql.ds.PGSimpleDataSource;
  * A PostgreSQL database for tests of several servers, empty at the start of each. Each server reaches it over a link
  * that a test can cut. Register it in a static field.
  */
-public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
+public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback,
+        AfterAllCallback {
     private final Map<String, FaultyStore> links = new ConcurrentHashMap<>();
     private DatabaseServer postgres;
+    /** As on a server. Without a pool, PostgreSQL would start a process for each transaction. */
+    private BasicDataSource pool;
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
@@ -38,6 +43,14 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
     @Override
     public void beforeEach(ExtensionContext context) {
         sql("drop schema public cascade; create schema public");
+        pool = new BasicDataSource();
+        pool.setUrl(url());
+        pool.setMaxTotal(-1);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws SQLException {
+        pool.close();
     }
 
     @Override
@@ -47,8 +60,12 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
 
     public DataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(postgres.product().url(postgres.port(), "postgres") + "?user=" + DatabaseServer.USER);
+        source.setUrl(url());
         return source;
+    }
+
+    private String url() {
+        return postgres.product().url(postgres.port(), "postgres") + "?user=" + DatabaseServer.USER;
     }
 
     public void start() {
@@ -64,7 +81,7 @@ public final class SharedPostgres implements BeforeAllCallback, BeforeEachCallba
         Properties properties = new Properties();
         Map.of("serverName", server, "dataSource", "jdbc/journal", "directory", directory.resolve(server).toString())
                 .forEach((name, value) -> properties.setProperty(JournalSettings.PREFIX + name, value));
-        FaultyStore link = new FaultyStore(new PostgresStore("jdbc/journal", name -> dataSource()));
+        FaultyStore link = new FaultyStore(new PostgresStore("jdbc/journal", name -> pool));
         links.put(server, link);
         Journal journal = new Journal(JournalSettings.of(properties), link, jmx, Clock.systemUTC());
         await().until(journal::flush);
