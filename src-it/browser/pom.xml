@@ -18,8 +18,6 @@
 
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- password hashing is many times slower without the optimizing compiler -->
-    <test.jvm>${test.jvm.hot-loops}</test.jvm>
     <payara.version>6.2025.9</payara.version>
     <keycloak.version>26.7.3</keycloak.version>
     <wildfly.version>38.0.1.Final</wildfly.version>

@@ -315,12 +315,14 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                 </zip>
                 <java classname="io.github.backstop.ra.builder.OverlayBuild" classpathref="maven.test.classpath"
                       fork="true" failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg value="${archives.directory}/providers/activemq.rar"/>
                   <arg value="${archives.directory}/backstop.rar"/>
                   <arg value="${archives.directory}/activemq.rar"/>
                 </java>
                 <java classname="io.github.backstop.ra.builder.OverlayBuild" classpathref="maven.test.classpath"
                       fork="true" failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg value="${archives.directory}/providers/artemis.rar"/>
                   <arg value="${archives.directory}/backstop.rar"/>
                   <arg value="${archives.directory}/artemis.rar"/>

@@ -8,6 +8,7 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.constants.CMQCFC;
 import com.ibm.mq.headers.pcf.PCFMessage;
 import com.ibm.mq.headers.pcf.PCFMessageAgent;
+import io.github.backstop.testing.QuickUsers;
 import org.junit.jupiter.api.Test;
 
 /** An inquiry of a user's authorities finds those of its groups when it asks for the whole set. */
@@ -29,8 +30,8 @@ class AuthorityMembershipTest {
 
     @Test
     void theRecordsOfGroupsBelongToTheSetOfAUser() throws Exception {
-        try (SecuredQueueManager secured = SecuredQueueManager.start(
-                builder -> builder.user("clerk", "clerk-Secret1", "office"))) {
+        try (SecuredQueueManager secured = SecuredQueueManager.start(builder -> QuickUsers.add(builder::users,
+                QuickUsers.line("clerk", "office", "clerk-Secret1")))) {
             secured.mqsc("""
                     DEFINE QLOCAL(Q)
                     SET AUTHREC PROFILE(Q) OBJTYPE(QUEUE) PRINCIPAL('clerk') AUTHADD(GET)

@@ -15,6 +15,7 @@ import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.net.LogCapture;
+import io.github.backstop.testing.QuickUsers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,7 +34,8 @@ class AuthorityTest {
 
     @BeforeAll
     static void start() {
-        secured = SecuredQueueManager.start(builder -> builder.user("worker", APP_PASSWORD, "workers"));
+        secured = SecuredQueueManager.start(builder -> QuickUsers.add(builder::users,
+                QuickUsers.line("worker", "workers", APP_PASSWORD)));
         secured.mqsc("DEFINE QLOCAL(A.XMITQ) USAGE(XMITQ)\nDEFINE QREMOTE(A.REMOTE) RNAME(X) RQMNAME(A.XMITQ)\n"
                 + "DEFINE QLOCAL(A.B.ONE)\nDEFINE QLOCAL(A.B.TWO)\nDEFINE QALIAS(A.ALIAS) TARGET(A.B.ONE)\n"
                 + "DEFINE QMODEL(A.MODEL) DEFTYPE(PERMDYN) SHARE DEFSOPT(SHARED)");

@@ -15,6 +15,7 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.constants.CMQCFC;
 import com.ibm.mq.headers.pcf.PCFException;
 import com.ibm.mq.headers.pcf.PCFMessage;
+import io.github.backstop.testing.QuickUsers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +37,9 @@ class EntityAuthorityTest {
 
     @BeforeAll
     static void start() throws Exception {
-        secured = SecuredQueueManager.start(builder -> builder.user("clerk", "clerk-Secret1", "office", "sales")
-                .user("idle", "idle-Secret1"));
+        secured = SecuredQueueManager.start(builder -> QuickUsers.add(builder::users,
+                QuickUsers.line("clerk", "office,sales", "clerk-Secret1"),
+                QuickUsers.line("idle", "", "idle-Secret1")));
         secured.mqsc("""
                 DEFINE QLOCAL(E.Q)
                 DEFINE TOPIC(E.T) TOPICSTR('e')
