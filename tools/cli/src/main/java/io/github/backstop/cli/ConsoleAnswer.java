@@ -88,8 +88,9 @@ final class ConsoleAnswer {
                 + (console.isEmpty() ? "names no release, as those before 0.6.0." : "is " + console + "."));
     }
 
-    boolean namesRelease() {
-        return !header("X-Backstop-Release").isEmpty();
+    /** A proxy can answer with these statuses too, but without the header. */
+    boolean isConsolesFailure() {
+        return (status() == 500 || status() == 503) && !header("X-Backstop-Release").isEmpty();
     }
 
     boolean hasOutcome() {

@@ -140,7 +140,7 @@ final class OperatorCommand implements Callable<Integer> {
                 yield answer.status() == 400 ? ExitCode.USAGE : ExitCode.REFUSED;
             }
             default -> {
-                if (answer.namesRelease() || EarlierWording.isConsolesFailure(text)) {
+                if (answer.isConsolesFailure() || EarlierWording.isConsolesFailure(text)) {
                     err.println(text);
                     yield ExitCode.REFUSED;
                 }

@@ -99,6 +99,19 @@ class BackstopCommandTest {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains(notice);
     }
 
+    @ParameterizedTest
+    @CsvSource({"500, X-Backstop-Release, REFUSED", "503, X-Backstop-Release, REFUSED", "503, X-Other, UNREACHABLE",
+        "406, X-Backstop-Release, UNREACHABLE", "415, X-Backstop-Release, UNREACHABLE"})
+    void anUnusualStatusKeepsItsExitCode(int answered, String header, ExitCode expected) throws Exception {
+        status = answered;
+        server.createContext("/backstop/api/fleet/servers", exchange -> {
+            exchange.getResponseHeaders().add(header, "9.9.9");
+            answer(exchange);
+        });
+
+        assertThat(run("servers")).isEqualTo(expected);
+    }
+
     private static String header(HttpExchange exchange, String name) {
         String value = exchange.getRequestHeaders().getFirst(name);
         return value == null ? "" : " " + value;
