@@ -41,6 +41,18 @@ class ModeChangesTest extends AdministeredPort {
         goodMessagesCommitOnceAndTheBadOneIsMoved(new ModeChange(from, to, State.RETRYING, Way.APPLY, Source.QUEUE));
     }
 
+    static List<ModeChange> subscribersChanges() {
+        return ModeChange.all().stream().filter(change -> change.source() != Source.QUEUE
+                && change.state() == State.RETRYING && change.way() == Way.APPLY).toList();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("subscribersChanges")
+    void aRetryingPublicationEndsAsTheNewModeSays(ModeChange change) throws Exception {
+        goodMessagesCommitOnceAndTheBadOneIsMoved(change);
+    }
+
     @Tag("adapter")
     @ParameterizedTest
     @MethodSource("changes")
