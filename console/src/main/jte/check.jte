@@ -26,10 +26,10 @@
     <section class="card finding">
       <div class="heading">
         <span class="badge ${page.tone(first)}">${page.label(first)}</span>
-        <h2>Fix: <bdi>${fix}</bdi></h2>
+        <h2><bdi>${PortStory.capital(group.subjects())}</bdi></h2>
+        <code class="quiet">${group.rules()}</code>
       </div>
       <div class="padded stack">
-        <p><bdi>${PortStory.capital(group.subjects())}</bdi> <code class="quiet">${group.rules()}</code></p>
         @if(cases.size() == 1)
           <p>@template.part.sentence(PortStory.capital(first.text()))</p>
           @if(report.servers().size() > 1)<p class="quiet">On <bdi>${String.join(", ", first.servers())}</bdi></p>@endif
@@ -46,6 +46,7 @@
             </ul>
           </details>
         @endif
+        <p><b>Fix:</b> <bdi>${fix}</bdi></p>
       </div>
     </section>
   @endfor

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 /** Findings that one fix mends, so that a mistake on many ports is one entry of the page. */
 public record FixGroup(List<CheckFinding> findings) {
-    /** A fix may go on with the particulars of one port. */
-    private static final Pattern PARTICULARS = Pattern.compile("(?s)( in place of|,) .*");
+    /** A fix may go on with the particulars of one port. A condition before it is no fix by itself. */
+    private static final Pattern PARTICULARS = Pattern.compile("(?s)^(?!if |for )(.*?)( in place of|,) .*");
 
     /** The findings of one rule that read alike. */
     public record Case(String rule, String text, String remedy, List<String> servers) { }
@@ -31,7 +31,7 @@ public record FixGroup(List<CheckFinding> findings) {
     }
 
     private static String start(CheckFinding finding) {
-        return PARTICULARS.matcher(finding.remedy()).replaceFirst("");
+        return PARTICULARS.matcher(finding.remedy()).replaceFirst("$1");
     }
 
     public CheckFinding first() {
@@ -44,7 +44,7 @@ public record FixGroup(List<CheckFinding> findings) {
             return first().remedy();
         }
         return findings.stream().map(FixGroup::start).distinct().count() == 1 ? start(first())
-                : first().remedy() + " (for " + first().subject() + "; the others are below)";
+                : first().remedy() + " (for " + first().subject() + "; the others are above)";
     }
 
     public String rules() {
