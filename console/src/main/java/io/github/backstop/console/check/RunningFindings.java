@@ -27,7 +27,7 @@ final class RunningFindings {
         String subject = "port " + port;
         PortCondition condition = here.condition();
         List<Finding> found = new ArrayList<>();
-        String state = "its state is " + condition.label();
+        String state = "its condition is " + condition.label();
         String why = Stream.of(here.stall(), here.reason(), condition.summary()).filter(text -> !text.isEmpty())
                 .findFirst().map(text -> ": " + text).orElse("");
         String remedy = "backstop show " + port + " says what to do";

@@ -107,7 +107,7 @@ class CheckTest extends Incident {
         sender.put("ORDERS", Sender.text("hopeless"));
         await().until(() -> port.getRolledBack() > 1);
 
-        await().untilAsserted(() -> assertThat(check().text()).contains("its state is Retrying", "Passed:"));
+        await().untilAsserted(() -> assertThat(check().text()).contains("its condition is Retrying", "Passed:"));
     }
 
     @Test

@@ -153,7 +153,7 @@ class ConditionsTest extends WatchedOrders {
             assertThat(command("show", PORT)).contains("condition: " + label);
             assertThePortsOwnViews(given);
             String check = console.send("GET /check");
-            assertThat(check.contains("its state is " + label)).as(check).isEqualTo(!condition.isHealthy());
+            assertThat(check.contains("its condition is " + label)).as(check).isEqualTo(!condition.isHealthy());
         } else {
             assertThat(console.send("GET /check")).containsAnyOf("no server runs it", "Refused on");
         }

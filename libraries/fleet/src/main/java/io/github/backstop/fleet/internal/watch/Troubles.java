@@ -109,7 +109,7 @@ final class Troubles {
     private static Trouble absent(Kind kind, FleetPort port, String news) {
         Condition now = port.worst().condition().kind();
         return new Trouble(new Trouble.Key(kind, port.name()), false, port.name(),
-                "Port " + port.name() + " " + news + ". Its state is now: " + now.inSentence() + ".", "", 0,
+                "Port " + port.name() + " " + news + ". Its condition is now: " + now.inSentence() + ".", "", 0,
                 Optional.of(now));
     }
 
