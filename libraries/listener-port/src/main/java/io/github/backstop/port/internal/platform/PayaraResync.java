@@ -18,6 +18,7 @@ import java.util.Properties;
  */
 public final class PayaraResync {
     private static final String LIMIT = "recoveryResynchTimeout";
+    private static final String AWAITED = "resyncInProgress";
 
     public enum Progress { NOT_BEGUN, RUNNING, DIED, ENDED, UNKNOWN }
 
@@ -54,6 +55,15 @@ public final class PayaraResync {
             warn(e);
         }
         return Optional.empty();
+    }
+
+    /** Returns false on other servers. */
+    public static boolean hasDied() {
+        try {
+            return read().progress() == Progress.DIED;
+        } catch (ClassNotFoundException | LinkageError otherServer) {
+            return false;
+        }
     }
 
     /** Micro sets the property to 30 by itself, so only the JVM's arguments show what an administrator has chosen. */
@@ -101,7 +111,11 @@ public final class PayaraResync {
             // It is posted after the scans, unless the log is in a database.
             boolean ended = isPosted("recoveryInProgress", "RECOVERY_IN_PROGRESS")
                     || (Boolean) configuration.getMethod("isDBLoggingEnabled").invoke(null);
-            return ended ? Progress.ENDED : Progress.DIED;
+            if (!ended) {
+                return Progress.DIED;
+            }
+            // Transactions wait for this event, which outlasts the thread if that has left a logged one unfinished.
+            return hasField(AWAITED) && field(AWAITED) != null ? Progress.RUNNING : Progress.ENDED;
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             warn(e);
             return Progress.UNKNOWN;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.recovery;
 
+import io.github.backstop.port.internal.platform.PayaraResync;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * A file that says that one resource may hold prepared branches of this server. It is written before the first prepare
@@ -24,6 +26,7 @@ public final class CrashMarker {
     private static final int LARGEST = 1 << 20;
 
     private final Path file;
+    private final BooleanSupplier recoveryDied;
 
     // guarded by this
     private final Set<String> written = new HashSet<>();
@@ -33,7 +36,12 @@ public final class CrashMarker {
     private boolean own;
 
     public CrashMarker(Path file, boolean leftByCrash) {
+        this(file, leftByCrash, PayaraResync::hasDied);
+    }
+
+    CrashMarker(Path file, boolean leftByCrash, BooleanSupplier recoveryDied) {
         this.file = file;
+        this.recoveryDied = recoveryDied;
         crashed = leftByCrash;
     }
 
@@ -57,7 +65,11 @@ public final class CrashMarker {
             written.clear();
             recovered();
         } else if (crashed && !recoveries.isEmpty() && recoveries.stream().noneMatch(thread -> thread.isAlive())) {
-            recovered();
+            recoveries.clear();
+            // If it died at another resource, it has ended no branch here, and the next start must wait again.
+            if (!recoveryDied.getAsBoolean()) {
+                recovered();
+            }
         }
         return crashed;
     }

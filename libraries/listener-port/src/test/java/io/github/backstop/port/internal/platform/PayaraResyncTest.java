@@ -26,6 +26,7 @@ class PayaraResyncTest {
         static Thread resyncThread;
         static Event uniqueRMSetReady;
         static Event recoveryInProgress;
+        static Event resyncInProgress;
         static boolean logsInDatabase;
 
         private Manager() { }
@@ -57,6 +58,7 @@ class PayaraResyncTest {
     @AfterEach
     void endThreads() throws InterruptedException {
         log.setFilter(null);
+        Manager.resyncInProgress = null;
         end.complete(null);
         for (Thread thread : threads) {
             thread.join();
@@ -127,6 +129,13 @@ class PayaraResyncTest {
         Manager.logsInDatabase = inDatabase;
 
         assertThat(new PayaraResync(Manager.class, Manager.class, List.of()).progress()).isEqualTo(expected);
+    }
+
+    @Test
+    void aRecoveryThatStillHoldsTransactionsHasNotEndedWithItsThread() throws Exception {
+        Manager.resyncInProgress = new Event(false);
+
+        readsTheProgress(Thread.State.TERMINATED, Thread.State.TERMINATED, true, true, false, Progress.RUNNING);
     }
 
     private Thread thread(String name, Thread.State state) throws InterruptedException {
