@@ -84,6 +84,9 @@ final class Opening {
 
     /** Returns the failure that remains. */
     private Optional<Failure> goBack(PortSettings values, Failure failure) {
+        if (wanted == Values.IN_FORCE && failure.isRefusal()) {
+            return open(settings.read(false)); // the queue was altered, and the saved values may suit it
+        }
         boolean blamed = failure.isRefusal() || wanted == Values.APPLIED;
         // The attempts of a pause have one session, and go on for ever anyway.
         boolean suspected = failure.attempted() && !guarded.read(consumer.outages::isPaused);

@@ -4,6 +4,7 @@ package io.github.backstop.port;
 import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.rules.DestinationFacts;
 import io.github.backstop.port.internal.rules.Fact;
+import io.github.backstop.port.internal.rules.PortKind;
 import io.github.backstop.port.internal.rules.SettingsDecision;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortSettings;
@@ -162,7 +163,9 @@ public final class SettingsChange {
             return;
         }
         int busy = guarded.deliveries.beansWithSlow(guarded.settings().maximumSessions()).size();
-        if (busy > 0 && busy >= consumer.members.count()) {
+        // A wrapped adapter has fetched a message before the gate refuses it, and then keeps it or counts a delivery.
+        boolean wrapped = facts().kind().filter(PortKind::isWrapped).isPresent();
+        if (busy > 0 && (wrapped || busy >= consumer.members.count())) {
             guarded.time.schedule(POLL, () -> guarded.change(() -> resume(turn)));
         } else {
             consumer.reopen(Opening.Values.IN_FORCE);

@@ -80,6 +80,9 @@ final class StartSettings {
         }
         try {
             PortSettings saved = source.get();
+            if (failed.filter(last -> !areSame(last.values(), saved)).isPresent()) {
+                tryAgain();
+            }
             note(areSame(saved, inForce) ? "" : obstacle(saved, facts));
             return problem.isEmpty() ? saved : inForce;
         } catch (InvalidPropertyException invalid) {

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(QuietPortLog.class)
@@ -38,11 +39,14 @@ class SettingsChangeTest {
 
     private final Map<String, String> saved = new HashMap<>(Map.of("maximumRetries", "3", "drainTimeout", "0",
             "recoveryRetries", "1000"));
-    private final PortFixture fixture = new PortFixture(builder -> builder.settings(this::read)
-            .kind(new PortKind(PortKind.Source.QUEUE, false))
-            .store(new SettingsStore(Optional.of(this::read), true, "Edit it.")));
+    private final PortFixture fixture = fixture(PortKind.Source.QUEUE);
     private final ListenerPort port = fixture.port;
     private final SettingsChange change = new SettingsChange(port);
+
+    private PortFixture fixture(PortKind.Source source) {
+        return new PortFixture(builder -> builder.settings(this::read).kind(new PortKind(source, false))
+                .store(new SettingsStore(Optional.of(this::read), true, "Edit it.")));
+    }
 
     private PortSettings read() {
         PortSettings.Builder settings = PortSettings.builder();
@@ -234,6 +238,52 @@ class SettingsChangeTest {
         assertThat(port.enter("other")).isInstanceOf(Delivery.class);
         slow.completed(DeliveryOutcome.COMMITTED, null);
         assertThat(port.enter()).isInstanceOf(Delivery.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WRAPPED_ADAPTER", "IBM_ADAPTER"})
+    void aWrappedAdapterStaysClosedWhileItsMessagesWouldBeRefused(PortKind.Source source) {
+        PortFixture wrapped = fixture(source).open();
+        wrapped.port.join("other", new FakeDelegate());
+        Delivery slow = (Delivery) wrapped.port.enter();
+        slow.started("ID:slow", 1, false);
+
+        CompletableFuture<SettingsChange.Result> result = new SettingsChange(wrapped.port).apply(true);
+        wrapped.work.runAll();
+
+        assertThat(result.join().text()).contains("outlasted drainTimeout");
+        assertThat(wrapped.delegate.isOpen()).isFalse();
+        slow.completed(DeliveryOutcome.COMMITTED, null);
+        wrapped.time.advance(Duration.ofSeconds(1));
+        wrapped.work.runAll();
+        assertThat(wrapped.delegate.isOpen()).isTrue();
+    }
+
+    @Test
+    void afterGivingUpItTakesTheSavedValuesIfTheQueueRefusesTheOthers() {
+        openAndSave("5");
+        Delivery slow = slowDelivery();
+        fixture.delegate.failNext(REFUSAL);
+
+        assertThat(apply().done()).isFalse();
+        slow.completed(DeliveryOutcome.COMMITTED, null);
+        passAMinute();
+
+        assertRunsWith(5);
+    }
+
+    @Test
+    void failedValuesAreTriedAgainOnceOthersWereSavedInBetween() {
+        openAndSave("5");
+        fixture.delegate.failNext(new IOException("channel full"));
+        assertThat(apply().done()).isFalse();
+
+        for (String value : List.of("4", "5")) {
+            saved.put("maximumRetries", value);
+            reconnect();
+        }
+
+        assertRunsWith(5);
     }
 
     @Test

@@ -73,7 +73,7 @@ abstract class ManagedSettings extends ManagedRetries {
     }
 
     private SettingsChange.Result apply(PortValues saved) {
-        if (saved.subscription() == SituationProperties.Subscription.NON_DURABLE) {
+        if (saved.subscription() == SituationProperties.Subscription.NON_DURABLE && port.state().stoppedBy() == null) {
             return new SettingsChange.Result(false, "Nothing was changed, because a non-durable subscription loses its "
                     + "messages when its consumer closes. Stop and start the port if you accept that.");
         }

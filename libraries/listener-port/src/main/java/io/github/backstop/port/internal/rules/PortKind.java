@@ -27,7 +27,7 @@ public record PortKind(Source source, boolean nonAsf) {
         return source == Source.QUEUE;
     }
 
-    boolean isWrapped() {
+    public boolean isWrapped() {
         return movesByJms() || source == Source.IBM_ADAPTER;
     }
 
