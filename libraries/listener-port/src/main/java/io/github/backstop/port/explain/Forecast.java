@@ -69,7 +69,9 @@ public final class Forecast extends Outlook {
         return Optional.of("If the failure is an outage (outageDetection), none of this happens: the failure does not "
                 + "count, and the port pauses. It tries again after " + settings.outagePause().toSeconds()
                 + " s, doubles the wait up to " + settings.outagePauseLimit().toSeconds()
-                + " s, and resumes by itself. To tell an outage from poison it may deliver the message more often.");
+                + " s, and resumes by itself. " + (mode.triesOtherMessages()
+                        ? "To tell an outage from poison it may deliver the message more often."
+                        : "Each attempt still counts towards any BOTHRESH or limit of the provider."));
     }
 
     @Override

@@ -14,6 +14,10 @@ record Summary(Situation situation, List<Round> rounds) {
         if (first == Ending.Kind.REFUSED || first == Ending.Kind.LOST || situation.outlook().outage(first).isEmpty()) {
             return ofPoison();
         }
+        if (!situation.mode().isTimed() && !situation.mode().triesOtherMessages()) {
+            return ofPoison() + " In a known outage the port pauses, but its attempts count towards any "
+                    + (situation.isTopic() ? "BOTHRESH." : "limit of the provider.");
+        }
         boolean ordered = situation.mode().isTimed() && !situation.mode().isFlow();
         return ofPoison() + " In an outage the port " + (ordered ? "waits" : "pauses") + " and moves nothing.";
     }

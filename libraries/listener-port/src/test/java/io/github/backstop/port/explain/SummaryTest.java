@@ -33,6 +33,12 @@ class SummaryTest {
         assertThat(explain(values).outcome()).contains(part);
     }
 
+    @Test
+    void aSubscriberWithBothreshIsNotPromisedThatAnOutageMovesNothing() {
+        assertThat(explain("subscription=DURABLE profile=production BOTHRESH=3").outcome())
+                .endsWith("its attempts count towards any BOTHRESH.");
+    }
+
     /** The real port says whether it opens again once the message has reached the threshold. */
     @Test
     void promisesAMoveExactlyIfThePortTriesOftenEnough() {
