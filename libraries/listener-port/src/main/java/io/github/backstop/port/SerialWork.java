@@ -33,16 +33,22 @@ final class SerialWork {
             return;
         }
         try {
-            work.execute(this::runHandedOver);
-        } catch (RuntimeException e) {
-            // a port that cannot stop for want of a thread would stay STOPPING for ever
-            log.write(PortMessage.WORK_REJECTED, port, e);
-            DaemonThreads.inheriting("backstop-port-" + port, this::runHandedOver).start();
+            handOver();
         } catch (OutOfMemoryError noThread) {
             synchronized (this) {
                 handedOver = false;
             }
             throw noThread;
+        }
+    }
+
+    private void handOver() {
+        try {
+            work.execute(this::runHandedOver);
+        } catch (RuntimeException e) {
+            // a port that cannot stop for want of a thread would stay STOPPING for ever
+            log.write(PortMessage.WORK_REJECTED, port, e);
+            DaemonThreads.inheriting("backstop-port-" + port, this::runHandedOver).start();
         }
     }
 

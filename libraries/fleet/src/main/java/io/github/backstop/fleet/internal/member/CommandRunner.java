@@ -11,6 +11,7 @@ import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.PortStatus.Scope;
 import io.github.backstop.port.internal.status.PortStatus.Wait;
+import io.github.backstop.port.internal.threads.FullHeap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -92,7 +93,7 @@ final class CommandRunner {
 
     private void inTurn(String port, Runnable action) {
         busy.put(port, busy.getOrDefault(port, CompletableFuture.completedFuture(null)).thenRunAsync(() -> {
-            action.run();
+            FullHeap.retrying(action).run();
             onResult.run();
         }, threads));
     }
