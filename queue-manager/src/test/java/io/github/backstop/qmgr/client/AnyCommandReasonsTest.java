@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What can be wrong with any of the seven commands, as the client reads it in the response. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class AnyCommandReasonsTest {
 
     @RegisterExtension

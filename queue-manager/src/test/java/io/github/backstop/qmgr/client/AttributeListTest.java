@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** MQIACF_*_ATTRS: nothing that is asked for is left out silently; what IBM's reference lists is asked for. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class AttributeListTest {
 
     @RegisterExtension

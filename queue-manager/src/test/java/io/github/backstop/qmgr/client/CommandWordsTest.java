@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each word and each parameter of a command either does what it says or is refused by name. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class CommandWordsTest {
 
     @RegisterExtension

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** DISPLAY ENTAUTH, and Inquire Entity Authority in PCF: what somebody may do in the end, all records together. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class EntityAuthorityTest {
 
     /** MQZAET_PRINCIPAL and MQZAET_GROUP. */

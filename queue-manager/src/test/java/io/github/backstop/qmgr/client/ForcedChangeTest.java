@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** FORCE of ALTER and MQIACF_FORCE: changes that concern open handles need it, and end them (MQOPEN, usage notes). */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class ForcedChangeTest {
 
     private static final int INPUT = CMQC.MQOO_INPUT_SHARED | CMQC.MQOO_INQUIRE;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the classes for JMS make of a missing authority: the code of the exception, and the reason code at its end. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class JmsRefusalTest {
 
     private static SecuredQueueManager secured;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What programs of JMS, which have no word for segments, meet of them (rules B-19 and B-20). */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class JmsSegmentTest {
 
     @RegisterExtension

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** A client's process is killed: what it held comes back exactly once, and what it had open is closed. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class KilledClientTest {
 
     private static final List<String> QUEUES =

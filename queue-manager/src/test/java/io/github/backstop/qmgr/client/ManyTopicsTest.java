@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One command with many topics holds nobody up: all streams are served in turn. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class ManyTopicsTest {
 
     private static final int TOPICS = 2_000;

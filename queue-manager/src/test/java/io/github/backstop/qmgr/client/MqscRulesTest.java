@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How commands are written, as an administrator sends them and sees what they did, with IBM's PCFMessageAgent. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class MqscRulesTest {
 
     @RegisterExtension

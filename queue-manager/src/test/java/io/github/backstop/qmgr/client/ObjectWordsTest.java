@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Words of commands on objects that are particular: groups, types of what is shown, what is no failure. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class ObjectWordsTest {
 
     @RegisterExtension

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands whose structures are wrong: each mistake has its reason, and the next command is performed. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class PcfStructureTest {
 
     @RegisterExtension

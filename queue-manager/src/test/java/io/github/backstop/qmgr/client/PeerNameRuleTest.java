@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** SET CHLAUTH TYPE(SSLPEERMAP): whom a channel lets in, and as whom, by the certificate. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class PeerNameRuleTest {
 
     @TempDir

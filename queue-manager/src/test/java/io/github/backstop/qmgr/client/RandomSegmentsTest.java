@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @ClientTest
 @Timeout(300)
-@Tag("slow")
+@Tag("queue-manager")
 class RandomSegmentsTest {
 
     private static final int CASES = Integer.getInteger("backstop.segment.client.cases", 200);

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other settings, other classes of the client, and what is refused: never a hang. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class RealClientVariantsTest {
 
     private EmbeddedQueueManager queueManager;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What clients have of a start that is refused: nobody to connect to, and every message when the cause is gone. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class RefusedStartTest {
 
     private static final String SUITE = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A durable subscriber's queue that does not take its copy, for each cause, under each value of the topic. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class UndeliverableCopyTest {
 
     @RegisterExtension

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Many connections, each on a thread of its own: nothing is lost, doubled or stuck. */
-@Tag("slow")
+@Tag("queue-manager")
 class ConcurrencyTest {
 
     private static final int PUTTERS = 4;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Time goes on while a queue manager does not: what expired or became due meanwhile has. */
-@Tag("slow")
+@Tag("queue-manager")
 class DowntimeTest {
 
     private static final MessageDescriptor PERSISTENT = MessageDescriptor.builder().persistence(1).build();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JMS server of WebSphere V5 moves a message that came back too often (C36): with a store, in one step. */
-@Tag("slow")
+@Tag("queue-manager")
 class StoredReturnTest {
 
     private static final String DEAD_LETTERS = "SYSTEM.DEAD.LETTER.QUEUE";

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("queue-manager")
 class TopicFilterTest {
 
     @ParameterizedTest(name = "{0} takes {1}: {2}")

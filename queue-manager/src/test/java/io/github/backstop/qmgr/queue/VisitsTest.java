@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How many messages a search looks at does not depend on how many there are. */
-@Tag("slow")
+@Tag("queue-manager")
 class VisitsTest {
 
     private static final MessageDescriptor MD = MessageDescriptor.builder().build();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a client hears that it may not connect. */
-@Tag("slow")
+@Tag("queue-manager")
 class EntranceTest {
 
     /** A timer that remembers the delays and does not wait. */

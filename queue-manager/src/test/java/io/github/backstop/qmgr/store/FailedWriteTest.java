@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was answered as failed is not there after a crash, however early that comes. */
-@Tag("slow")
+@Tag("queue-manager")
 class FailedWriteTest {
 
     private static final StoreSettings SMALL = new StoreSettings(256 * 1024, 64 * 1024, 500_000, 0);
