@@ -22,31 +22,32 @@
   @for(FixGroup group : page.groups())
     !{CheckReport.CheckFinding first = group.first();}
     !{Map<FixGroup.Case, String> cases = group.cases();}
-    !{String fix = group.fix();}
+    !{boolean folded = cases.size() > 3;}
+    !{boolean oneFix = group.hasOneFix();}
     <section class="card finding">
       <div class="heading">
         <span class="badge ${page.tone(first)}">${page.label(first)}</span>
-        <h2><bdi>${PortStory.capital(group.subjects())}</bdi></h2>
+        <h2><bdi>${PortStory.capital(group.heading())}</bdi></h2>
         <code class="quiet">${group.rules()}</code>
       </div>
       <div class="padded stack">
-        @if(cases.size() == 1)
+        @if(group.findings().size() == 1)
           <p>@template.part.sentence(PortStory.capital(first.text()))</p>
           @if(report.servers().size() > 1)<p class="quiet">On <bdi>${String.join(", ", first.servers())}</bdi></p>@endif
         @else
-          <details open="${cases.size() <= 3}">
+          <details open="${!folded}">
             <summary>${group.findings().size()} findings</summary>
             <ul class="steps">
               @for(FixGroup.Case one : cases.keySet())
                 <li><b><bdi>${PortStory.capital(cases.get(one))}</bdi>:</b> @template.part.sentence(one.text()).
-                  @if(!one.remedy().equals(fix))<b>Fix:</b> ${one.remedy()}.@endif
+                  @if(!oneFix)<b>Fix:</b> ${one.remedy()}.@endif
                   @if(report.servers().size() > 1)<bdi class="quiet">On ${String.join(", ", one.servers())}</bdi>@endif
                   <code class="quiet">${one.rule()}</code></li>
               @endfor
             </ul>
           </details>
         @endif
-        <p><b>Fix:</b> <bdi>${fix}</bdi></p>
+        @if(folded || oneFix)<p><b>Fix:</b> <bdi>${group.fix()}</bdi></p>@endif
       </div>
     </section>
   @endfor

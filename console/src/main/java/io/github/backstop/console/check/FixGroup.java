@@ -38,9 +38,13 @@ public record FixGroup(List<CheckFinding> findings) {
         return findings.get(0);
     }
 
+    public boolean hasOneFix() {
+        return findings.stream().map(CheckFinding::remedy).distinct().count() == 1;
+    }
+
     /** Returns the fix as far as all share it, or else the first as an example. */
     public String fix() {
-        if (findings.stream().map(CheckFinding::remedy).distinct().count() == 1) {
+        if (hasOneFix()) {
             return first().remedy();
         }
         return findings.stream().map(FixGroup::start).distinct().count() == 1 ? start(first())
@@ -51,8 +55,9 @@ public record FixGroup(List<CheckFinding> findings) {
         return findings.stream().map(CheckFinding::rule).distinct().collect(Collectors.joining(", "));
     }
 
-    public String subjects() {
-        return findings.stream().map(CheckFinding::subject).distinct().collect(Collectors.joining(", "));
+    public String heading() {
+        long others = findings.stream().map(CheckFinding::subject).distinct().count() - 1;
+        return first().subject() + (others == 0 ? "" : " and " + others + " more");
     }
 
     /** Returns each case with its subjects. */

@@ -16,7 +16,7 @@ class FixGroupTest {
             + " | if the order matters, do a (for port A; the others are above)"})
     void theSharedFixSaysWhatToDo(String first, String second, String shown) {
         assertThat(FixGroup.of(List.of(finding("port A", first), finding("port B", second))))
-                .extracting(FixGroup::fix).containsExactly(shown);
+                .flatExtracting(FixGroup::heading, FixGroup::fix).containsExactly("port A and 1 more", shown);
     }
 
     private static CheckFinding finding(String subject, String remedy) {
