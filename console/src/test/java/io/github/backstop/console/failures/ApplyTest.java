@@ -130,12 +130,14 @@ class ApplyTest extends WatchedOrders {
 
     @Tag("slow")
     @Test
-    void aNonDurableSubscriptionIsRefused() throws Exception {
+    void aNonDurableSubscriptionIsRefusedUnlessStopped() throws Exception {
         start("queueName= destinationType=jakarta.jms.Topic destination=news");
         object.setMaximumRetries("5");
 
         assertThat(apply()).startsWith("409").contains("non-durable subscription");
         assertThat(port.getMaximumRetries()).isZero();
+        port.stop();
+        assertThat(apply()).contains("It stays stopped.");
     }
 
     @Tag("slow")
