@@ -627,6 +627,7 @@
             <version>${maven-javadoc-plugin.version}</version>
             <configuration>
               <doclint>none</doclint>
+              <!-- JDK 17's Javadoc fails at an excluded record's nested type, so a method that uses one is @hidden. -->
               <sourceFileExcludes>
                 <sourceFileExclude>**/internal/**</sourceFileExclude>
                 <sourceFileExclude>**/ra/asf/**</sourceFileExclude>

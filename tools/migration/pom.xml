@@ -16,6 +16,11 @@
   <description>Reads the configuration of a WebSphere cell and writes what gives the same listener ports on Payara, WildFly
     and Liberty. Needs nothing but Java.</description>
 
+  <properties>
+    <!-- The command is its API. Its records hold internal ones, at which JDK 17's Javadoc fails. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>

@@ -77,7 +77,7 @@ public final class ListenerPortBuilder {
         return this;
     }
 
-    /** For Backstop's adapter: says which rules decide the port's settings. */
+    /** @hidden For Backstop's adapter: says which rules decide the port's settings. */
     public ListenerPortBuilder kind(PortKind of) {
         kind = Optional.of(of);
         return this;

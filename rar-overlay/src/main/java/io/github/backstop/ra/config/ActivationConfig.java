@@ -310,7 +310,7 @@ public final class ActivationConfig {
         }
     }
 
-    /** For Backstop's own port: which rules decide its settings. */
+    /** @hidden For Backstop's own port: which rules decide its settings. */
     public PortKind portKind() {
         return new PortRules(this).kind();
     }
