@@ -7,13 +7,13 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import org.junit.jupiter.api.Tag;
 
 /** Wire knows nothing of queues, queues know nothing of sockets, and one package holds the network library. */
 @AnalyzeClasses(packages = "io.github.backstop.qmgr", importOptions = ImportOption.DoNotIncludeTests.class)
-@Tag("slow")
+@ArchTag("queue-manager")
 class ArchitectureTest {
 
     private static final String QMGR = "io.github.backstop.qmgr";

@@ -6,12 +6,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import org.junit.jupiter.api.Tag;
 
 @AnalyzeClasses(packages = "io.github.backstop.port", importOptions = DoNotIncludeTests.class)
-@Tag("slow")
+@ArchTag("slow")
 class PackageDirectionsTest {
 
     @ArchTest
