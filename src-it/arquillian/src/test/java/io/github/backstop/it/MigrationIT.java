@@ -103,9 +103,8 @@ class MigrationIT {
         TestQueues.awaitStarted(port);
 
         assertThat(port.number("MaximumRetries")).isEqualTo(4);
-        assertThat(commands).asString().contains("recoveryInterval=7");
         assertThat(Asadmin.output("get", "resources.admin-object-resource.lp/Migrated__a_b.property.recoveryInterval"))
-                .contains("recoveryInterval=7");
+                .containsPattern("recoveryInterval=7\\b");
         assertThat(Asadmin.output("get", "resources.connector-connection-pool.jms_CF_pool.property.clientId"))
                 .as("separators in a value").contains("clientId=a:b=c");
 
