@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program's options for users. */
-@Tag("slow")
+@Tag("queue-manager")
 class StandaloneUsersTest {
 
     @Test

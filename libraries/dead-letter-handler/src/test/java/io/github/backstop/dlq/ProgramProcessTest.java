@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What depends on the JVM's locale and heap: the programs in a JVM of their own, with {@code -Xmx256m}. */
 @ClientTest
-@Tag("slow")
+@Tag("adapter")
 class ProgramProcessTest {
     @TempDir
     private Path directory;

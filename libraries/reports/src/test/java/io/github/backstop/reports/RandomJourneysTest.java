@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** B-33 to B-38, for so many random messages as the system property {@code journeys} says. */
-@Tag("slow")
+@Tag("adapter")
 class RandomJourneysTest {
 
     private static final int JOURNEYS = Integer.getInteger("journeys", 10_000);

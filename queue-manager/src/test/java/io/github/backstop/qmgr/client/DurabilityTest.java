@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a queue manager with a store keeps over its end, in order or not. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class DurabilityTest {
 
     @TempDir

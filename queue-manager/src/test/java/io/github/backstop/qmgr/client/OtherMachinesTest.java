@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that come from another address than the loopback one to a queue manager that listens on all. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class OtherMachinesTest {
 
     @TempDir

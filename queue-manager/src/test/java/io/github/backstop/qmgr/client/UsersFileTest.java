@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of clients when a file of users changes: nobody gets in by its becoming empty or unreadable. */
 @ClientTest
-@Tag("slow")
+@Tag("queue-manager")
 class UsersFileTest {
 
     private static final String CLERK = QuickUsers.line("clerk", "", "clerk-Secret1");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users and their passwords as they are kept. */
-@Tag("slow")
+@Tag("queue-manager")
 class UsersTest {
 
     private static final String SECRET = "pässword \u20AC";

@@ -32,14 +32,14 @@ class KeptObjectsTest extends OutboundFixture {
     @ParameterizedTest
     @EnumSource(ApplicationSessions.class)
     void aBeanSeesWhatItWouldOnIbmsFactory(ApplicationSessions rules) {
-        compare(rules, 0, 8);
+        compare(rules, 0, 3);
     }
 
     @Tag("adapter")
     @ParameterizedTest
     @EnumSource(ApplicationSessions.class)
     void manyMoreBeansSeeWhatTheyWouldOnIbmsFactory(ApplicationSessions rules) {
-        compare(rules, 8, 100);
+        compare(rules, 3, 100);
     }
 
     private void compare(ApplicationSessions rules, int firstSeed, int endSeed) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,6 +259,7 @@ class BackstopCommandTest {
 
     @ParameterizedTest
     @EnumSource(Verb.class)
+    @Tag("tools")
     void eachOptionIsSentOrRefused(Verb verb) throws Exception {
         String command = verb + (verb.takes(0) ? "" : verb.takes(1) ? " LP" : verb.takes(2) ? " LP ID" : " LP move Q");
         command += verb.operands().equals("PORT [ID]") ? " ID" : "";

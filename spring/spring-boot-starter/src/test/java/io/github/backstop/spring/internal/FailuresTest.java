@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +106,7 @@ class FailuresTest {
 
     /** The port has no outage detection either if its user may not put messages back. */
     @Test
+    @Tag("slow")
     void nothingIsBackedOutWhileTheContainersTransactionCannotBegin() throws JMSException {
         site.send("ORDERS", "1");
         site.start(Map.of("backstop.outage-detection", "false", "backstop.recovery-interval", "1"),
@@ -123,6 +125,7 @@ class FailuresTest {
     }
 
     @Test
+    @Tag("slow")
     void norWhileAPortThatHasRestartedByItselfIsStillShownAsStopped() {
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS.BOQ) PUT(DISABLED)\nALTER QMGR DEADQ(' ')");
         site.start(Map.of("backstop.outage-detection", "false", "backstop.recovery-interval", "1"),
@@ -193,6 +196,7 @@ class FailuresTest {
     }
 
     @Test
+    @Tag("slow")
     void aMessageThatNoQueueAcceptsStopsThePortUntilOneDoes() throws JMSException {
         site.queueManager.mqsc("ALTER QMGR DEADQ(' ')\nALTER QLOCAL(ORDERS.BOQ) PUT(DISABLED)");
         site.start(Map.of("backstop.recovery-interval", "1"), Untransacted.class);
