@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.internal.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.testing.FakePort;
@@ -9,9 +10,13 @@ import io.github.backstop.fleet.internal.journal.Failure;
 import io.github.backstop.fleet.internal.journal.HistoryQuery;
 import io.github.backstop.fleet.internal.journal.SharedPostgres;
 import io.github.backstop.fleet.internal.journal.Sql;
+import io.github.backstop.fleet.internal.ports.CommandEffect;
 import io.github.backstop.fleet.internal.watch.Watch;
 import io.github.backstop.fleet.internal.watch.WebhookReceiver;
 import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.port.internal.status.PortStatus;
+import io.github.backstop.port.internal.status.PortStatus.Scope;
 import io.github.backstop.port.management.OpenForecast;
 import io.github.backstop.port.settings.SavedSettings;
 import java.io.ObjectInputStream;
@@ -32,10 +37,15 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Opens the tables of 4258050b. Recovery waited for a database and held up LP.ORDERS, LP.REFUNDS had no queue, and the
  * webhook was down. One delivery had failed at its commit, and one without an exception. Never change these files.
+ *
+ * <p>In those of 0.8.0, a poison message had stopped the durable subscriber LP.NEWS. On H2 it failed again after the
+ * console had ended, which left the spool. On PostgreSQL an operator had stopped LP.ORDERS on all servers, and started
+ * LP.REFUNDS, which had no queue.
  */
 @Tag("slow")
 class RecoveryTablesTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released/4258050b");
+    private static final Path FILES_0_8_0 = FILES.resolveSibling("0.8.0");
 
     @TempDir
     private Path directory;
@@ -45,6 +55,19 @@ class RecoveryTablesTest {
         try (TestServer later = TestServer.onReleasedH2(FILES, directory)) {
             assertKeepsTheFailures(later);
             assertSends(later, "recovery_waiting firing database shop on server@vm");
+        }
+    }
+
+    @Test
+    void keepsTheSubscriptionsQueueOnH2AndInTheSpool() throws Exception {
+        String queue = "SYSTEM.MANAGED.DURABLE.01A2CE9CE4AC0001";
+        Files.copy(FILES_0_8_0.resolve("entries.spool1"), directory.resolve("entries.spool1"));
+
+        try (TestServer later = TestServer.onReleasedH2(FILES_0_8_0, directory)) {
+            assertThat(failures(later)).extracting(Failure::deliveryCount, Failure::queue, Failure::subscriptionQueue)
+                    .containsExactly(tuple(2, "news", queue), tuple(1, "news", queue));
+            assertThat(subscribersQueues(later))
+                    .isEqualTo(new KnownPort.Queues("QM1_2027-01-01_00.18.38", queue, "BOQ"));
         }
     }
 
@@ -89,11 +112,51 @@ class RecoveryTablesTest {
                         "recovery_waiting resolved database shop on one");
             }
         }
+
+        @Test
+        void keepsTheSubscriptionsQueueEachPortsStatusAndACommandsEffect() throws Exception {
+            String queue = "SYSTEM.MANAGED.DURABLE.01A2CE9E02040001";
+            String startOfRefunds = "611fc37c-3d38-4880-8ba9-2832c2242086";
+            String noStock = "java.lang.IllegalStateException: no stock at shop.Stock.take(Stock.java:7)";
+            String noQueue = "queue REFUNDS does not exist; define it, or correct its name and restart the "
+                    + "application; details: queue:///REFUNDS of queue manager at 127.0.0.1(40111) channel "
+                    + "SYSTEM.DEF.SVRCONN: JMSWMQ2008: Failed to open MQ queue 'REFUNDS'. "
+                    + "(MQRC_UNKNOWN_OBJECT_NAME 2085)";
+            POSTGRES.sql(Files.readString(FILES_0_8_0.resolve("postgres.sql")));
+            POSTGRES.sql("update backstop_server set seen_at = now() + interval '1 hour'");
+
+            try (TestServer other = TestServer.start("other", POSTGRES, directory)) {
+                assertThat(failures(other)).extracting(Failure::queue, Failure::subscriptionQueue)
+                        .containsExactly(tuple("news", queue));
+                assertThat(subscribersQueues(other))
+                        .isEqualTo(new KnownPort.Queues("QM1_2027-01-01_00.19.51", queue, "BOQ"));
+
+                List<FleetPort> ports = await().until(() -> other.fleet.view().ports(), read -> !read.isEmpty());
+                assertThat(ports).extracting(port -> port.worst().condition().status())
+                        .extracting(PortStatus::scope, PortStatus::waitNames, PortStatus::cause)
+                        .containsExactly(tuple(Scope.SERVER, "START", noStock), tuple(Scope.FLEET, "START", ""),
+                                tuple(Scope.NONE, "CONNECTION", noQueue));
+
+                List<CommandRows.Answer> answers = other.journal.database()
+                        .transaction(connection -> CommandRows.answers(connection, startOfRefunds));
+                assertThat(answers.get(0).result().flatMap(CommandRows.Result::effect))
+                        .contains(new CommandEffect(Condition.RECOVERING, "could not connect: " + noQueue));
+            }
+        }
+    }
+
+    private static KnownPort.Queues subscribersQueues(TestServer server) {
+        server.fleet.known().refresh();
+        return server.fleet.known().all().get("LP.NEWS").queues();
+    }
+
+    private static List<Failure> failures(TestServer server) {
+        return server.journal.history(HistoryQuery.latest(100)).stream().flatMap(entry -> entry.failure().stream())
+                .toList();
     }
 
     private static void assertKeepsTheFailures(TestServer server) {
-        List<Failure> failures = server.journal.history(HistoryQuery.latest(10)).stream()
-                .flatMap(entry -> entry.failure().stream()).toList();
+        List<Failure> failures = failures(server);
         assertThat(failures).extracting(one -> Cause.of(one.exceptionClass(), one.frame(), one.trace()).groupId())
                 .containsExactly("ff202736b0b83952", "b707cf2dd9443cd4");
         assertThat(failures.get(0).trace()).contains("See the server's log before ", "orb-thread-1");
