@@ -77,6 +77,7 @@ class RoundTripTest extends Incident {
 
     @ParameterizedTest
     @MethodSource
+    @Tag("slow")
     void hardestCells(RoundTrip cell) throws Exception {
         play(cell);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The server's job works through the dead-letter queue by the rules that a port names; the command line sees why. */
 @ExtendWith(ArquillianExtension.class)
-@Tag("slow")
+@Tag("console")
 class DeadLetterIT {
     private static final String PORT = "MORTUARY";
     private static final Path RULES = Path.of("target", "mortuary.rules").toAbsolutePath();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Three o'clock in the morning: a port was stopped by a message, and somebody has a command line. */
 @ExtendWith(ArquillianExtension.class)
-@Tag("slow")
+@Tag("console")
 class OperatorIT {
     private static final String PORT = "NIGHT";
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a balancer and a scraper see while a message stops a port, and after it was started again. */
 @ExtendWith(ArquillianExtension.class)
-@Tag("slow")
+@Tag("console")
 class SignalsIT {
     private static final String PORT = "SIGNALS";
     private static final String OURS = "backstop/health/ready";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -245,6 +246,7 @@ class AdminConsoleIT {
     }
 
     @Test
+    @Tag("applications")
     void theOrderExamplesPortIsCreatedEntirelyInTheAdminConsole() throws Exception {
         createOrderPools();
         NewAdminObjectScreen screen = new NewAdminObjectScreen(browser, server.adminPort(), TARGET);
