@@ -31,6 +31,12 @@ def tasks(page: str) -> list[Task]:
             for name, artifact, package, types in rows]
 
 
+def shipped_modules() -> set[str]:
+    """The console's classes may change freely, and the benchmarks are not shipped."""
+    return {sources.parents[2].name for group in [".", "libraries", "spring", "tools"]
+            for sources in (ROOT / group).glob("*/src/main/java")} - {"console", "bench"}
+
+
 def type_name(class_file: str) -> str:
     return class_file.removesuffix(".class").replace("/", ".")
 
@@ -62,7 +68,7 @@ def main() -> None:
     with tarfile.open(RECORDS / f"{LATEST}.tar.xz") as record:
         released = set(map(type_name, record.getnames()))
     problems = []
-    for artifact in sorted({*RELEASES[LATEST], "fleet", *(task.artifact for task in listed)}):
+    for artifact in sorted({*RELEASES[LATEST], *shipped_modules(), *(task.artifact for task in listed)}):
         own = [task for task in listed if task.artifact == artifact]
         types = {name for task in own for name in task.types}
         classes = module(ROOT, artifact) / "target/classes"
