@@ -139,7 +139,7 @@ abstract class ConsoleContract extends DeadLettersContract {
         "history, 200, LP.ORDERS", "messages, 200, </html>", "jobs, 200, </html>", "explain, 200, </html>",
         "check, 200, Not checked", "api/check, 200, '\"subject\":\"databases\"'",
         "api/journal, 200, '\"available\":true'", "api/openapi.json, 200, listFailureGroups",
-        "api/nothing, 404, there is nothing here", "api/start-ports, 404, there is nothing here",
+        "api/nothing, 404, no such route", "api/start-ports, 404, no such route",
         "api/ports/lp/a%20b+c%3B%C3%A4/history, 404, no listener port lp/a b+c;ä",
         "api/ports/lp/messages/history, 404, no listener port lp/messages",
         "api/ports/lp/stop?_=1, 404, 'no listener port lp/stop\"'",
