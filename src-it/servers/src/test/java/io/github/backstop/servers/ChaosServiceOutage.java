@@ -37,7 +37,8 @@ record ChaosServiceOutage(ChaosRun run, int number) {
 
     private void failSome() throws Exception {
         run.service().answer(() -> Answer.UNAVAILABLE);
-        List<String> waiting = send("WAITING");
+        List<String> waiting = send("WAITING").stream().filter(text -> !text.endsWith("poison")).toList();
+        // Poison stays in this list: if it is the first to need the service, the port waits at it.
         List<String> ordered = send("ORDERED");
         List<String> failing = waiting.stream().filter(text -> text.contains(rated())).toList();
         String first = ordered.stream().filter(text -> text.contains(rated())).findFirst().orElseThrow();
@@ -53,13 +54,13 @@ record ChaosServiceOutage(ChaosRun run, int number) {
         run.service().heal();
     }
 
-    /** Every third input needs the service. Returns the good ones. */
+    /** Every third input needs the service. */
     private List<String> send(String queue) throws IOException, MQException {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < INPUTS; i++) {
             texts.add(run.ledger().send(queue, number, i % 3 == 1 ? rated() : ""));
         }
-        return texts.stream().filter(text -> !text.endsWith("poison")).toList();
+        return texts;
     }
 
     private void showMaintenancePage() throws Exception {
