@@ -6,6 +6,7 @@ import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.explain.SituationProperties.Subscription;
 import io.github.backstop.port.internal.check.PortValues;
 import io.github.backstop.port.internal.poison.FailureRecord;
+import io.github.backstop.port.internal.status.ConnectProblem;
 import io.github.backstop.port.internal.threads.PortTime;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.settings.PortSettings;
@@ -59,6 +60,11 @@ final class GuardedState {
     String notConnected(Throwable cause) {
         connectionFailure = cause;
         return EventText.explain(cause);
+    }
+
+    /** Returns whether the last failure to connect was that another consumer has the subscription. */
+    boolean foundSubscriptionInUse() {
+        return connectionFailure instanceof ConnectProblem problem && problem.isSubscriptionInUse();
     }
 
     <T> T read(Supplier<T> reading) {

@@ -149,7 +149,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
     boolean isStillInBean(Delivery delivery, String messageId, int providerCount) {
         Delivery earlier = guarded.deliveries.stillRunning(messageId, providerCount, delivery);
         if (earlier == null) {
-            return false;
+            return isEarlyRetry(delivery, messageId, providerCount);
         }
         boolean timedOut = earlier.outcome != null;
         FailedDelivery again = new FailedDelivery(messageId, earlier.deliveryCount - (timedOut ? 0 : 1),
@@ -169,6 +169,16 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             consumer.stopAtPoison(again);
         }
         return true;
+    }
+
+    /** A rollback precedes its verdict, so an idle session can get the message before the port has begun to wait. */
+    private boolean isEarlyRetry(Delivery delivery, String messageId, int providerCount) {
+        if (providerCount <= 1 || messageId == null || !record.mode().isOrdered() || delivery.activation.isTrial()) {
+            return false;
+        }
+        return outages.isPaused() || guarded.deliveries.running().anyMatch(other -> other.outcome == null
+                && other.activation == delivery.activation && other.providerCount < providerCount
+                && messageId.equals(other.messageId) && other.traits.equals(delivery.traits));
     }
 
     /**

@@ -226,7 +226,11 @@ public final class PortOutages {
 
     /** The attempt could not connect. That uses up no recoveryRetries, as an outage may last any time. */
     void notConnected(String reason) {
-        awaitAttempt(reason);
+        if (guarded.foundSubscriptionInUse()) {
+            resume(); // its messages are now the other consumer's to retry
+        } else {
+            awaitAttempt(reason);
+        }
     }
 
     private void awaitAttempt(String problem) {
@@ -311,7 +315,9 @@ public final class PortOutages {
     void succeeded(Delivery delivery) {
         waits = 0;
         lastSuccessMillis = delivery.age(guarded.millis());
-        if (pause != null && delivery.activation != consumer.current() && delivery.serial > pause.suspect.serial()) {
+        // Where the whole port waits at a message, another session's late success says nothing about that message.
+        if (pause != null && delivery.activation != consumer.current() && delivery.serial > pause.suspect.serial()
+                && (delivery.activation.isTrial() || !record.mode().isOrdered())) {
             resume(); // its attempt was given up too early
         } else if (pause != null) {
             tell(delivery, Trial::succeeded);

@@ -23,6 +23,10 @@ record StatusReading(PortHealth health, GuardedState guarded, Consumer consumer)
         Scope scope = guarded.isFleetStop(state) ? Scope.FLEET : by == Stopper.NOBODY ? Scope.NONE : Scope.SERVER;
         Set<Wait> waits = EnumSet.noneOf(Wait.class);
         waitIn(condition).ifPresent(waits::add);
+        if (state instanceof PortState.Recovering recovering && recovering.attempt() > 0
+                && guarded.foundSubscriptionInUse()) {
+            waits.add(Wait.SUBSCRIPTION);
+        }
         if (awaitsRecovery) {
             waits.add(Wait.RECOVERY);
         }

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.internal.LinkedCauses;
+import io.github.backstop.port.internal.status.ConnectProblem;
 import io.github.backstop.port.internal.status.Reason;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.Optional;
 
 /** What the client had to say, in one line: it becomes the reason that operators read. */
-public final class ProviderException extends Exception {
+public final class ProviderException extends Exception implements ConnectProblem {
     private static final long serialVersionUID = 1L;
+
+    private static final String IN_USE = "another consumer has the subscription, and this port tries to take it over; "
+            + "if both need every publication, give each its own clientId";
 
     private final String detail;
     private final Throwable original;
@@ -38,7 +43,16 @@ public final class ProviderException extends Exception {
                 throw refused;
             }
         }
-        return new ProviderException(subject, thrown, advice);
+        return new ProviderException(subject, thrown, isInUse(thrown) ? Optional.of(IN_USE) : advice);
+    }
+
+    private static boolean isInUse(Throwable thrown) {
+        return MqFailure.of(thrown).reason() == CMQC.MQRC_SUBSCRIPTION_IN_USE;
+    }
+
+    @Override
+    public boolean isSubscriptionInUse() {
+        return isInUse(original);
     }
 
     /** Returns what the client threw. */

@@ -46,7 +46,9 @@ public record PortStatus(Condition condition, State state, Stopper stoppedBy, Sc
         RESTART,
         DELIVERIES, CONNECTION, OUTAGE_CHECK, OUTAGE, FAILED_MESSAGE, EXCLUSIVE_QUEUE, BEAN, BROKER,
         /** The server's transaction recovery. */
-        RECOVERY
+        RECOVERY,
+        /** Another consumer has its durable subscription. */
+        SUBSCRIPTION
     }
 
     /** Reads what {@link #fields} gives. Any key may be missing. */
