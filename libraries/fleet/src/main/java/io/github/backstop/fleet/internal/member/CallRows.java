@@ -28,9 +28,21 @@ final class CallRows {
     /** Returns another server that has the port: the preferred one, if that still does. */
     static Optional<Callee> callee(Connection connection, String port, String self, String preferred)
             throws SQLException {
+        return first(connection, " order by", port, self, preferred);
+    }
+
+    /** The same among those whose consumer has opened. One that cannot open it now comes last. */
+    static Optional<Callee> holder(Connection connection, String port, String self, String preferred)
+            throws SQLException {
+        return first(connection, " and (p.state = 'STARTED' or p.delivered > 0) "
+                + "order by p.waits_for like '%CONNECTION%',", port, self, preferred);
+    }
+
+    private static Optional<Callee> first(Connection connection, String choice, String port, String self,
+            String preferred) throws SQLException {
         return Sql.query(connection, "select s.id, s.name, s.public_key from backstop_server s join backstop_port p "
                 + "on p.server = s.id where p.port = ? and s.id <> ? and s.public_key <> '' and " + FleetRows.ANSWERS
-                + " order by s.id = ? desc, s.id limit 1", row -> new Callee(row.getString(1), row.getString(2),
+                + choice + " s.id = ? desc, s.id limit 1", row -> new Callee(row.getString(1), row.getString(2),
                         row.getString(3)), port, self, preferred).stream().findFirst();
     }
 

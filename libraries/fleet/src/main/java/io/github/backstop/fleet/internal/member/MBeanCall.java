@@ -29,6 +29,9 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
     /** These change the port on one server, which the operator must choose. */
     private static final Set<String> OF_ONE_SERVER = Set.of("start", "stop", "startEverywhere", "stopEverywhere",
             "stopWithFleet", "liftFleetStop");
+    /** A subscriber can answer these only after it has subscribed. None belongs to a session. */
+    private static final Set<String> NEED_QUEUE = Set.of("Subscription", "browseMessages", "readMessage",
+            "fingerprintOf", "handleMessage", "resendMessage");
 
     private enum Ending { RETURNED, INVALID, REFUSED, NO_MBEAN, NO_OPERATION }
 
@@ -45,6 +48,10 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
 
     String port() {
         return ObjectName.unquote(name.getKeyProperty("name"));
+    }
+
+    boolean needsInputQueue() {
+        return !arguments.isEmpty() && arguments.get(0) instanceof String member && NEED_QUEUE.contains(member);
     }
 
     Object[] request() {

@@ -5,6 +5,8 @@ import io.github.backstop.fleet.internal.jmx.PortCall;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
+import io.github.backstop.fleet.internal.queues.PortDirectory;
+import io.github.backstop.port.internal.status.PortStatus;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -52,7 +54,7 @@ final class RelayedMBeans implements InvocationHandler {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         Optional<MBeanCall> call = MBeanCall.of(method.getName(), arguments);
-        Optional<CallRows.Callee> callee = call.map(MBeanCall::port).flatMap(this::callee);
+        Optional<CallRows.Callee> callee = call.flatMap(one -> holder(one).or(() -> callee(one.port())));
         if (callee.isPresent()) {
             return MBeanCall.result(relay(call.get(), callee.get()));
         }
@@ -63,13 +65,40 @@ final class RelayedMBeans implements InvocationHandler {
         }
     }
 
+    /** Of several servers on one durable subscription, only one that has held it knows its queue. */
+    private Optional<CallRows.Callee> holder(MBeanCall call) {
+        String port = call.port();
+        if (chosen.isPresent() || !call.needsInputQueue() || !member.problem().isEmpty()
+                || (isOwn(port) && !awaitsSubscription(port))) {
+            return Optional.empty();
+        }
+        try {
+            return database.transaction(
+                    connection -> CallRows.holder(connection, port, self, callees.getOrDefault(port, "")));
+        } catch (JournalUnavailableException down) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean awaitsSubscription(String port) {
+        try {
+            return PortStatus.read(new PortDirectory(jmx).port(port).getStatus()).awaits(PortStatus.Wait.SUBSCRIPTION);
+        } catch (PortRefusedException olderAdapter) {
+            return false;
+        }
+    }
+
+    private boolean isOwn(String port) {
+        return (Boolean) PortCall.on("ListenerPort", port, jmx::isRegistered);
+    }
+
     private Optional<CallRows.Callee> callee(String port) {
         if (chosen.isPresent()) {
             String id = chosen.get().id();
             return Optional.of(database.transaction(connection -> CallRows.callee(connection, port, self, id))
                     .filter(server -> server.id().equals(id)).orElseThrow(() ->
                             new PortRefusedException("server " + chosen.get().name() + " does not answer")));
-        } else if ((Boolean) PortCall.on("ListenerPort", port, jmx::isRegistered) || !member.problem().isEmpty()) {
+        } else if (isOwn(port) || !member.problem().isEmpty()) {
             return Optional.empty();
         }
         try {

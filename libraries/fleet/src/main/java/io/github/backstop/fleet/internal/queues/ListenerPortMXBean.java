@@ -25,6 +25,8 @@ public interface ListenerPortMXBean {
     /** Returns null if the message has not failed recently. */
     RecentFailure getFailure(String messageId);
 
+    Map<String, String> getStatus();
+
     List<Summary> browseMessages(String place, int most);
 
     /** Returns null if the message is not there. */
