@@ -25,6 +25,7 @@
     <!-- the profile skips the tests of the other modules only -->
     <maven.test.skip>false</maven.test.skip>
     <servers.forks>2</servers.forks>
+    <servers.summary>failsafe</servers.summary>
     <archives.directory>${project.build.directory}/archives</archives.directory>
     <servers.directory>${project.build.directory}/servers</servers.directory>
     <wildfly-javax.version>26.1.3.Final</wildfly-javax.version>
@@ -572,6 +573,7 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
         <configuration>
           <!-- one server waits much of its time -->
           <forkCount>${servers.forks}</forkCount>
+          <summaryFile>${project.build.directory}/failsafe-reports/${servers.summary}-summary.xml</summaryFile>
           <!-- the beans are in the servers only -->
           <classesDirectory>${project.build.directory}/beans-come-from-archives-only</classesDirectory>
           <classpathDependencyExcludes>

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -61,16 +60,12 @@ enum BeanServer {
         return server;
     }
 
-    /** The driver's module stays out of the installation, which other tests share. */
     private static ServerProcess wildFly(Site site) throws IOException {
-        Path modules = Files.createDirectory(site.directory().resolve("modules"));
-        Files.writeString(site.directory().resolve("server.env"), "JBOSS_MODULEPATH=" + modules + File.pathSeparator
-                + WildFly.home(site).resolve("modules"), StandardOpenOption.APPEND);
+        String addModule = WildFly.ownModules(site);
         WildFly wildFly = new WildFly();
         ServerProcess server = wildFly.launch(site);
         wildFly.configure(site, site.guide("wildfly/first-port.cli", "beans.cli", "deploy orders.jar",
-                dataSource("cli").replace("module add", "module add --module-root-dir=modules")
-                        + "deploy " + APPLICATION));
+                dataSource("cli").replace("module add", addModule) + "deploy " + APPLICATION));
         return server;
     }
 

@@ -2,7 +2,6 @@
 package io.github.backstop.servers;
 
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The beans that teams already have, against bad messages, failed commits and an outage. */
@@ -16,28 +15,8 @@ class BeanTableIT {
         run(BeanServer.PAYARA_6, "CDI|JPA_QUERY.BAD|CATCH.*OUTAGE|FATAL|COMMIT|BACKSTOPPED");
     }
 
-    @Test
-    @Tag("beans")
-    void payara6() throws Exception {
-        run(BeanServer.PAYARA_6, CHOSEN);
-    }
-
-    @Test
-    @Tag("beans")
-    void payara7() throws Exception {
-        run(BeanServer.PAYARA_7, CHOSEN);
-    }
-
-    @Test
-    @Tag("beans")
-    void wildFly() throws Exception {
-        run(BeanServer.WILDFLY, CHOSEN);
-    }
-
-    @Test
-    @Tag("beans")
-    void liberty() throws Exception {
-        run(BeanServer.LIBERTY, CHOSEN);
+    static void run(BeanServer server) throws Exception {
+        run(server, CHOSEN);
     }
 
     private static void run(BeanServer server, String names) throws Exception {

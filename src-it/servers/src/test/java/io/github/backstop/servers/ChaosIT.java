@@ -56,6 +56,14 @@ class ChaosIT {
                 named == null && database == DatabaseProduct.DERBY ? ChaosFault.endingAtDatabase(plan) : plan, SEED);
     }
 
+    static void runDatabaseFaults(String name, DatabaseProduct database) throws Exception {
+        run(name, name + "-" + database, ChaosPool.of(database), ChaosPorts.TIMED, ChaosFault.ofDatabase(), 1);
+    }
+
+    static void run(String name, ChaosPorts ports, long seed) throws Exception {
+        run(name, name, ports, ChaosFault.plan(name, ports, 0, seed), seed);
+    }
+
     static void run(String name, String directory, ChaosPorts ports, List<ChaosFault> plan, long seed,
             String... options) throws Exception {
         run(name, directory, ChaosPool.of(DatabaseProduct.POSTGRESQL), ports, plan, seed, options);

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
-import org.apache.commons.io.FileUtils;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** An application server that runs the booking beans, and can be killed and restarted. */
@@ -32,7 +31,7 @@ abstract class ChaosServer implements AutoCloseable {
         this.site = site;
     }
 
-    abstract void install(ChaosSetup setup);
+    abstract void install(ChaosSetup setup) throws IOException;
 
     abstract void restart();
 
@@ -177,11 +176,11 @@ abstract class ChaosServer implements AutoCloseable {
         }
 
         @Override
-        void install(ChaosSetup setup) {
-            // the module of an earlier run is in the shared installation
-            FileUtils.deleteQuietly(WildFly.home(site).resolve("modules/backstop").toFile());
+        void install(ChaosSetup setup) throws IOException {
+            Path commands = setup.wildFly();
+            Files.writeString(commands, Files.readString(commands).replace("module add", WildFly.ownModules(site)));
             restart();
-            wildFly.configure(site, setup.wildFly());
+            wildFly.configure(site, commands);
         }
 
         @Override

@@ -2,8 +2,11 @@
 package io.github.backstop.servers;
 
 import io.github.backstop.testing.FreePorts;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,6 +47,14 @@ final class WildFly implements Server {
 
     static Path home(Site site) {
         return Site.server(site.edition().wildFly());
+    }
+
+    /** Gives the site's server a module directory, as tests share the installation's. Returns what adds a module. */
+    static String ownModules(Site site) throws IOException {
+        Path modules = Files.createDirectory(site.directory().resolve("modules"));
+        Files.writeString(site.directory().resolve("server.env"), "JBOSS_MODULEPATH=" + modules + File.pathSeparator
+                + home(site).resolve("modules") + "\n", StandardOpenOption.APPEND);
+        return "module add --module-root-dir=modules";
     }
 
     /** TCP, on the loopback address. */

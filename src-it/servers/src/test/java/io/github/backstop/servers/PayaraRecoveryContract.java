@@ -15,22 +15,21 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nothing begins on Payara before its recovery has ended. Each server has one test, whose steps share its starts. */
 @Tag("recovery")
 @Timeout(value = 30, unit = TimeUnit.MINUTES) // many starts; each step has a limit of its own
-class PayaraRecoveryIT {
+abstract class PayaraRecoveryContract {
     private static final String RECOVERY_DIED = "BSTP0447E";
 
     private Installation shop;
-    private PaymentTraffic traffic;
-    private ProductionPayara server;
+    PaymentTraffic traffic;
+    ProductionPayara server;
 
     @BeforeEach
     void install() throws Exception {
-        shop = new Installation("PayaraRecoveryIT", Distribution.ZIP);
+        shop = new Installation(getClass().getSimpleName(), Distribution.ZIP);
         traffic = new PaymentTraffic(shop);
     }
 
@@ -43,30 +42,8 @@ class PayaraRecoveryIT {
         }
     }
 
-    @Test
-    void micro6() throws Exception {
-        aLongWaitWithARestartInItLosesAndRepeatsNothing(Kind.MICRO_6);
-    }
-
-    @Test
-    void micro7() throws Exception {
-        aLongWaitWithARestartInItLosesAndRepeatsNothing(Kind.MICRO_7);
-        traffic.killAtCommit(server);
-        aRecoveryThatAnUpdateHasKilledShows();
-        deletingTheMarkerLetsTheApplicationStart();
-        nothingWaitsAfterAnOrderlyStop();
-    }
-
-    @Test
-    void server() throws Exception {
-        aLongWaitWithARestartInItLosesAndRepeatsNothing(Kind.SERVER);
-        traffic.killAtCommit(server);
-        deletingTheMarkerLetsTheApplicationStart();
-        nothingWaitsAfterAnOrderlyStop();
-    }
-
     /** The crash comes early, because a new transaction would spoil the log record that has its own number. */
-    private void aLongWaitWithARestartInItLosesAndRepeatsNothing(Kind kind) throws Exception {
+    void aLongWaitWithARestartInItLosesAndRepeatsNothing(Kind kind) throws Exception {
         server = new ProductionPayara(kind, shop);
         traffic.bookAtStart("first boot");
         server.install();
@@ -90,7 +67,7 @@ class PayaraRecoveryIT {
         traffic.letRecoveryWait(kind.pastItsLimit());
     }
 
-    private void aRecoveryThatAnUpdateHasKilledShows() throws Exception {
+    void aRecoveryThatAnUpdateHasKilledShows() throws Exception {
         traffic.toQueueManager.refuse(true);
         PayaraMicro.awaitStart(server.startWith("setup/micro/update.asadmin"));
         traffic.toQueueManager.refuse(false);
@@ -106,7 +83,7 @@ class PayaraRecoveryIT {
         server.stop();
     }
 
-    private void deletingTheMarkerLetsTheApplicationStart() throws Exception {
+    void deletingTheMarkerLetsTheApplicationStart() throws Exception {
         traffic.toAudit.refuse(true);
         traffic.bookAtStart("after a kill");
         String log = server.start().awaitOutput(PaymentTraffic.DATABASE_AWAITED).output();
@@ -121,7 +98,7 @@ class PayaraRecoveryIT {
     }
 
     /** The second database is still down. */
-    private void nothingWaitsAfterAnOrderlyStop() throws Exception {
+    void nothingWaitsAfterAnOrderlyStop() throws Exception {
         server.stop();
         traffic.bookAtStart("after a stop");
         server.start();

@@ -9,20 +9,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each database's faults on each server, with the data source that the manual recommends there. */
+/** Each database's faults, with the data source that the manual recommends on Payara. */
 @Tag("databases")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-class ChaosDatabasesIT {
+class PayaraDatabaseFaultsIT {
 
-    /** Payara with Derby is {@link ChaosIT}'s default. */
-    @ParameterizedTest(name = "{0}, {1}")
-    @CsvSource({"payara, POSTGRESQL", "payara, MARIADB", "wildfly, POSTGRESQL", "wildfly, MARIADB", "wildfly, DERBY",
-        "liberty, POSTGRESQL", "liberty, MARIADB", "liberty, DERBY"})
-    void eachGoodInputHasOneRowAndOneReply(String server, DatabaseProduct database) throws Exception {
-        ChaosIT.run(server, server + "-" + database, ChaosPool.of(database), ChaosPorts.TIMED,
-                ChaosFault.ofDatabase(), 1);
+    /** Derby is {@link ChaosIT}'s default. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void eachGoodInputHasOneRowAndOneReply(DatabaseProduct database) throws Exception {
+        ChaosIT.runDatabaseFaults("payara", database);
     }
 
     /**
