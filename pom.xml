@@ -452,6 +452,24 @@
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>${maven-antrun-plugin.version}</version>
+          <executions>
+            <!-- A module whose jar is written again without a changed class runs this last. -->
+            <execution>
+              <id>backdate-jars</id>
+              <phase>none</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/backdate.xml" target="jars" inheritAll="false">
+                    <property name="target" value="${project.build.directory}"/>
+                    <property name="start" value="${maven.build.timestamp}"/>
+                  </ant>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>

@@ -198,6 +198,25 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <id>backdate-templates</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="${project.basedir}/../.mvn/backdate.xml" target="sources" inheritAll="false">
+                  <property name="target" value="${project.build.directory}"/>
+                  <property name="sources" value="${project.build.directory}/generated-sources/jte"/>
+                </ant>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>backdate-jars</id>
+            <phase>package</phase>
+          </execution>
         </executions>
       </plugin>
       <plugin>

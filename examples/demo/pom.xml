@@ -285,6 +285,10 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <id>backdate-jars</id>
+            <phase>package</phase>
+          </execution>
+          <execution>
             <id>verdict</id>
             <phase>${demo.phase}</phase>
             <goals>

@@ -54,6 +54,10 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <id>backdate-jars</id>
+            <phase>package</phase>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -143,7 +143,9 @@
             </goals>
             <configuration>
               <target>
-                <delete dir="${edition.directory}"/>
+                <delete quiet="true">
+                  <fileset dir="${edition.directory}" excludes="work/classes/** work/inputs.sha256"/>
+                </delete>
                 <java classname="io.github.backstop.edition.internal.JavaxEdition"
                       classpathref="maven.compile.classpath" fork="true" failonerror="true">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m"/>

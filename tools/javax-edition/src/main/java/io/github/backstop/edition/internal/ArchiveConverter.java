@@ -41,7 +41,7 @@ public final class ArchiveConverter {
      *
      * @param targets     the file to write for each Jakarta archive
      * @param javaxClient IBM's jar that replaces its Jakarta client; may be null if no archive has that
-     * @param work        an empty directory, which keeps the renamed sources that the compiler's errors name
+     * @param work        keeps the renamed sources that the compiler's errors name, and the classes for the next run
      */
     public static void convert(Map<Path, Path> targets, RenamedSources sources, Path javaxClient, Path work)
             throws IOException {

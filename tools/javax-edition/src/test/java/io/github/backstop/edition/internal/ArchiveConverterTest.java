@@ -23,13 +23,17 @@ class ArchiveConverterTest {
     }
 
     private byte[] convert(String members, Map<String, byte[]> entries) throws Exception {
-        Path root = Files.createTempDirectory(directory, "run");
+        return convert(Files.createTempDirectory(directory, "run"), members, entries);
+    }
+
+    private byte[] convert(Path root, String members, Map<String, byte[]> entries) throws Exception {
         Files.writeString(root.resolve("Bean.java"), "class Bean { " + members + " }");
         Path api = Path.of(javax.jms.Queue.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Path target = root.resolve("out.ear");
         ArchiveConverter.convert(Map.of(Files.write(root.resolve("in.ear"), Zip.write(entries)), target),
                 new RenamedSources(List.of(root), List.of(api), 17),
-                Files.writeString(root.resolve("allclient.jar"), "javax"), Files.createDirectory(root.resolve("work")));
+                Files.writeString(root.resolve("allclient.jar"), "javax"),
+                Files.createDirectories(root.resolve("work")));
         return Files.readAllBytes(target);
     }
 
@@ -50,6 +54,20 @@ class ArchiveConverterTest {
         assertThat(converted.get("WEB-INF/lib/other.jar")).isEqualTo(library);
         assertThat(converted.get("WEB-INF/more.xml")).isEqualTo(bytes("<ä>javax.jms.Queue</ä>"));
         assertThat(convert(members, input)).as("a second build").isEqualTo(output);
+    }
+
+    @Test
+    void compilesAgainOnlyWhenASourceOrALibraryHasChanged() throws Exception {
+        String members = "record Inner() { }";
+        convert(directory, members, Map.of("Bean.class", JAKARTA_CLASS));
+        Files.writeString(directory.resolve("work/classes/Bean.class"), "kept");
+
+        assertThat(Zip.read(convert(directory, members, Map.of("Bean.class", JAKARTA_CLASS, "commit", bytes("new")))))
+                .containsEntry("Bean.class", bytes("kept")).containsEntry("commit", bytes("new"));
+        Map<String, byte[]> withLibrary = Map.of("Bean.class", JAKARTA_CLASS, "a.jar",
+                Zip.write(Map.of("a", bytes("a"))));
+        assertThat(Zip.read(convert(directory, members, withLibrary))).doesNotContainEntry("Bean.class", bytes("kept"));
+        assertThat(Zip.read(convert(directory, "", withLibrary))).containsOnlyKeys("Bean.class", "a.jar");
     }
 
     @Test
