@@ -91,7 +91,8 @@
           <!-- What the IBM client writes about itself stays below target. -->
           <workingDirectory>${project.build.directory}</workingDirectory>
           <forkCount>${test.forks}</forkCount>
-          <argLine>${test.jvm} -Xmx512m -Dio.netty.leakDetection.level=paranoid
+          <!-- The client sends the login name, which must not be that of a test's user or of an administrator. -->
+          <argLine>${test.jvm} -Duser.name=firstname.lastname -Xmx512m -Dio.netty.leakDetection.level=paranoid
             -Dio.netty.leakDetection.targetRecords=0 ${test.arguments}</argLine>
           <systemPropertyVariables>
             <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms-${surefire.forkNumber}.log</com.ibm.msg.client.commonservices.log.outputName>

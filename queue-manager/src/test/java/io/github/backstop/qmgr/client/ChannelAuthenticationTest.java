@@ -31,7 +31,7 @@ class ChannelAuthenticationTest {
     static void start() {
         secured = SecuredQueueManager.start();
         secured.mqsc("DEFINE QLOCAL(Q)");
-        for (String user : new String[] {APP, "mapped", System.getProperty("user.name")}) {
+        for (String user : new String[] {APP, "mapped", SecuredQueueManager.LOGIN}) {
             secured.mqsc("SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('" + user + "') AUTHADD(CONNECT,INQ)\n"
                     + "SET AUTHREC PROFILE('**') OBJTYPE(QUEUE) PRINCIPAL('" + user + "') AUTHADD(PUT,GET,INQ)");
         }

@@ -36,7 +36,7 @@ class ConnectionAuthenticationTest {
     @BeforeAll
     static void start() {
         secured = SecuredQueueManager.start(builder -> builder.user("umlaut", "p\u00e4ssw\u00f6rd"));
-        for (String user : new String[] {APP, "umlaut", "chluser", System.getProperty("user.name")}) {
+        for (String user : new String[] {APP, "umlaut", "chluser", SecuredQueueManager.LOGIN}) {
             secured.mqsc("SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('" + user + "') AUTHADD(CONNECT,INQ)\n"
                     + "SET AUTHREC PROFILE('**') OBJTYPE(QUEUE) PRINCIPAL('" + user + "') AUTHADD(PUT,GET,INQ)");
         }

@@ -55,7 +55,7 @@ final class SecuredByTls implements AutoCloseable {
             }
         });
         SecuredByTls started = new SecuredByTls(secured, authority);
-        secured.mqsc("DEFINE QLOCAL(Q)\nSET AUTHREC OBJTYPE(QMGR) PRINCIPAL('" + System.getProperty("user.name")
+        secured.mqsc("DEFINE QLOCAL(Q)\nSET AUTHREC OBJTYPE(QMGR) PRINCIPAL('" + SecuredQueueManager.LOGIN
                 + "') AUTHADD(CONNECT,INQ)");
         started.channel("PLAIN", "");
         started.channel("ANY", "SSLCIPH(ANY_TLS12_OR_HIGHER) SSLCAUTH(OPTIONAL)");

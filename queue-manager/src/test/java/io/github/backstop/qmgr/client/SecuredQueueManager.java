@@ -19,6 +19,8 @@ final class SecuredQueueManager implements AutoCloseable {
     static final String APP_PASSWORD = "app-Secret1";
     static final String ADMIN = "admin";
     static final String ADMIN_PASSWORD = "admin-Secret1";
+    /** Of a client that gives no password. Authorities go by 12 characters of its login name. */
+    static final String LOGIN = "%.12s".formatted(System.getProperty("user.name"));
 
     private final EmbeddedQueueManager queueManager;
 
