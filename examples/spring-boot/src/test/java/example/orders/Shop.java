@@ -10,7 +10,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -28,6 +28,7 @@ import org.springframework.web.client.RestClient;
 
 /** The application in a JVM of its own, with its queue manager, PostgreSQL and the price service. */
 final class Shop implements AutoCloseable {
+    private static final List<DatagramSocket> PORT_LOCKS = new ArrayList<>();
     static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     final Prices prices = new Prices();
@@ -46,12 +47,21 @@ final class Shop implements AutoCloseable {
         queueManager.mqsc(Files.readString(Path.of("test-classes", "orders.mqsc")));
     }
 
+    /**
+     * Reserves a port for a program that starts later or restarts. The system assigns none this low, and the UDP port
+     * of the same number is a lock against tests in other JVMs.
+     */
     static int freePort() {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (int port = 10_000; port < 32_768; port++) {
+            try {
+                PORT_LOCKS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
+            } catch (IOException inUse) {
+                // try the next
+            }
         }
+        throw new IllegalStateException("No port is free");
     }
 
     static void until(String what, Callable<Boolean> condition) {

@@ -29,7 +29,8 @@ final class Sender implements AutoCloseable {
     private final MQQueueManager connection;
 
     Sender(int port) throws MQException {
-        connection = new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + port + ")")).baseConnection();
+        connection = new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + port + ")", "addressTimeout", "300"))
+                .baseConnection();
     }
 
     static MQMessage message(String format, int ccsid, byte[] data) {

@@ -38,7 +38,7 @@ class PutAuthorityTest {
         try (EmbeddedQueueManager queueManager = QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
                 QuickUsers.line("handler", "", "secret"), QuickUsers.line("alice", "", "wonder")).mqsc(MQSC).start()) {
             MQQueueManager connection = new MqConnector(Map.of("channel", "HANDLER.SVRCONN",
-                    "connectionNameList", "127.0.0.1(" + queueManager.port() + ")",
+                    "connectionNameList", "127.0.0.1(" + queueManager.port() + ")", "addressTimeout", "300",
                     "userName", "handler", "password", "secret")).baseConnection();
             for (String queue : List.of("ORDERS", "ORDERS", "HERS", "HERS")) {
                 Dead.to(queue).put(connection, "DLQ");

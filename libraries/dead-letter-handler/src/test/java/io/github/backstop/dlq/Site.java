@@ -45,7 +45,7 @@ final class Site implements AutoCloseable, AfterEachCallback {
     }
 
     static MQQueueManager connect(int port) throws MQException {
-        return new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + port + ")",
+        return new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + port + ")", "addressTimeout", "300",
                 "applicationName", "backstop-dead-letter-handler")).baseConnection();
     }
 

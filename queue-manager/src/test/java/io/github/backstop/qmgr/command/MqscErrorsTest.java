@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.github.backstop.qmgr.pubsub.TopicCatalog;
 import io.github.backstop.qmgr.queue.ObjectCatalog;
 import io.github.backstop.qmgr.queue.QueueEnvironment;
+import io.github.backstop.testing.CpuLimit;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -146,7 +146,7 @@ class MqscErrorsTest {
 
     /** Finding the line of each word must not mean a look at all lines. */
     @Test
-    @Timeout(60)
+    @CpuLimit(seconds = 60)
     void aCommandOfVeryManyLinesIsReadAtOnce() {
         MqscException refused = refuse("DEFINE QLOCAL(Q1) +\n" + "NOTRIGGER +\n".repeat(200_000) + "NONSENSE(1)");
         assertThat(refused.line()).isPositive();

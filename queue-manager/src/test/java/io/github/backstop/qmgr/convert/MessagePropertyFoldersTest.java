@@ -12,10 +12,10 @@ import io.github.backstop.formats.MessageDescriptor;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.formats.StructureOutput;
 import io.github.backstop.qmgr.queue.Rendition;
+import io.github.backstop.testing.CpuLimit;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -147,7 +147,7 @@ class MessagePropertyFoldersTest {
 
     /** A pattern that tries again with one character less would take hours. */
     @Test
-    @Timeout(30)
+    @CpuLimit(seconds = 30)
     void aFolderWithAnEndlessNameStays() {
         byte[] data = message("<" + "a".repeat(400_000));
         assertThat(MessagePropertyFolders.in(RULES, data).removed().data()).isSameAs(data);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.mqi;
 
+import static io.github.backstop.qmgr.mqi.FootprintTest.usedHeap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +13,6 @@ import io.github.backstop.qmgr.call.ObjectDescriptor;
 import io.github.backstop.qmgr.call.PutOptions;
 import io.github.backstop.qmgr.call.SubscribeRequest;
 import io.github.backstop.qmgr.call.Xid;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * takes so much at most, and all is given back. The figures are those of queue-manager/docs/README.md, "Peers".
  */
 @Tag("queue-manager")
+@Tag("own-jvm") // as FootprintTest
 class ConnectionMemoryTest {
 
     private static final int MAXHANDS = 256;
@@ -40,12 +41,6 @@ class ConnectionMemoryTest {
     @RegisterExtension
     final QueueManagerFixture fixture = new QueueManagerFixture();
     private final Client client = fixture.connect();
-
-    private static long usedHeap() {
-        System.gc();
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    }
 
     /**
      * Does it so often, in a connection of its own, and looks how many bytes each took; then the connection ends, and a

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Bytes, not time: what a message takes while it lies on a queue, and what is allocated on its way. */
 @Tag("queue-manager")
+@Tag("own-jvm") // what other tests leave behind would change the readings
 class FootprintTest {
 
     private static final int BODY = 1024;
@@ -41,7 +42,8 @@ class FootprintTest {
         client.connection.put(handle, received(), new PutOptions(0, 0), new byte[BODY + RFH2]);
     }
 
-    private static long usedHeap() {
+    /** The serial collector compacts the whole heap only every fourth time. */
+    static long usedHeap() {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < 4; i++) {
             System.gc();

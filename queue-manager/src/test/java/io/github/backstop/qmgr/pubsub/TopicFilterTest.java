@@ -3,12 +3,12 @@ package io.github.backstop.qmgr.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.CpuLimit;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -68,7 +68,7 @@ class TopicFilterTest {
 
     /** As long as topic strings may be, 10,240 characters: 26 million comparisons each, if they were all made. */
     @Test
-    @Timeout(20)
+    @CpuLimit(seconds = 20)
     void longTopicsAndLongPatternsTakeNoLongTime() {
         int many = 2500;
         for (int i = 0; i < 50; i++) {

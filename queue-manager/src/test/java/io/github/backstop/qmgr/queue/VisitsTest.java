@@ -2,7 +2,6 @@
 package io.github.backstop.qmgr.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.github.backstop.formats.MessageDescriptor;
 import io.github.backstop.formats.MessageDescriptorBuilder;
@@ -10,9 +9,9 @@ import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.qmgr.call.GetOptions;
 import io.github.backstop.qmgr.selector.Selector;
 import io.github.backstop.qmgr.selector.SelectorException;
+import io.github.backstop.testing.CpuLimit;
 import java.nio.ByteBuffer;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -154,12 +153,11 @@ class VisitsTest {
 
     /** Each of them once more for each of them would take minutes. */
     private void assertNothingFoundSoon() {
-        assertTimeoutPreemptively(Duration.ofSeconds(20), () ->
-                assertThat(get(MD, GetOptions.ALL_SEGMENTS_AVAILABLE, 0).reason())
-                        .isEqualTo(ReasonCode.NO_MSG_AVAILABLE));
+        assertThat(get(MD, GetOptions.ALL_SEGMENTS_AVAILABLE, 0).reason()).isEqualTo(ReasonCode.NO_MSG_AVAILABLE);
     }
 
     @Test
+    @CpuLimit(seconds = 20)
     void reportsOfOneMessageAreLookedThroughTogether() {
         for (int i = 1; i < 40_000; i++) {
             putSegment(MessageDescriptor.builder().messageType(4).feedback(260), i, 40_000);
@@ -168,6 +166,7 @@ class VisitsTest {
     }
 
     @Test
+    @CpuLimit(seconds = 20)
     void segmentsOfTwoMessagesInTurnAreLookedThroughTogether() {
         for (int i = 0; i < 40_000; i++) {
             for (int sequence = 1; sequence <= 2 && i != 39_998; sequence++) {

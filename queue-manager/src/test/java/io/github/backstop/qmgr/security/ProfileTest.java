@@ -3,9 +3,9 @@ package io.github.backstop.qmgr.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.CpuLimit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,7 +38,7 @@ class ProfileTest {
 
     /** As a regular expression, this took longer than anybody waits. */
     @Test
-    @Timeout(30)
+    @CpuLimit(seconds = 30)
     void manyAsterisksTakeNoLonger() {
         String name = "A".repeat(48);
         assertThat(Profile.of("*A".repeat(23) + "B").matches(name)).isFalse();

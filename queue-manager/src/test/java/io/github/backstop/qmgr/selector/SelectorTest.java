@@ -4,10 +4,9 @@ package io.github.backstop.qmgr.selector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.testing.CpuLimit;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -35,11 +34,11 @@ class SelectorTest {
     }
 
     @Test
+    @CpuLimit(seconds = 20)
     void aHostileLikePatternTakesNoTimeWorthSpeakingOf() {
         table.properties().put("s", "a".repeat(4_000));
         Selector hostile = Selector.parse("s LIKE '" + "%a".repeat(1_000) + "%b'");
-        Assertions.assertTimeoutPreemptively(Duration.ofSeconds(20),
-                () -> assertThat(hostile.matches(table.properties()::get)).isFalse());
+        assertThat(hostile.matches(table.properties()::get)).isFalse();
     }
 
     @Test

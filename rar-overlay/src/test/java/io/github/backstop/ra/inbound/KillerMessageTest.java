@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,14 +10,12 @@ import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,7 @@ class KillerMessageTest {
         try (Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOQNAME(BOQ) BOTHRESH(" + threshold + ")")) {
             site.send("one", "killer", "two", "three");
             int crashes = 0;
-            while (crashes < 10 && crashes(site, home)) {
+            while (crashes < 10 && crashes(site, home, crashes == 0)) {
                 crashes++;
             }
 
@@ -47,9 +46,9 @@ class KillerMessageTest {
     }
 
     /** Runs a server until it dies, or the killer has been moved and the queue is empty. */
-    private static boolean crashes(Site site, Path home) throws IOException {
-        Process server = ChildJvm.of(Server.class, home, List.of(), String.valueOf(site.queueManager().port()))
-                .redirectOutput(home.resolve("log").toFile()).start();
+    private static boolean crashes(Site site, Path home, boolean together) throws IOException {
+        Process server = ChildJvm.of(Server.class, home, List.of(), String.valueOf(site.queueManager().port()),
+                String.valueOf(together)).redirectOutput(home.resolve("log").toFile()).start();
         try {
             await().until(() -> !server.isAlive() || (site.queue("BOQ").isSettledAt(1) && site.depth("Q1") == 0
                     && Set.copyOf(Files.readAllLines(home.resolve("processed"))).size() == 3));
@@ -64,6 +63,8 @@ class KillerMessageTest {
     }
 
     static final class Server {
+
+        private static final CountDownLatch ALL_IN_THE_BEAN = new CountDownLatch(4);
 
         private Server() { }
 
@@ -81,21 +82,25 @@ class KillerMessageTest {
             spec.setRedeliveryDelay("50");
             spec.setMaximumRedeliveryDelay("50");
             adapter.endpointActivation(TestBean.forgetful("bean", (message, transaction) ->
-                    handle(message.getBody(String.class))), spec);
+                    handle(message.getBody(String.class), Boolean.parseBoolean(arguments[1]))), spec);
             System.in.readAllBytes(); // ends with the test's JVM
             Runtime.getRuntime().halt(0);
         }
 
-        /** The neighbours take longer than the killer, so each crash catches them unless they run alone. */
-        private static void handle(String body) {
-            LockSupport.parkNanos(Duration.ofMillis(body.equals("killer") ? 300 : 900).toNanos());
-            if (body.equals("killer")) {
-                Runtime.getRuntime().halt(KILLED);
-            }
+        /**
+         * A crash catches all four messages unless they run alone.
+         *
+         * @param together whether none is a redelivery, so that the others are sure to come
+         */
+        private static void handle(String body, boolean together) {
             try {
+                ALL_IN_THE_BEAN.countDown();
+                if (ALL_IN_THE_BEAN.await(together ? Long.MAX_VALUE : 300, MILLISECONDS) || body.equals("killer")) {
+                    Runtime.getRuntime().halt(KILLED);
+                }
                 Files.write(Path.of("processed"), List.of(body), StandardOpenOption.APPEND);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
             }
         }
     }

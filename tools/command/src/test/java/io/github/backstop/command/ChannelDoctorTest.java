@@ -61,8 +61,8 @@ class ChannelDoctorTest {
     @Test
     void anExclusiveQueueThatAPortIsReadingIsNoError() throws MQException {
         mq.mqsc("ALTER QLOCAL(A) DEFSOPT(EXCL)");
-        MQQueueManager reader = new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + mq.port() + ")"))
-                .baseConnection();
+        MQQueueManager reader = new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + mq.port() + ")",
+                "addressTimeout", "300")).baseConnection();
         try {
             reader.accessQueue("A", CMQC.MQOO_INPUT_AS_Q_DEF);
 
