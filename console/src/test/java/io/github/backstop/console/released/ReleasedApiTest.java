@@ -27,7 +27,8 @@ class ReleasedApiTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf", "4258050b"})
+    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf", "4258050b",
+        "13926610"})
     void aReleasedProgramGetsTheAnswersThatItGotFromItsOwnConsole(String release) throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);
@@ -43,14 +44,14 @@ class ReleasedApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf"})
+    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf", "4258050b"})
     @Tag("console")
     void aScriptOfAnEarlierReleaseStillWorks(String release) throws Exception {
         aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(release);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "4258050b")
+    @ValueSource(strings = "13926610")
     void aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(String release) throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.fleet.internal.journal.Failure;
 import io.github.backstop.fleet.internal.journal.HistoryQuery;
 import io.github.backstop.fleet.internal.journal.SharedPostgres;
@@ -17,17 +16,10 @@ import io.github.backstop.port.internal.cause.Cause;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.PortStatus.Scope;
-import io.github.backstop.port.management.OpenForecast;
-import io.github.backstop.port.settings.SavedSettings;
-import java.io.ObjectInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Function;
-import javax.management.MBeanServer;
-import javax.management.MBeanServerFactory;
-import javax.management.openmbean.CompositeData;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RecoveryTablesTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released/4258050b");
-    private static final Path FILES_0_8_0 = FILES.resolveSibling("0.8.0");
+    private static final Path FILES_0_8_0 = FILES.resolveSibling("13926610");
 
     @TempDir
     private Path directory;
@@ -68,23 +60,6 @@ class RecoveryTablesTest {
                     .containsExactly(tuple(2, "news", queue), tuple(1, "news", queue));
             assertThat(subscribersQueues(later))
                     .isEqualTo(new KnownPort.Queues("QM1_2027-01-01_00.18.38", queue, "BOQ"));
-        }
-    }
-
-    /** The file has each request and its reply unencrypted, because a row's key ends with its server. */
-    @Test
-    void answersTheCallsOfApplyAndReadsTheirReplies() throws Exception {
-        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
-        FakePort.full("LP.ORDERS").with("applySettings", "Applied.").in(jmx);
-        List<Function<Object, Object>> readers = List.of(reply -> OpenForecast.from((CompositeData) reply),
-                reply -> SavedSettings.from((CompositeData) reply), reply -> reply);
-
-        try (ObjectInputStream calls = new ObjectInputStream(Files.newInputStream(FILES.resolve("calls.ser")))) {
-            for (Function<Object, Object> reader : readers) {
-                Object now = MBeanCall.result(MBeanCall.answer((Object[]) calls.readObject(), jmx));
-                Object recorded = MBeanCall.result((Object[]) calls.readObject());
-                assertThat(reader.apply(now)).isEqualTo(reader.apply(recorded));
-            }
         }
     }
 

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.internal.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.console.testing.FakePort;
+import io.github.backstop.fleet.internal.queues.QueueAccessMXBean;
+import io.github.backstop.port.internal.status.SubscriptionQueues;
+import io.github.backstop.port.management.OpenForecast;
+import io.github.backstop.port.settings.SavedSettings;
+import java.io.ObjectInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import javax.management.JMX;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerConnection;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
+import javax.management.openmbean.CompositeData;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each file has a release's requests and their replies unencrypted, because a row's key ends with its server. */
+@Tag("slow")
+class ReleasedCallsTest {
+    private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released");
+
+    /** The first three calls are those of Apply. */
+    private static final List<Function<Object, Object>> READERS = List.of(
+            reply -> OpenForecast.from((CompositeData) reply), reply -> SavedSettings.from((CompositeData) reply),
+            reply -> reply, reply -> answering(reply).getSubscription());
+
+    @ParameterizedTest
+    @CsvSource({"4258050b, 3", "13926610, 4"})
+    void answersItsCallsAndReadsItsReplies(String release, int count) throws Exception {
+        MBeanServer jmx = server();
+        Path file = FILES.resolve(release).resolve("calls.ser");
+
+        try (ObjectInputStream calls = new ObjectInputStream(Files.newInputStream(file))) {
+            for (Function<Object, Object> reader : READERS.subList(0, count)) {
+                Object now = MBeanCall.result(MBeanCall.answer((Object[]) calls.readObject(), jmx));
+                Object recorded = MBeanCall.result((Object[]) calls.readObject());
+                assertThat(reader.apply(now)).isEqualTo(reader.apply(recorded));
+            }
+        }
+    }
+
+    static MBeanServer server() throws Exception {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        FakePort.full("LP.ORDERS").with("applySettings", "Applied.").in(jmx);
+        QueueAccessMXBean access = FakePort.of(QueueAccessMXBean.class,
+                Map.of("Subscription", new SubscriptionQueues("news", "SYSTEM.MANAGED.DURABLE.01", "BOQ", "")));
+        jmx.registerMBean(new StandardMBean(access, QueueAccessMXBean.class, true),
+                new ObjectName("io.github.backstop:type=QueueAccess,name=\"LP.NEWS\""));
+        return jmx;
+    }
+
+    private static QueueAccessMXBean answering(Object reply) {
+        return JMX.newMXBeanProxy(FakePort.of(MBeanServerConnection.class, Map.of("Attribute", reply)),
+                ObjectName.WILDCARD, QueueAccessMXBean.class);
+    }
+}
