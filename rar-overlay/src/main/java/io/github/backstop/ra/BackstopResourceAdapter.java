@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.PayaraResync;
 import io.github.backstop.port.internal.platform.PlatformCheck;
 import io.github.backstop.port.internal.recovery.RecoveryWatch;
@@ -53,7 +54,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     private transient volatile DelegateAdapters adapters;
     private transient volatile ExplanationRegistration explanation;
     private transient volatile RunningRelease release;
-    private transient volatile Optional<RecoveryWatch> recovery = Optional.empty();
+    private transient volatile RecoveryWatch recovery;
     private final transient List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
     private final transient PortLifecycle lifecycle;
     private final transient AdapterTime time;
@@ -109,8 +110,11 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         release = RunningRelease.announce();
         platform.adapterStarts(BackstopResourceAdapter.class, context);
         threads = new ServerThreads(context, time);
-        recovery = PayaraResync.withoutTimeLimit(System.getProperties())
-                .map(resync -> RecoveryWatch.start(resync::progress, threads.scheduler()::schedule));
+        PayaraResync.withoutTimeLimit(System.getProperties()).ifPresent(resync -> {
+            PayaraAdapter.starts(context);
+            recovery = RecoveryWatch.start(resync::progress, threads.scheduler()::schedule);
+            BranchCompleter.shared().verify(resync);
+        });
         adapters = new DelegateAdapters(context);
         explanation = ExplanationRegistration.open();
         lifecycle.start();
@@ -121,17 +125,28 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
     public void stop() {
         ServerThreads ending = threads;
         threads = null;
-        int open = lifecycle.stop();
-        if (ending != null) {
-            recovery.ifPresent(RecoveryWatch::close);
-            explanation.close();
-            release.close();
-            adapters.close();
-            ending.close();
+        int open;
+        // After a failed deployment Payara's class loader can throw at any step, and the threads must still end.
+        try {
+            open = ending == null ? lifecycle.stop() : stopPorts(ending);
+        } finally {
+            try {
+                BranchCompleter.shared().stop(this);
+            } finally {
+                RepeatedWarnings.SHARED.flush();
+            }
         }
-        BranchCompleter.shared().stop(this);
-        RepeatedWarnings.SHARED.flush();
         AdapterMessage.ADAPTER_STOPPED.log(open);
+    }
+
+    private int stopPorts(ServerThreads ending) {
+        DelegateAdapters wrapped = adapters;
+        RunningRelease announced = release;
+        ExplanationRegistration registered = explanation;
+        RecoveryWatch watch = recovery;
+        try (ending; wrapped; announced; registered; watch) {
+            return lifecycle.stop();
+        }
     }
 
     /**

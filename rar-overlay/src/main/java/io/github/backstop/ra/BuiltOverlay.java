@@ -52,10 +52,13 @@ public final class BuiltOverlay {
 
     public static void stop(BuiltAdapter adapter) {
         Running running = RUNNING.remove(adapter);
-        if (running != null) {
-            running.ports().stop();
+        try {
+            if (running != null) {
+                running.ports().stop();
+            }
+        } finally {
+            sneaky(adapter::providerStop);
         }
-        sneaky(adapter::providerStop);
     }
 
     public static void activate(BuiltAdapter adapter, MessageEndpointFactory factory, ActivationSpec spec) {

@@ -126,7 +126,10 @@ final class ServerThreads implements AutoCloseable {
 
     @Override
     public void close() {
-        FinderThreads.awaitClosed();
-        timer.shutdownNow();
+        try {
+            FinderThreads.awaitClosed();
+        } finally {
+            timer.shutdownNow();
+        }
     }
 }

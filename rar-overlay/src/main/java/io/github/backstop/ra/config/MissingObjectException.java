@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.status.Reason;
 import io.github.backstop.port.settings.InvalidPropertyException;
@@ -15,11 +16,18 @@ final class MissingObjectException extends InvalidPropertyException {
 
     @Override
     public String getMessage() {
-        String line = Product.server(System.getProperties())
-                .filter(any -> property().equals(AdapterProperties.LISTENER_PORT_JNDI.name()))
-                .map(MissingObjectException::ofPortObject)
+        String line = PayaraAdapter.nameInEar().map(MissingObjectException::inEar)
+                .or(() -> Product.server(System.getProperties())
+                        .filter(any -> property().equals(AdapterProperties.LISTENER_PORT_JNDI.name()))
+                        .map(MissingObjectException::ofPortObject))
                 .orElse("does not exist or is disabled; create or enable it, or correct " + property());
         return new Reason(value() + " " + line, property() + " takes " + allowed()).text();
+    }
+
+    private static String inEar(String adapter) {
+        return "was not found; the adapter " + adapter + " is inside an EAR, where Payara can hide even an enabled "
+                + "object from it; deploy backstop.rar on its own, or give the bean the values as activation "
+                + "properties";
     }
 
     private static String ofPortObject(Product server) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.platform.PayaraRecovery;
+import io.github.backstop.port.internal.platform.ServerRecovery;
 import io.github.backstop.port.internal.threads.FullHeap;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.AdapterBean;
@@ -48,6 +50,7 @@ public final class BranchCompleter {
     private final Map<BranchId, CountDownLatch> firstAttempts = new ConcurrentHashMap<>();
     /** Commits that the transaction manager was told to retry, with their QMIDs. */
     private final Map<BranchId, String> awaited = new ConcurrentHashMap<>();
+    private volatile Optional<OrphanedBranches> orphans = Optional.empty();
 
     // guarded by this
     private final IdentityHashMap<AdapterBean, Optional<Path>> adapters = new IdentityHashMap<>();
@@ -90,6 +93,18 @@ public final class BranchCompleter {
             // the adapter reports it; ports and factories can have valid settings of their own
         }
         retryNow();
+    }
+
+    /** Looks for what the server's recovery leaves behind. Has no effect unless an adapter has started. */
+    public synchronized void verify(ServerRecovery recovery) {
+        if (!adapters.isEmpty() && orphans.isEmpty() && !PayaraRecovery.isOff()) {
+            orphans = Optional.of(new OrphanedBranches(recovery, gate, routes, store));
+        }
+    }
+
+    /** Returns what that recovery has left, or may have left. After a crash, this asks the queue managers. */
+    public List<Finding> orphanedBranches() {
+        return orphans.map(OrphanedBranches::look).orElse(List.of());
     }
 
     private static Optional<Path> directoryOf(AdapterBean adapter) {
@@ -227,6 +242,8 @@ public final class BranchCompleter {
             status.scanned(contents);
             contents.decisions().stream().collect(Collectors.groupingBy(Decision::qmid))
                     .forEach((qmid, decisions) -> attempts.startUnlessBusy(qmid, () -> complete(decisions)));
+            orphans.filter(OrphanedBranches::isDue)
+                    .ifPresent(due -> attempts.startUnlessBusy("orphaned branches", due::look));
             try {
                 if (wakeUp.tryAcquire(RETRY_SECONDS, TimeUnit.SECONDS)) {
                     wakeUp.drainPermits();

@@ -16,16 +16,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import javax.management.JMException;
+import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import javax.management.openmbean.CompositeData;
 
 /** Reports the completer's progress in the log and in JMX. */
 final class CompleterStatus implements TransactionsMXBean {
+    private static final String NAME = "io.github.backstop:type=Transactions,id=";
     private static final Duration REMINDER = Duration.ofMinutes(5);
 
     private record Failure(String text, Instant logged) { }
 
-    private final String name = "io.github.backstop:type=Transactions,id=" + UUID.randomUUID();
+    private final String name = NAME + UUID.randomUUID();
     private final DecisionStore store;
     private final AtomicLong completed = new AtomicLong();
     private final Map<BranchId, Failure> failures = new ConcurrentHashMap<>();
@@ -50,6 +53,19 @@ final class CompleterStatus implements TransactionsMXBean {
         } catch (JMException e) {
             XaMessage.NOT_IN_JMX.log(name, e);
         }
+    }
+
+    /** Another copy of the adapter can have its decisions in another directory, or only in memory. */
+    static boolean isDecidedByAnyCopy(BranchId branch) throws JMException {
+        MBeanServer jmx = ManagementFactory.getPlatformMBeanServer();
+        for (ObjectName copy : jmx.queryNames(new ObjectName(NAME + "*"), null)) {
+            for (CompositeData pending : (CompositeData[]) jmx.getAttribute(copy, "PendingBranches")) {
+                if (pending.get("xid").equals(branch.toString()) && !pending.get("outcome").equals("UNKNOWN")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     void warnUnlessWritable() {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -23,14 +24,17 @@ final class CrashMarkers {
     private static final int NAME_LENGTH = 28;
 
     private final Path directory;
+    private final Properties jvm;
     private final Map<Path, List<String>> left = new ConcurrentHashMap<>();
     private final Map<Path, CrashMarker> markers = new ConcurrentHashMap<>();
     private final Set<Path> unwritable = ConcurrentHashMap.newKeySet();
 
-    CrashMarkers(Path directory) {
+    CrashMarkers(Path directory, Properties jvm) {
+        this.jvm = jvm;
         this.directory = directory;
         try (Stream<Path> files = DecisionFile.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
             files.filter(file -> file.toString().endsWith(SUFFIX))
+                    .filter(file -> !CrashMarker.isOfThisRun(file, jvm))
                     .forEach(file -> left.put(file, CrashMarker.lines(file)));
         } catch (IOException e) {
             XaMessage.MARKER_FAILED.log(directory, e);
@@ -55,8 +59,14 @@ final class CrashMarkers {
                 + SUFFIX);
     }
 
+    /** The reverse of {@link #named}. Only these two characters of a queue manager's name are encoded. */
+    static String queueManager(Path marker) {
+        String name = marker.getFileName().toString();
+        return name.substring(0, name.length() - SUFFIX.length()).replace("%2F", "/").replace("%25", "%");
+    }
+
     CrashMarker at(Path file) {
-        return markers.computeIfAbsent(file, absent -> new CrashMarker(file, left.containsKey(file)));
+        return markers.computeIfAbsent(file, absent -> new CrashMarker(file, left.containsKey(file), jvm));
     }
 
     /** What the branches of one connection do to their queue manager's marker. */

@@ -42,15 +42,16 @@ public final class CrashRecoveryGate {
     private final Set<Path> unscanned = ConcurrentHashMap.newKeySet();
     /** What each of those listed while recovery connected, by QMID. */
     private final Map<String, Set<BranchId>> listed = new ConcurrentHashMap<>();
+    /** Whether {@link OrphanedBranches} says when a crash is over. Otherwise the end of recovery's thread must do. */
+    private volatile boolean verified;
 
-    /** The gate of Payara. */
-    CrashRecoveryGate(Optional<Path> directory) {
-        this(directory, true);
-    }
-
-    CrashRecoveryGate(Optional<Path> directory, boolean waits) {
+    /**
+     * @param waits true on Payara
+     * @param jvm   the system properties
+     */
+    CrashRecoveryGate(Optional<Path> directory, boolean waits, Properties jvm) {
         this.waits = waits;
-        markers = directory.map(CrashMarkers::new);
+        markers = directory.map(known -> new CrashMarkers(known, jvm));
         markers.ifPresent(found -> unscanned.addAll(found.left()));
         unreached.addAll(waits ? unscanned : Set.of());
     }
@@ -58,11 +59,11 @@ public final class CrashRecoveryGate {
     private static CrashRecoveryGate of(Properties system) {
         String payara = system.getProperty("com.sun.aas.instanceRoot");
         if (payara != null) {
-            return new CrashRecoveryGate(Optional.of(Path.of(payara, "backstop")));
+            return new CrashRecoveryGate(Optional.of(Path.of(payara, "backstop")), true, system);
         }
         HostServer server = HostServer.of(system);
         return new CrashRecoveryGate(Optional.of(server).filter(HostServer::retriesCommits)
-                .map(known -> known.directory().getParent()), false);
+                .map(known -> known.directory().getParent()), false, system);
     }
 
     /** Returns the gate of this copy of the adapter. */
@@ -171,8 +172,10 @@ public final class CrashRecoveryGate {
         // the other servers take several scans to finish a branch
         if (waits || empty) {
             List<Path> answered = answeredBy(settings, qmid);
-            answered.stream().map(markers.orElseThrow()::at)
-                    .forEach(empty ? CrashMarker::recovered : CrashMarker::scanned);
+            if (empty || !verified) {
+                answered.stream().map(markers.orElseThrow()::at)
+                        .forEach(empty ? CrashMarker::recovered : CrashMarker::scanned);
+            }
             answered.forEach(unscanned::remove);
             answered.forEach(unreached::remove);
             listed.remove(qmid);
@@ -211,15 +214,24 @@ public final class CrashRecoveryGate {
         return !settings.queueManager().isBlank() && !settings.isGroup();
     }
 
-    private boolean hasName(Path marker, ConnectionSettings settings) {
+    boolean hasName(Path marker, ConnectionSettings settings) {
         CrashMarkers known = markers.orElseThrow();
         return marker.equals(known.named(settings.queueManager())) || known.wasReachedBy(marker, name(settings));
     }
 
-    /** Whoever accepts a name speaks for all that did: the members of a queue-sharing group share their branches. */
     private List<Path> answeredBy(ConnectionSettings settings, String qmid) {
-        return unscanned.stream().filter(file -> file.equals(markers.orElseThrow().of(qmid))
-                || (isOneName(settings) && hasName(file, settings))).toList();
+        return unscanned.stream().filter(file -> answersFor(file, settings, qmid)).toList();
+    }
+
+    /** Whoever accepts a name speaks for all that did: the members of a queue-sharing group share their branches. */
+    boolean answersFor(Path marker, ConnectionSettings settings, String qmid) {
+        return marker.equals(markers.orElseThrow().of(qmid)) || (isOneName(settings) && hasName(marker, settings));
+    }
+
+    /** Returns the markers that a crash left. The caller must tell each when its branches have ended. */
+    List<CrashMarker> takeForVerification() {
+        verified = true;
+        return markers.stream().flatMap(known -> known.left().stream().sorted().map(known::at)).toList();
     }
 
     private static Set<BranchId> list(ConnectionSettings settings, String qmid) throws XAException {

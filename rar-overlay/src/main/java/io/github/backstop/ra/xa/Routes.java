@@ -72,6 +72,17 @@ final class Routes {
         return found;
     }
 
+    /** @param qmid empty for settings that have not connected yet */
+    record Target(ConnectionSettings settings, String qmid) { }
+
+    /** The most recently used come first. */
+    synchronized List<Target> targets() {
+        List<Target> found = new ArrayList<>();
+        routes.forEach((settings, route) -> (route.qmids.isEmpty() ? Set.of("") : route.qmids)
+                .forEach(qmid -> found.add(0, new Target(settings, qmid))));
+        return found;
+    }
+
     /** Connects to the queue manager that holds the branch. Any other would deny knowing it, as if it were done. */
     XAConnection connect(Decision decision) throws JMSException {
         JMSException first = null;

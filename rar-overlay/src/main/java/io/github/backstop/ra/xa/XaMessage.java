@@ -36,6 +36,8 @@ enum XaMessage {
             + "adapter to a writable directory that survives a restart"),
     RECOVERY_WAITS("BSTP0441W", "the server crashed, and its transaction recovery is waiting for %s: %s; make the "
             + "queue manager reachable, or delete %s to go on and resolve its in-doubt branches by hand"),
+    ORPHANED("BSTP0449E", "%s: %s; %s"),
+    ORPHANS_UNKNOWN("BSTP0450W", "%s: %s; %s"),
     MARKER_FAILED("BSTP0442W", "cannot update %s: %s; make the directory writable, and until then start the queue "
             + "manager before the server"),
     RECOVERY_OFF("BSTP0443W", "Payara's automatic transaction recovery is off, so a crash can leave messages locked; "

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
@@ -38,7 +39,7 @@ class CrashRecoveryGateTest {
 
     @BeforeEach
     void theLastRunPreparedABranchAndTheChannelIsDown() {
-        lastRun = new CrashRecoveryGate(Optional.of(directory));
+        lastRun = new CrashRecoveryGate(Optional.of(directory), true, new Properties());
         CrashMarkers.Marking marking = lastRun.marking("QM1_2026-01-02_03.04.05", settings("QM1")).orElseThrow();
         BranchId branch = BranchId.parse("1:01:01");
         marking.preparing(branch);
@@ -63,7 +64,7 @@ class CrashRecoveryGateTest {
     private CompletableFuture<Boolean> recover(String name) {
         return CompletableFuture.supplyAsync(() -> {
             try {
-                new CrashRecoveryGate(Optional.of(directory)).connect(settings(name),
+                new CrashRecoveryGate(Optional.of(directory), true, new Properties()).connect(settings(name),
                         new MqConnections(settings(name))::xaConnection, MqConnections::queueManagerId).close();
                 return true;
             } catch (JMSException unreachable) {
@@ -101,9 +102,19 @@ class CrashRecoveryGateTest {
     }
 
     @Test
+    void theMarkerOfAnotherCopyInThisJvmIsNoCrash() {
+        Properties jvm = new Properties();
+        CrashMarkers first = new CrashMarkers(directory, jvm);
+        first.new Marking("QM2_2026-01-02_03.04.05", "QM2").preparing(BranchId.parse("1:01:01"));
+
+        assertThat(first.named("QM2")).exists();
+        assertThat(new CrashMarkers(directory, jvm).left()).containsExactly(first.named("QM1"));
+    }
+
+    @Test
     void aCrashsMarkerOutlastsAStopBeforeRecoveryHasScanned() throws JMSException {
         queueManager.mqsc("START CHANNEL(SYSTEM.DEF.SVRCONN)");
-        CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory));
+        CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory), true, new Properties());
         gate.connect(settings("QM1"), new MqConnections(settings("QM1"))::xaConnection, MqConnections::queueManagerId)
                 .close();
 
@@ -116,7 +127,7 @@ class CrashRecoveryGateTest {
     @Test
     void onlyTheFirstScanAfterACrashIsRepeated() throws Exception {
         queueManager.mqsc("START CHANNEL(SYSTEM.DEF.SVRCONN)");
-        CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory));
+        CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory), true, new Properties());
         Call<Xid[], XAException> broken = () -> {
             throw new XAException(XAException.XAER_RMFAIL);
         };

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import javax.transaction.xa.XAException;
@@ -76,7 +77,7 @@ class GroupRecoveryTest {
     }
 
     private void startServer(boolean payara) {
-        gate = new CrashRecoveryGate(Optional.of(directory), payara);
+        gate = new CrashRecoveryGate(Optional.of(directory), payara, new Properties());
         completer = new BranchCompleter(new HostServer(directory.resolve("transactions"), !payara), gate);
         completer.start(adapter);
     }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -34,7 +35,7 @@ class ReleasedCrashMarkerTest {
 
     @Test
     void aReleasedMarkerTellsByWhichNamesItsQueueManagerWasReached() {
-        CrashMarkers markers = new CrashMarkers(MARKERS.resolve("c18caf97"));
+        CrashMarkers markers = new CrashMarkers(MARKERS.resolve("c18caf97"), new Properties());
 
         assertThat(markers.left()).containsExactly(markers.named("QM/1"));
         assertThat(List.of("QSG1", "*SHOP", "QM2"))
@@ -45,9 +46,9 @@ class ReleasedCrashMarkerTest {
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs POSIX symbolic links")
     void markersThatCannotBeListedAreReported(@TempDir Path directory) throws IOException {
         try (AdapterLog log = new AdapterLog()) {
-            assertThat(new CrashMarkers(directory.resolve("missing")).left()).isEmpty();
+            assertThat(new CrashMarkers(directory.resolve("missing"), new Properties()).left()).isEmpty();
             Path loop = Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
-            assertThat(new CrashMarkers(loop).left()).isEmpty();
+            assertThat(new CrashMarkers(loop, new Properties()).left()).isEmpty();
 
             assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0442W")).singleElement().asString()
                     .contains(loop.toString());
@@ -67,7 +68,7 @@ class ReleasedCrashMarkerTest {
             adapter.setQueueManager("QM/1");
             ConnectionSettings settings = ConnectionSettings.of(adapter, null);
             FutureTask<Boolean> recovery = new FutureTask<>(() -> {
-                new CrashRecoveryGate(Optional.of(directory)).connect(settings,
+                new CrashRecoveryGate(Optional.of(directory), true, new Properties()).connect(settings,
                         new MqConnections(settings)::xaConnection, MqConnections::queueManagerId).close();
                 return true;
             });

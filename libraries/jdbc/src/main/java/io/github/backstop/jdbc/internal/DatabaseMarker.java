@@ -30,21 +30,21 @@ final class DatabaseMarker {
     private volatile boolean stopping;
     private volatile boolean warned;
 
-    private DatabaseMarker(String database, Path file) {
+    private DatabaseMarker(String database, Path file, Properties system) {
         this.database = database;
         line = URLEncoder.encode(database, UTF_8);
         if (hasMarkerOfEarlierRelease(file.getParent())) {
-            // with a file of its own, this database can be given up alone
-            write(new CrashMarker(file, false));
+            // with a file of its own, this database can be given up alone; the file stands for the crashed JVM
+            write(new CrashMarker(file, false, new Properties()));
         }
-        marker = new CrashMarker(file, Files.exists(file));
+        marker = new CrashMarker(file, Files.exists(file), system);
     }
 
     /** Empty on other servers, which repeat their recovery. */
     static Optional<DatabaseMarker> of(String database, Properties system) {
         return Optional.ofNullable(system.getProperty("com.sun.aas.instanceRoot"))
                 .map(root -> BY_FILE.computeIfAbsent(Path.of(root, "backstop", fileName(database)),
-                        file -> new DatabaseMarker(database, file).stoppingWithJvm()));
+                        file -> new DatabaseMarker(database, file, system).stoppingWithJvm()));
     }
 
     /** Every later version must compute the same. Names can be long, or differ only in case or punctuation. */

@@ -18,6 +18,7 @@ import io.github.backstop.port.internal.check.PortValues;
 import io.github.backstop.port.internal.check.RecoveryFindings;
 import io.github.backstop.port.internal.check.Rule;
 import io.github.backstop.port.internal.check.ServerFindings;
+import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.platform.ServerSetup;
 import io.github.backstop.port.internal.rules.DestinationFacts;
@@ -26,6 +27,7 @@ import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.consumer.MarkingConsumer;
 import io.github.backstop.ra.internal.state.StateDirectory;
+import io.github.backstop.ra.xa.BranchCompleter;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +111,7 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
             found.addAll(connection());
         }
         found.addAll(server());
+        found.addAll(BranchCompleter.shared().orphanedBranches());
         found.addAll(ServerFindings.storage(config.stateDirectory()
                 .orElseGet(() -> StateDirectory.ofServer(System.getProperties())), System.getProperties()));
         return found.stream().map(Finding::toRow).toArray(String[][]::new);
@@ -233,6 +236,8 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
             ServerFindings.recoveryPool(read.get(), config.connection().queueManager()).ifPresent(found::add);
         }
         if (read.get().server() == Product.PAYARA) {
+            PayaraAdapter.nameInEar().flatMap(name -> ServerFindings.adapterInEar(read.get(), subject(), name))
+                    .ifPresent(found::add);
             found.addAll(DroppedProperties.onPayara(config.delegate().isPresent()));
         }
         config.nonAsfTimeout().flatMap(timeout -> ServerFindings.receiveTimeout(read.get(), subject(), timeout))

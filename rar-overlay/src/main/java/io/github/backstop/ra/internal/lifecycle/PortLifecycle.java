@@ -71,11 +71,11 @@ public final class PortLifecycle {
     /** @return how many beans were still open; the next adapter finds them */
     public int stop() {
         List<ActiveBean> open = stop.open();
-        List<LeftEndpoint> leaving = left.stop(open.stream().map(LeftEndpoint::of).toList());
+        List<LeftEndpoint> leaving;
         try {
-            CoordinatedStop.await(stop.begin(ADAPTER_STOPS, any -> true, any -> false));
+            leaving = left.stop(open.stream().map(LeftEndpoint::of).toList());
         } finally {
-            ServerWatch.remove(this);
+            closeAll();
         }
         for (LeftEndpoint endpoint : leaving) {
             if (endpoint.isAlive()) {
@@ -87,6 +87,14 @@ public final class PortLifecycle {
             restoration.end();
         }
         return open.size();
+    }
+
+    private void closeAll() {
+        try {
+            CoordinatedStop.await(stop.begin(ADAPTER_STOPS, any -> true, any -> false));
+        } finally {
+            ServerWatch.remove(this);
+        }
     }
 
     /** Of what was restored. @return whether something is left */

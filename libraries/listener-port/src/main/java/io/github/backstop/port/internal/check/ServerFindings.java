@@ -96,6 +96,14 @@ public final class ServerFindings {
                 pools.isEmpty() ? commands.createRecoveryPool() : commands.putInForce(pools.get(0))));
     }
 
+    /** Payara unloads such an adapter with its EAR, and nothing is left to hold the recovery. */
+    public static Optional<Finding> adapterInEar(ServerSetup setup, String subject, String adapter) {
+        return Optional.of(Rule.ADAPTER_IN_EAR.of(subject, "its adapter " + adapter + " is inside an EAR; if that "
+                + "fails to start after a crash, Payara recovers without the adapter, and committed work can be "
+                + "repeated", "deploy backstop.rar on its own, and rebind the beans and pools to it, while no branch "
+                + "is in doubt; see docs/reference/archives.md")).filter(any -> setup.recovers());
+    }
+
     /** A session without a connection consumer waits for its message inside the transaction. */
     public static Optional<Finding> receiveTimeout(ServerSetup setup, String subject, Duration nonAsfTimeout) {
         Duration limit = setup.transactionTimeout();

@@ -7,18 +7,22 @@ import static io.github.backstop.port.internal.platform.RecoveryLimit.PROPERTY;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import javax.transaction.xa.Xid;
 
 /**
  * The recovery at each start of Payara or GlassFish, for which new XA transactions wait. A helper thread connects to
  * the pools and hands them to the resync thread, which scans them and ends the branches.
  */
-public final class PayaraResync {
+public final class PayaraResync implements ServerRecovery {
     private static final String LIMIT = "recoveryResynchTimeout";
-    private static final String AWAITED = "resyncInProgress";
+    private static final String FIND = "getCoordinator";
 
     public enum Progress { NOT_BEGUN, RUNNING, DIED, ENDED, UNKNOWN }
 
@@ -99,7 +103,12 @@ public final class PayaraResync {
         return (Boolean) field("initialised") && (Integer) field(LIMIT) != 0;
     }
 
-    /** A recovery with nothing to do can look dead for a moment. UNKNOWN comes with a warning in the log. */
+    /**
+     * ENDED does not mean success, because Payara skips pools and swallows the errors of its commits. RUNNING does not
+     * mean progress, because with pending-txn-cleanup-interval the helper outlives an exception. A recovery with
+     * nothing to do can look dead for a moment. UNKNOWN comes with a warning in the log.
+     */
+    @Override
     public Progress progress() {
         try {
             if (!(field("resyncThread") instanceof Thread resync) || resync.getState() == Thread.State.NEW) {
@@ -111,15 +120,24 @@ public final class PayaraResync {
             // It is posted after the scans, unless the log is in a database.
             boolean ended = isPosted("recoveryInProgress", "RECOVERY_IN_PROGRESS")
                     || (Boolean) configuration.getMethod("isDBLoggingEnabled").invoke(null);
-            if (!ended) {
-                return Progress.DIED;
-            }
-            // Transactions wait for this event, which outlasts the thread if that has left a logged one unfinished.
-            return hasField(AWAITED) && field(AWAITED) != null ? Progress.RUNNING : Progress.ENDED;
+            return ended ? Progress.ENDED : Progress.DIED;
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             warn(e);
             return Progress.UNKNOWN;
         }
+    }
+
+    @Override
+    public boolean hasForgotten(Xid branch) throws ReflectiveOperationException {
+        // The qualifier is the node id, a comma and a number. One node id can begin with another.
+        String node = Objects.requireNonNull(configuration.getMethod("getServerName").invoke(null), "node id") + ",";
+        if (!new String(branch.getBranchQualifier(), Charset.defaultCharset()).startsWith(node)) {
+            return false;
+        }
+        Method find = Arrays.stream(manager.getDeclaredMethods()).filter(method -> method.getName().equals(FIND))
+                .findFirst().orElseThrow(() -> new NoSuchMethodException(FIND));
+        find.setAccessible(true);
+        return find.invoke(null, find.getParameterTypes()[0].getConstructor(Xid.class).newInstance(branch)) == null;
     }
 
     private static boolean isHelperAlive() {

@@ -46,7 +46,7 @@ final class PayaraSetup {
         return Stream.concat(ofDomain.stream(), ofApplications.map(pool -> pool.recoveredThrough(ofDomain))).toList();
     }
 
-    /** Those of each glassfish-resources.xml. Recovery lists them, but fails to look up their java:app names. */
+    /** Those of each glassfish-resources.xml. Recovery fails to look up the java:app names of their data sources. */
     private static Stream<List<?>> resourcesOfApplications() throws ReflectiveOperationException {
         Object server = ofThisServer(Class.forName(SERVER));
         return ((List<?>) get(get(service(DOMAIN), "Applications"), "Applications")).stream()
@@ -86,13 +86,31 @@ final class PayaraSetup {
 
     /** Recovery goes through the resources, so a pool without one is never asked. */
     private static List<RecoveryPool> recoveryPools(Object server) throws ReflectiveOperationException {
-        List<?> resources = resourcesOfDomain();
-        return ofKind(resources, "ConnectorConnectionPool").filter(pool -> canRecover(pool, server))
-                .flatMap(pool -> ofKind(resources, "ConnectorResource")
-                        .filter(resource -> text(resource, "PoolName").equals(text(pool, "Name")))
-                        .map(resource -> new RecoveryPool(queueManager(pool, resources), text(resource, "JndiName"),
-                                isEnabled(resource), reference(server, "ResourceRef", text(resource, "JndiName")))))
+        List<?> domain = resourcesOfDomain();
+        Stream<RecoveryPool> ofDomain = pools(domain, server).flatMap(pool -> resourcesOf(pool, domain)
+                .map(resource -> new RecoveryPool(queueManager(pool, domain), text(resource, "JndiName"),
+                        isEnabled(resource), reference(server, "ResourceRef", text(resource, "JndiName")))));
+        return Stream.concat(ofDomain, resourcesOfApplications().flatMap(own -> ofOwnEar(own, domain, server)))
                 .toList();
+    }
+
+    /** An application's pool goes with that application, so only the adapter inside it can rely on the pool. */
+    private static Stream<RecoveryPool> ofOwnEar(List<?> own, List<?> domain, Object server) {
+        List<?> configurations = Stream.concat(own.stream(), domain.stream()).toList();
+        return pools(own, server)
+                .filter(pool -> PayaraAdapter.nameInEar().equals(Optional.of(text(pool, "ResourceAdapterName"))))
+                .flatMap(pool -> resourcesOf(pool, own).filter(PayaraSetup::isEnabled).map(resource ->
+                        new RecoveryPool(queueManager(pool, configurations), text(resource, "JndiName"), true,
+                                Reference.ENABLED)));
+    }
+
+    private static Stream<?> pools(List<?> resources, Object server) {
+        return ofKind(resources, "ConnectorConnectionPool").filter(pool -> canRecover(pool, server));
+    }
+
+    private static Stream<?> resourcesOf(Object pool, List<?> resources) {
+        return ofKind(resources, "ConnectorResource")
+                .filter(resource -> text(resource, "PoolName").equals(text(pool, "Name")));
     }
 
     /** An adapter in an EAR is named application#module. Payara's built-in adapter is no application. */

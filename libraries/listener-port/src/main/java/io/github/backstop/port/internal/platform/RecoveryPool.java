@@ -2,7 +2,7 @@
 package io.github.backstop.port.internal.platform;
 
 /**
- * A resource of Payara's domain with an XA pool for JMS.
+ * A resource of Payara's domain, or of the adapter's own EAR, with an XA pool for JMS.
  *
  * @param queueManager blank if the pool names none
  * @param reference    from this server to the resource

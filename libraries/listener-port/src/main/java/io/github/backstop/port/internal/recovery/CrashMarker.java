@@ -11,13 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
  * A file that says that one resource may hold prepared branches of this server. It is written before the first prepare
  * and deleted at an orderly stop, so one that exists at the start tells of a crash. That one stays until the crash has
- * been recovered, however often the server stops meanwhile. See docs/design/transactions.md. Thread-safe.
+ * been recovered, however often the server stops meanwhile. Each copy of the adapter has its own object for the file,
+ * and the last one deletes it. See docs/design/transactions.md. Thread-safe.
  */
 public final class CrashMarker {
     public static final String OF_QUEUE_MANAGER = ".active";
@@ -26,6 +28,7 @@ public final class CrashMarker {
     private static final int LARGEST = 1 << 20;
 
     private final Path file;
+    private final MarkerUsers users;
     private final BooleanSupplier recoveryDied;
 
     // guarded by this
@@ -33,16 +36,26 @@ public final class CrashMarker {
     private final Set<Record> undecided = new HashSet<>();
     private final Set<Thread> recoveries = new HashSet<>();
     private boolean crashed;
-    private boolean own;
+    private boolean joined;
 
-    public CrashMarker(Path file, boolean leftByCrash) {
-        this(file, leftByCrash, PayaraResync::hasDied);
+    /**
+     * @param existed whether this copy found the file when it started
+     * @param jvm     the system properties
+     */
+    public CrashMarker(Path file, boolean existed, Properties jvm) {
+        this(file, existed, jvm, PayaraResync::hasDied);
     }
 
-    CrashMarker(Path file, boolean leftByCrash, BooleanSupplier recoveryDied) {
+    CrashMarker(Path file, boolean existed, Properties jvm, BooleanSupplier recoveryDied) {
         this.file = file;
         this.recoveryDied = recoveryDied;
-        crashed = leftByCrash;
+        users = new MarkerUsers(file, jvm);
+        crashed = existed && !users.isNoCrash();
+    }
+
+    /** Returns whether any copy in this JVM has created the file, or has recovered the crash that left it. */
+    public static boolean isOfThisRun(Path file, Properties jvm) {
+        return new MarkerUsers(file, jvm).isNoCrash();
     }
 
     public Path file() {
@@ -61,8 +74,7 @@ public final class CrashMarker {
 
     /** Returns whether a crash is still to be recovered. An operator gives the resource up by deleting the file. */
     public synchronized boolean awaitsRecovery() {
-        if (crashed && Files.notExists(file)) {
-            written.clear();
+        if (crashed && (Files.notExists(file) || users.isNoCrash())) {
             recovered();
         } else if (crashed && !recoveries.isEmpty() && recoveries.stream().noneMatch(thread -> thread.isAlive())) {
             recoveries.clear();
@@ -88,12 +100,22 @@ public final class CrashMarker {
     /** From now on, an orderly stop deletes the file like this run's own. */
     public synchronized void recovered() {
         crashed = false;
-        own = true;
+        written.clear();
+        join();
+        users.noteNoCrash();
         recoveries.clear();
+    }
+
+    private void join() {
+        if (!joined) {
+            joined = true;
+            users.join();
+        }
     }
 
     /** Keeps the file until the branch is {@link #settled}. */
     public synchronized void keepFor(Record branch) {
+        join();
         undecided.add(branch);
     }
 
@@ -107,7 +129,10 @@ public final class CrashMarker {
         // an operator may have deleted a crash's file since this run wrote to it
         awaitsRecovery();
         if (!written.contains(line)) {
-            own = true;
+            join();
+            if (!crashed) {
+                users.noteNoCrash();
+            }
             if (!lines(file).contains(line)) {
                 append(line);
             }
@@ -129,12 +154,17 @@ public final class CrashMarker {
         Directories.sync(file.toAbsolutePath().getParent());
     }
 
-    /** For an orderly stop. */
+    /** For an orderly stop. A copy with an undecided branch stays a user, so that no other deletes the file. */
     public synchronized void deleteUnlessNeeded() throws IOException {
-        if (!isNeeded() && own) {
-            own = false;
+        if (!isNeeded() && joined) {
+            joined = false;
             written.clear();
-            Files.deleteIfExists(file);
+            users.leaveAndDeleteIfLast(file);
+        } else if (joined && undecided.isEmpty()) {
+            // the copy that sees the crash recovered will delete it
+            joined = false;
+            written.clear();
+            users.leave();
         }
     }
 

@@ -54,6 +54,14 @@ class ServerFindingsTest {
     }
 
     @Test
+    void anAdapterInsideAnEarMattersOnlyWithRecovery() {
+        assertThat(ServerFindings.adapterInEar(payara(LIMIT, LIMIT, true, INSTANCE), "port A", "shop#backstop"))
+                .map(Finding::severity).contains(Finding.Severity.WARNING);
+        assertThat(ServerFindings.adapterInEar(payara(LIMIT, LIMIT, false, INSTANCE), "port A", "shop#backstop"))
+                .isEmpty();
+    }
+
+    @Test
     void payaraNeedsAPoolForEachQueueManager() {
         ServerSetup payara = payara(LIMIT, LIMIT, true, Optional.empty(),
                 new RecoveryPool("QM1", "jms/backstop", true, Reference.ENABLED));

@@ -4,12 +4,14 @@ package io.github.backstop.port.internal.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.internal.platform.PayaraResync.Progress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,16 +22,38 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PayaraResyncTest {
     public record Event(boolean isPosted) { }
 
+    public record GlobalId(Xid branch) { }
+
+    private record Branch(int getFormatId, String qualifier) implements Xid {
+        @Override
+        public byte[] getGlobalTransactionId() {
+            return new byte[1];
+        }
+
+        @Override
+        public byte[] getBranchQualifier() {
+            return qualifier.getBytes(StandardCharsets.US_ASCII);
+        }
+    }
+
     public static final class Manager {
+        static Xid running;
         static boolean initialised;
         static int recoveryResynchTimeout;
         static Thread resyncThread;
         static Event uniqueRMSetReady;
         static Event recoveryInProgress;
-        static Event resyncInProgress;
         static boolean logsInDatabase;
 
         private Manager() { }
+
+        public static String getServerName() {
+            return "host,server,P100";
+        }
+
+        static Object getCoordinator(GlobalId id) {
+            return id.branch().equals(running) ? id : null;
+        }
 
         public static boolean isDBLoggingEnabled() {
             return logsInDatabase;
@@ -58,7 +82,6 @@ class PayaraResyncTest {
     @AfterEach
     void endThreads() throws InterruptedException {
         log.setFilter(null);
-        Manager.resyncInProgress = null;
         end.complete(null);
         for (Thread thread : threads) {
             thread.join();
@@ -131,11 +154,15 @@ class PayaraResyncTest {
         assertThat(new PayaraResync(Manager.class, Manager.class, List.of()).progress()).isEqualTo(expected);
     }
 
-    @Test
-    void aRecoveryThatStillHoldsTransactionsHasNotEndedWithItsThread() throws Exception {
-        Manager.resyncInProgress = new Event(false);
+    @ParameterizedTest
+    @CsvSource({"'host,server,P100,0', false, true", "'host,server,P100,0', true, false",
+        "'host,server,P1000,0', false, false", "'myhost,server,P100,0', false, false", "'', false, false"})
+    void onlyItsOwnBranchWithoutATransactionIsForgotten(String qualifier, boolean running, boolean forgotten)
+            throws Exception {
+        Xid branch = new Branch(1, qualifier);
+        Manager.running = running ? branch : null;
 
-        readsTheProgress(Thread.State.TERMINATED, Thread.State.TERMINATED, true, true, false, Progress.RUNNING);
+        assertThat(new PayaraResync(Manager.class, Manager.class, List.of()).hasForgotten(branch)).isEqualTo(forgotten);
     }
 
     private Thread thread(String name, Thread.State state) throws InterruptedException {
