@@ -81,34 +81,17 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
-        <include>*.md</include>
+        <include>README.md</include>
         <include>docs/**</include>
         <include>queue-manager/docs/**</include>
         <!-- the manual links these -->
         <include>bench/README.md</include>
-        <include>console/README.md</include>
-        <include>console/src/test/resources/io/github/backstop/console/released/README.md</include>
         <include>libraries/dead-letter-handler/README.md</include>
         <include>libraries/jdbc/README.md</include>
         <include>libraries/postgresql/README.md</include>
         <include>libraries/reports/src/test/java/io/github/backstop/reports/client/Client.java</include>
         <include>queue-manager/src/test/java/io/github/backstop/examples/*</include>
-        <include>ear/README.md</include>
-        <include>ear/pom.xml</include>
-        <include>ejb-module/README.md</include>
-        <include>rar-overlay/README.md</include>
-        <include>rar-overlay/src/main/java/io/github/backstop/ra/BackstopActivationSpec.java</include>
-        <include>rar-overlay/src/main/java/io/github/backstop/ra/asf/AsfConsumer.java</include>
-        <include>libraries/listener-port/src/main/java/io/github/backstop/port/settings/PortProperties.java</include>
-        <include>libraries/listener-port/src/main/java/io/github/backstop/port/policy/RetryPolicy.java</include>
-        <include>ejb-module/src/main/java/io/github/backstop/ejb/DeliveryFailureInterceptor.java</include>
-        <include>src-it/arquillian/src/test/java/io/github/backstop/it/BackoutThresholdAndMaximumRetriesIT.java</include>
-        <include>src-it/README.md</include>
-        <include>src-it/servers/README.md</include>
         <include>tools/migration/README.md</include>
-        <include>queue-manager/src/test/conformance/*</include>
-        <include>rar-overlay/src/test/conformance/*</include>
-        <include>libraries/dead-letter-handler/src/test/conformance/*</include>
         <include>examples/billing/**</include>
         <include>examples/orders/**</include>
         <include>examples/sample-bean/src/**</include>
@@ -116,6 +99,7 @@
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>
+        <exclude>**/docs/design/**</exclude>
       </excludes>
     </fileSet>
   </fileSets>

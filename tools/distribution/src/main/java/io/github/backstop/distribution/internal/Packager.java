@@ -30,6 +30,7 @@ public record Packager(Path home, String version, Instant time) {
     /** @param args the assembled directory, which is changed; the version; the time of all entries; the two zips */
     public static void main(String[] args) throws IOException, GeneratorException {
         Packager packager = new Packager(Path.of(args[0]), args[1], Instant.parse(args[2]));
+        ManualLinks.unlinkMissing(packager.home());
         packager.zip("backstop", Path.of(args[3]));
         new Distribution(packager.home()).removeClients();
         packager.zip("backstop-no-client", Path.of(args[4]));

@@ -113,6 +113,15 @@ class ContentsIT {
                 .filteredOn(target -> !target.startsWith(full.home()) || !Files.exists(target)).isEmpty();
     }
 
+    @Test
+    void pagesForMaintainersAreOnlyNamed() throws IOException {
+        assertThat(Packager.files(full.home()).keySet())
+                .noneMatch(name -> name.matches("CONTRIBUTING.md|src-it/.*|.*/(design|conformance)/.*"));
+        assertThat(full.home().resolve("docs/README.md")).content()
+                .contains("Architecture (`docs/design/architecture.md` in the sources)", "](reference/retries.md)")
+                .doesNotContain("`docs/reference/");
+    }
+
     /** Parsing it shows that no command has put two hyphens into the comment. */
     @ParameterizedTest
     @ValueSource(strings = {"setup/liberty.xml", "setup/javax/liberty.xml"})
