@@ -24,7 +24,7 @@ public class BackstopActivationSpec extends ActivationBean implements Activation
     private transient BuiltDelegate built;
     private transient Destination bound;
 
-    /** What the server has made of a generated adapter; null: the port makes what it delivers by. */
+    /** The wrapped adapter that the server created for a generated RAR, or null if the port creates its own. */
     BuiltDelegate built() {
         return built;
     }

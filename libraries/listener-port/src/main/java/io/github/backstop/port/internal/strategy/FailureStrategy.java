@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Asks the {@link PoisonPolicy} about deliveries that have ended, and records what follows: counts, clocks,
- * put-backs and moves. A port canFetch one when it starts. All methods but {@link #number} and {@link #mayHaveCrashed}
+ * put-backs and moves. A port chooses one when it starts. All methods but {@link #number} and {@link #mayHaveCrashed}
  * run under the port's lock.
  */
 public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
