@@ -113,6 +113,16 @@ public final class Activation {
         whole.standingBy.addAndGet(waits ? 1 : -1);
     }
 
+    /** A consumer that stood by has opened its queue, which proves the settings of this life. */
+    public void tookOver() {
+        port.consumer.ifCurrent(whole, () -> port.consumer.startSettings.haveOpened(true));
+    }
+
+    /** A consumer that stood by could not open its queue. The port opens anew, and may go back to former settings. */
+    public void takeoverFailed() {
+        port.consumer.ifCurrent(whole, port.consumer::reopen);
+    }
+
     /** Returns true if the port is paused by an outage, and this life is one attempt to end it. */
     public boolean isTrial() {
         return trial;

@@ -84,7 +84,9 @@ final class Opening {
 
     /** Returns the failure that remains. */
     private Optional<Failure> goBack(PortSettings values, Failure failure) {
-        if (wanted == Values.IN_FORCE && failure.isRefusal()) {
+        if (!guarded.read(() -> consumer.isStartUnderWay(done))) {
+            return Optional.empty();
+        } else if (wanted == Values.IN_FORCE && failure.isRefusal()) {
             return open(settings.read(false)); // the queue was altered, and the saved values may suit it
         }
         boolean blamed = failure.isRefusal() || wanted == Values.APPLIED;
@@ -131,7 +133,7 @@ final class Opening {
     private void succeeded(Activation activation) {
         opened = true;
         if (!activation.isTrial()) {
-            settings.haveWorked();
+            guarded.change(() -> settings.haveOpened(activation.isCurrent() && !port.health().isStandby()));
             EngineChoice choice = activation.mode().engine();
             LOG.write(PortMessage.ENGINE, guarded.identity.name(), choice.engine(), choice.reason(), port.consumer());
             if (!activation.isRecovery()) {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.rules.DestinationFacts;
 import io.github.backstop.port.internal.rules.Fact;
 import io.github.backstop.port.internal.rules.SettingsDecision;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SavedSettings;
 import io.github.backstop.port.settings.SettingInForce;
@@ -18,11 +20,12 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a port remembers to decide its settings: the facts of its destination, and which saved values have worked or
  * failed. All values here are as they were saved; {@link #decide} leaves out what cannot work. Only the port's serial
- * work changes them, and any thread may read.
+ * work and a takeover change them, and any thread may read.
  */
 final class StartSettings {
 
@@ -37,7 +40,8 @@ final class StartSettings {
 
     private volatile DestinationFacts facts; // changed under the port's lock
     private volatile PortSettings inForce; // null before the first start
-    private volatile Optional<PortSettings> working = Optional.empty();
+    /** The values that have worked last, and those that a standby has had since. The latest come first. */
+    private volatile List<PortSettings> opened = List.of();
     private volatile Optional<Failed> failed = Optional.empty();
     private volatile String problem = "";
 
@@ -73,7 +77,7 @@ final class StartSettings {
     PortSettings read(boolean stopped) {
         warnings.clear();
         if (stopped || store.reader().isEmpty()) {
-            working = Optional.empty();
+            opened = List.of();
             failed = Optional.empty();
             problem = "";
             return source.get();
@@ -116,14 +120,21 @@ final class StartSettings {
         inForce = values;
     }
 
-    /** A consumer has opened with the values in force. */
-    void haveWorked() {
-        working = Optional.of(inForce);
+    /**
+     * A consumer has opened with the values in force. Call it under the port's lock.
+     *
+     * @param proven false for a standby, which has not tried them on its queue
+     */
+    void haveOpened(boolean proven) {
+        opened = Stream.concat(Stream.of(inForce),
+                opened.stream().filter(earlier -> !proven && !areSame(earlier, inForce))).toList();
     }
 
-    /** Returns the values to go back to from these. */
+    /** Returns the values to go back to from these: the latest, unless the facts refuse them and allow older ones. */
     Optional<PortSettings> before(PortSettings values) {
-        return working.filter(earlier -> !areSame(earlier, values));
+        List<PortSettings> others = opened.stream().filter(earlier -> !areSame(earlier, values)).toList();
+        return others.stream().filter(earlier -> decide(earlier).refusal().isEmpty()).findFirst()
+                .or(() -> others.stream().findFirst());
     }
 
     /** Reconnections do without these values, until {@link #tryAgain}. */
@@ -137,18 +148,23 @@ final class StartSettings {
         failed = Optional.empty();
     }
 
-    /** @param shown the values in force */
-    SavedSettings compare(Optional<PortSettings> saved, Map<String, String> shown, DestinationFacts known) {
+    SavedSettings compare(Optional<PortSettings> saved, PortMode mode, DestinationFacts known) {
         if (saved.isEmpty() || inForce == null) {
             return store.saved(List.of(), "");
         }
+        Map<String, String> shown = mode.asMap();
         Map<String, String> before = given(inForce);
         Map<String, String> now = given(saved.get());
         return store.saved(saved.get().inForce().stream()
                 .filter(one -> !Objects.equals(before.get(one.name()), now.get(one.name()))
-                        && !one.value().equals(shown.get(one.name())))
+                        && (!one.value().equals(shown.get(one.name())) || sourceMatters(one.name(), mode)))
                 .map(one -> new SavedSettings.SavedValue(one.name(), one.value(), shown.get(one.name()), one.unit()))
                 .toList(), obstacle(saved.get(), known));
+    }
+
+    /** Returns whether it makes a difference that a value is set, even to what the port has anyway. */
+    private static boolean sourceMatters(String name, PortMode mode) {
+        return name.equals(PortProperties.KEEP_ORDER.name()) || mode.settings().leftOut().containsKey(name);
     }
 
     private static boolean areSame(PortSettings one, PortSettings other) {

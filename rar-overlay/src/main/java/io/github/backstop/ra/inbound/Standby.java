@@ -4,6 +4,8 @@ package io.github.backstop.ra.inbound;
 import com.ibm.mq.MQException;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.internal.poison.Trial;
+import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 
@@ -37,12 +39,24 @@ final class Standby {
         activation.standsBy(true);
         InboundMessage.STANDBY.log(loop.source().port(), loop.source().queue().name());
         loop.onOwnThread(() -> {
-            do {
-                loop.pause(INTERVAL);
-            } while (loop.isOpen() && !takeover.succeeds());
-            if (loop.isOpen() && !loop.reports.isLost()) {
-                InboundMessage.TOOK_OVER.log(loop.source().port(), loop.source().queue().name());
+            try {
+                await(takeover);
+            } catch (JMSException | MQException | InvalidPropertyException e) {
+                if (MqFailure.of(e).kind() == MqFailure.Kind.CONNECTION_LOST) {
+                    throw e;
+                }
+                activation.takeoverFailed(); // the new opening reports what still fails
             }
         }, () -> activation.standsBy(false));
+    }
+
+    private void await(Takeover takeover) throws JMSException, MQException {
+        do {
+            loop.pause(INTERVAL);
+        } while (loop.isOpen() && !takeover.succeeds());
+        if (loop.isOpen() && !loop.reports.isLost()) {
+            loop.activation.tookOver();
+            InboundMessage.TOOK_OVER.log(loop.source().port(), loop.source().queue().name());
+        }
     }
 }

@@ -4,9 +4,14 @@ package io.github.backstop.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.ListenerPortSettings;
+import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
 import jakarta.jms.JMSException;
@@ -108,6 +113,13 @@ abstract class AdministeredPort {
 
     void alter(int threshold) {
         site.queueManager().mqsc("ALTER QLOCAL('" + input() + "') BOTHRESH(" + threshold + ")");
+    }
+
+    /** Makes ports on the queue stand by, until the connection is closed. */
+    MQQueueManager takeTheQueue() throws MQException {
+        MQQueueManager other = new MqConnections(ConnectionSettings.of(site.adapter(), null)).baseConnection();
+        other.accessQueue("Q1", CMQC.MQOO_INPUT_EXCLUSIVE);
+        return other;
     }
 
     void cutConnections() throws IOException {

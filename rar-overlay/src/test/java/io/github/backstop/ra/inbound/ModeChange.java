@@ -30,7 +30,8 @@ record ModeChange(Mode from, Mode to, State state, Way way, Source source) {
         }
     }
 
-    enum State { IDLE, RETRYING, PAUSED, STOPPED }
+    /** A slow delivery outlasts the drain of an Apply, and a failing one fails during it. */
+    enum State { IDLE, RETRYING, PAUSED, STOPPED, SLOW, FAILING, STANDBY }
 
     enum Way { APPLY, RECONNECTION, RESTART }
 
@@ -47,7 +48,9 @@ record ModeChange(Mode from, Mode to, State state, Way way, Source source) {
         boolean onTopic = Stream.of(from, to).allMatch(mode -> mode.needsBothresh() || mode == Mode.ORDERED)
                 && (from.needsBothresh() || to.needsBothresh());
         return (source == Source.QUEUE || onTopic) && (state != State.PAUSED || from.pauses())
-                && (state != State.STOPPED || way != Way.RECONNECTION);
+                && (state != State.STOPPED || way != Way.RECONNECTION)
+                && (way == Way.APPLY || !Set.of(State.SLOW, State.FAILING, State.STANDBY).contains(state))
+                && (state != State.STANDBY || source == Source.QUEUE);
     }
 
     /** Returns every pair of modes with a retrying message, and further changes until any two values have met. */

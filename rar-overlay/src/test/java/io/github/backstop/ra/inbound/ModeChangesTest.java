@@ -2,14 +2,18 @@
 package io.github.backstop.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.MQQueueManager;
 import io.github.backstop.ra.inbound.ModeChange.Mode;
 import io.github.backstop.ra.inbound.ModeChange.State;
 import io.github.backstop.ra.inbound.ModeChange.Way;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +30,7 @@ class ModeChangesTest extends AdministeredPort {
     private static final String[] GOOD = Service.numbered("good", 5);
 
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
+    private final CompletableFuture<Void> givenUp = new CompletableFuture<>();
 
     static List<ModeChange> changes() {
         String wanted = System.getProperty("changes");
@@ -59,7 +64,9 @@ class ModeChangesTest extends AdministeredPort {
     void goodMessagesCommitOnceAndTheBadOneIsMoved(ModeChange change) throws Exception {
         boolean altersOnly = change.from() == change.to();
         int first = change.from().needsBothresh() ? MANY : 0;
-        start(change.source(), first, settings(change.from(), altersOnly ? 60 : 9000, altersOnly ? 50 : first));
+        MQQueueManager active = change.state() == State.STANDBY ? takeTheQueue() : null;
+        start(change.source(), first, settings(change.from(), altersOnly ? 60 : 9000, altersOnly ? 50 : first),
+                spec -> spec.setDrainTimeout(change.state() == State.SLOW ? "1" : null));
         reach(change.state(), change.from());
 
         int failures = deliveriesOfBad();
@@ -70,7 +77,10 @@ class ModeChangesTest extends AdministeredPort {
             save(settings(change.to(), 5, threshold));
         }
         service.outage = null;
-        putInForce(change);
+        Optional<String> answer = putInForce(change);
+        if (active != null) {
+            active.disconnect();
+        }
 
         if (failures == 0) {
             passUntil(() -> isStarted() && site.depth(input()) == 0);
@@ -82,10 +92,12 @@ class ModeChangesTest extends AdministeredPort {
         if (change.state() != State.PAUSED) {
             send(GOOD);
         }
-        passUntil(() -> isStarted() && port.getCommitted() >= GOOD.length);
+        passUntil(() -> isStarted() && service.processed.size() >= GOOD.length && site.depth(input()) == 0);
         assertThat(service.processed).containsExactlyInAnyOrder(GOOD);
         assertThat(port.forecast(0).mode()).isEqualTo(change.resultingMode());
         assertSentenceHeld(change.to(), change.to().needsBothresh() ? threshold : THRESHOLD, failures);
+        assertThat(port.savedSettings().differs()).isFalse();
+        answer.ifPresent(text -> assertThat(text).endsWith("On failure: " + sentence()));
     }
 
     private void assertSentenceHeld(Mode mode, int limit, int failuresBefore) {
@@ -113,6 +125,15 @@ class ModeChangesTest extends AdministeredPort {
             service.outage = Service.REFUSED;
             send(GOOD);
             passUntil(() -> !port.getNextAttempt().isEmpty() && port.getRolledBack() > THRESHOLD);
+        } else if (state == State.STANDBY) {
+            assertThat(port.isStandby()).isTrue();
+        } else if (state == State.SLOW || state == State.FAILING) {
+            service.call = () -> {
+                service.call = () -> { };
+                await().until(() -> state == State.SLOW ? givenUp.isDone() : !isStarted());
+            };
+            send(state == State.SLOW ? "slow" : "bad");
+            await().until(() -> bean.bodies().size() == 1);
         } else if (state != State.IDLE && mode.isTimed()) {
             send("bad");
             passUntil(() -> port.getRolledBack() >= MANY && (mode == Mode.FLOW || !port.getNextAttempt().isEmpty()));
@@ -131,9 +152,33 @@ class ModeChangesTest extends AdministeredPort {
         }
     }
 
-    private void putInForce(ModeChange change) throws Exception {
+    private String applyAndCheckAnswer(ModeChange change) {
+        Map<String, String> former = port.getSettings();
+        if (change.state() == State.SLOW) {
+            assertThatThrownBy(this::apply).hasMessageContainingAll("Nothing was changed", "keeps the former values");
+            assertThat(isStarted()).isTrue();
+            givenUp.complete(null);
+            await().until(() -> port.getCommitted() == 1);
+            assertThat(port.getSettings()).isEqualTo(former);
+            service.processed.clear();
+        }
+        String answer = apply();
+        if (answer.startsWith("Applied")) {
+            assertThat(port.savedSettings().differs()).as(answer).isFalse();
+            assertThat(answer.contains("at its takeover")).as(answer).isEqualTo(change.state() == State.STANDBY);
+        } else {
+            assertThat(change.state()).as(answer).isNotIn(State.IDLE, State.SLOW, State.STANDBY);
+            assertThat(answer).contains(change.state() == State.STOPPED ? "next start applies"
+                    : "next attempt applies");
+        }
+        return answer;
+    }
+
+    /** Returns Apply's answer. */
+    private Optional<String> putInForce(ModeChange change) throws Exception {
+        Optional<String> answer = Optional.empty();
         if (change.way() == Way.APPLY) {
-            apply();
+            answer = Optional.of(applyAndCheckAnswer(change));
         } else if (change.way() == Way.RESTART) {
             port.stop();
         } else {
@@ -145,6 +190,7 @@ class ModeChangesTest extends AdministeredPort {
             port.start();
         }
         site.time().resume();
+        return answer;
     }
 
     private void passUntil(Callable<Boolean> condition) {

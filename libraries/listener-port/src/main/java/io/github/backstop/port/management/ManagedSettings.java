@@ -88,7 +88,8 @@ abstract class ManagedSettings extends ManagedRetries {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            return new SettingsChange.Result(false, "The port is still reopening its consumer.");
+            return new SettingsChange.Result(false, "The port is still reopening its consumer. "
+                    + "It is not yet known which values it will run with.");
         }
     }
 

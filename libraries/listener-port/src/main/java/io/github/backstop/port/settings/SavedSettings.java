@@ -24,7 +24,8 @@ public record SavedSettings(List<SavedValue> changes, String problem, String how
     public record SavedValue(String name, String saved, String inForce, String unit) {
 
         public String text() {
-            return name + "=" + saved + " in place of " + (inForce.isEmpty() ? "none" : inForce);
+            return name + "=" + saved + (saved.equals(inForce) ? " (only its source changes)"
+                    : " in place of " + (inForce.isEmpty() ? "none" : inForce));
         }
     }
 
