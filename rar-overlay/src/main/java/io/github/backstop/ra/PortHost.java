@@ -4,6 +4,7 @@ package io.github.backstop.ra;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import io.github.backstop.port.HostControl;
 import io.github.backstop.port.internal.platform.PlatformCheck;
+import io.github.backstop.port.internal.rules.SettingsDecision;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateFile;
 import io.github.backstop.port.settings.InvalidPropertyException;
@@ -129,20 +130,10 @@ public final class PortHost implements AutoCloseable {
 
     private ActivationConfig config(BackstopActivationSpec spec, Consumer<InvalidPropertyException> leftOut) {
         ActivationConfig own = ActivationConfig.of(spec, adapter);
-        Map<String, String> applicable = new HashMap<>(inherited);
-        applicable.keySet().removeAll(spec.given().keySet());
-        while (true) {
-            ActivationConfig config = own.inheriting(applicable);
-            try {
-                config.portSettings(Map.of());
-                return config;
-            } catch (InvalidPropertyException refusal) {
-                if (applicable.remove(refusal.property()) == null) {
-                    throw refusal;
-                }
-                leftOut.accept(refusal);
-            }
-        }
+        ActivationConfig config = own.inheriting(
+                SettingsDecision.inheritable(inherited, some -> own.inheriting(some).decide(Map.of()), leftOut));
+        config.portSettings(Map.of());
+        return config;
     }
 
     private static BackstopActivationSpec spec(MQConnectionFactory factory, Map<String, String> properties) {

@@ -49,7 +49,8 @@ final class StartSettings {
     StartSettings(ListenerPortBuilder builder, Members members, java.util.function.Consumer<String> warn) {
         source = builder.settings;
         store = builder.store;
-        facts = DestinationFacts.of(builder.kind, members::access);
+        facts = builder.kind.filter(kind -> !kind.isWrapped()).map(DestinationFacts::of)
+                .orElse(DestinationFacts.of(builder.kind, members::access));
         this.warn = warn;
     }
 

@@ -11,7 +11,10 @@ import static io.github.backstop.ra.config.AdapterProperties.RECONNECTION_RETRY_
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.connector.SecurityProperties;
+import io.github.backstop.port.internal.rules.DestinationFacts;
 import io.github.backstop.port.internal.rules.PortKind;
+import io.github.backstop.port.internal.rules.SettingsDecision;
+import io.github.backstop.port.internal.rules.StartRules;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
@@ -21,6 +24,7 @@ import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.port.settings.PropertyValues;
 import io.github.backstop.port.settings.SettingInForce;
 import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.port.settings.StateRetention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -54,7 +58,7 @@ public final class ActivationConfig {
         this.given = given;
         this.adapterOnly = adapterOnly;
         subscription = delegate().isPresent() || !destinationKnown ? null
-                : SubscriptionSettings.of(values).orElse(null);
+                : SubscriptionSettings.of(values, portKind()).orElse(null);
     }
 
     /**
@@ -77,6 +81,9 @@ public final class ActivationConfig {
         PropertyValues all = values.build();
         boolean resolved = found.containsKey(DESTINATION.name()) || !DestinationRules.needsLookup(all);
         ActivationConfig config = new ActivationConfig(all, given, adapterOnly(adapter), resolved, null);
+        if (resolved) {
+            new StartRules(config.portKind()).checkSubscription(given);
+        }
         if (resolved && config.subscription == null) {
             DestinationRules.checkQueue(all, config.delegate().isPresent());
         }
@@ -272,6 +279,11 @@ public final class ActivationConfig {
      * @throws InvalidPropertyException for an override that is not allowed
      */
     public PortSettings portSettings(Map<String, String> overrides) {
+        return decide(overrides).orElseThrow();
+    }
+
+    /** @hidden For Backstop's own host. */
+    public SettingsDecision decide(Map<String, String> overrides) {
         PortSettings.Builder settings = PortSettings.builder();
         PortProperties.TABLE.forEach(property ->
                 settings.set(property.name(), given.get(property.name()), SettingSource.ACTIVATION_SPEC));
@@ -292,7 +304,19 @@ public final class ActivationConfig {
         PortFormProperties.settings(overrides).forEach((name, value) ->
                 settings.set(name, value, SettingSource.ADMIN_OBJECT));
         settings.set(PortProperties.LISTENER_PORT.name(), listenerPort(), values.source(PortProperties.LISTENER_PORT));
-        return new PortRules(this).applicable(isHosted() ? settings.build().hosted() : settings.build());
+        return SettingsDecision.of(isHosted() ? settings.build().hosted() : settings.build(),
+                DestinationFacts.of(portKind()).with((decided, known) -> checkPlaces(decided)));
+    }
+
+    /** Refuses a place for the state or for failed messages that this adapter cannot use. */
+    private void checkPlaces(PortSettings settings) {
+        if (settings.stateRetention() != StateRetention.NONE && stateDirectory().isEmpty()
+                && settings.source(PortProperties.STATE_RETENTION) != SettingSource.PROFILE) {
+            throw StartRules.refused(settings, PortProperties.STATE_RETENTION, "NONE while "
+                    + (isHosted() ? "there is no" : "the resource adapter has no") + " stateDirectory");
+        } else if (delegate().isEmpty()) {
+            DestinationRules.checkName(PortProperties.BACKOUT_REQUEUE_QUEUE, settings.backoutRequeueQueue());
+        }
     }
 
     /**
@@ -312,7 +336,7 @@ public final class ActivationConfig {
 
     /** @hidden For Backstop's own port: which rules decide its settings. */
     public PortKind portKind() {
-        return new PortRules(this).kind();
+        return PortKind.of(values.asMap(), isHosted());
     }
 
     /** Where it is kept how ports were left; empty: nowhere. */

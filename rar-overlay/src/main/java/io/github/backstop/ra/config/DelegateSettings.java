@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.port.internal.rules.PortKind;
 import io.github.backstop.port.settings.PropertyValues;
 import java.util.Map;
 
@@ -14,7 +15,7 @@ import java.util.Map;
  */
 public record DelegateSettings(AdapterKey adapter, String activationSpecClass,
                                Map<String, String> activationProperties, String requeueFactory) {
-    public static final String IBM_ADAPTER = "com.ibm.mq.jakarta.connector.ResourceAdapterImpl";
+    public static final String IBM_ADAPTER = PortKind.IBM_ADAPTER_CLASS;
 
     /**
      * What tells one wrapped adapter from another.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.port.internal.rules.PortKind;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyValues;
-import io.github.backstop.port.settings.SettingSource;
 import java.util.Optional;
 
 /**
@@ -26,14 +26,15 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
      *
      * @throws InvalidPropertyException for a combination that would not be what somebody asked for
      */
-    static Optional<SubscriptionSettings> of(PropertyValues values) {
+    static Optional<SubscriptionSettings> of(PropertyValues values, PortKind kind) {
         String destination = values.get(AdapterProperties.DESTINATION);
         String alias = values.get(AdapterProperties.TOPIC_NAME);
-        boolean durable = values.get(AdapterProperties.SUBSCRIPTION_DURABILITY).equalsIgnoreCase(DURABLE);
+        boolean durable = kind.source() == PortKind.Source.DURABLE_SUBSCRIPTION;
         SubscriptionSettings asked = new SubscriptionSettings(destination.isBlank() ? alias : destination, durable,
-                values.get(AdapterProperties.SHARED_SUBSCRIPTION), values.get(AdapterProperties.SUBSCRIPTION_NAME));
-        if (values.get(AdapterProperties.DESTINATION_TYPE).equals(QUEUE)) {
-            asked.checkQueue(alias);
+                kind.shared(), durable || kind.shared() ? values.get(AdapterProperties.SUBSCRIPTION_NAME) : "");
+        if (!kind.isTopic() && !alias.isBlank()) {
+            throw refused(AdapterProperties.TOPIC_NAME, alias, "blank, as destinationType is not " + TOPIC);
+        } else if (!kind.isTopic()) {
             return Optional.empty();
         }
         asked.checkTopic(values, AdapterProperties.QUEUE_NAME);
@@ -41,24 +42,7 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
             throw refused(AdapterProperties.TOPIC_NAME, alias, "blank or the same as "
                     + AdapterProperties.DESTINATION.name() + "=" + destination);
         }
-        asked.checkName();
-        // clientId is optional for a bean (table 13-1), and only a shared durable subscription can do without one
-        boolean shared = asked.shared || durable && values.get(AdapterProperties.CLIENT_ID).isBlank();
-        if (shared && !asked.shared && values.source(AdapterProperties.SHARED_SUBSCRIPTION) != SettingSource.DEFAULT) {
-            throw refused(AdapterProperties.CLIENT_ID, "", "a client id with subscriptionDurability=Durable and "
-                    + "sharedSubscription=false");
-        }
-        return Optional.of(new SubscriptionSettings(asked.topic, durable, shared, durable || shared ? asked.name : ""));
-    }
-
-    /** What a queue cannot have must not be asked for in silence. */
-    private void checkQueue(String topicName) {
-        String topicOnly = ", as " + AdapterProperties.DESTINATION_TYPE.name() + " is not " + TOPIC;
-        if (!topicName.isBlank()) {
-            throw refused(AdapterProperties.TOPIC_NAME, topicName, "blank" + topicOnly);
-        } else if (shared) {
-            throw refused(AdapterProperties.SHARED_SUBSCRIPTION, "true", "false" + topicOnly);
-        }
+        return Optional.of(asked);
     }
 
     private void checkTopic(PropertyValues values, PropertyDefinition<String> ofQueues) {
@@ -71,14 +55,6 @@ public record SubscriptionSettings(String topic, boolean durable, boolean shared
         } else if (topic.isBlank() || topic.length() > LONGEST_TOPIC) {
             throw refused(AdapterProperties.DESTINATION, topic, "a topic string of 1 to " + LONGEST_TOPIC
                     + " characters");
-        }
-    }
-
-    private void checkName() {
-        if (name.isBlank() && (durable || shared)) {
-            throw refused(AdapterProperties.SUBSCRIPTION_NAME, "", "the name of the subscription with "
-                    + (durable ? AdapterProperties.SUBSCRIPTION_DURABILITY.name() + "=" + DURABLE
-                            : AdapterProperties.SHARED_SUBSCRIPTION.name() + "=true"));
         }
     }
 

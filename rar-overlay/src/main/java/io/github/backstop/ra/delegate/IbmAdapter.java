@@ -103,7 +103,7 @@ final class IbmAdapter implements Delegate {
                 return;
             }
             try {
-                new StartRules(new PortKind(PortKind.Source.WRAPPED_ADAPTER, false)).check(settings);
+                new StartRules(new PortKind(PortKind.Source.WRAPPED_ADAPTER, false, false, false)).check(settings);
             } catch (InvalidPropertyException e) {
                 throw new InvalidPropertyException(e.property(), e.value(),
                         e.allowed() + "; the port has no MQ connection of its own, because " + why);

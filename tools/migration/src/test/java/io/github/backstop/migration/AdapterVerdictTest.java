@@ -40,6 +40,9 @@ class AdapterVerdictTest {
             sslSocketFactory=a.Sockets securityExit=a.Exit securityExitInit=data sendExitInit=data providerVersion=6
             connectionNameList=127.0.0.1(1414) arbitraryProperties=MDREAD=YES arbitraryProperties=APPNAME=shop
             arbitraryProperties=XMSC_WMQ_CLIENT_RECONNECT_OPTIONS=1 channel=${channel} maxPoolDepth=${depth:2}""");
+    private static final List<String> MODE = pairs("""
+            retryFor=60 keepOrder=true outageDetection=true profile=production redeliveryDelay=500 engine=BACKSTOP
+            backoutThreshold=3 maximumSessions=3 outagePause=120 stopBeforeDelivery=true nonASFTimeout=500""");
     /** Each is also tried with values that few of them allow. */
     private static final List<String> NAMES = pairs("""
             port channel queueManager connectionNameList ccdtURL transportType applicationName CCSID failIfQuiesce
@@ -99,6 +102,8 @@ class AdapterVerdictTest {
                                     .map(name -> name + "=" + VALUES.get(random.nextInt(VALUES.size()))))
                     .flatMap(pairs -> pairs).map(pair -> pair.split("=", 2))
                     .forEach(pair -> (random.nextBoolean() ? bean : server).put(pair[0], pair[1]));
+            some(MODE, random.nextInt(5) / 2, random).map(pair -> pair.split("=", 2))
+                    .forEach(pair -> bean.put(pair[0], pair[1]));
             ServerPlan plan = Planner.of(read(input, directory.resolve("" + round), bean, server), Namespace.JAKARTA,
                     random.nextBoolean()).get(0);
             assertThat(plan.verdicts()).hasSize(3);

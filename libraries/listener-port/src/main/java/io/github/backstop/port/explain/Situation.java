@@ -59,7 +59,8 @@ public final class Situation {
 
     private DestinationFacts facts(DestinationFacts ofPort, boolean thresholdKnown) {
         PortKind kind = ofPort.kind().filter(known -> known.source() == PortKind.Source.IBM_ADAPTER && isMqQueue())
-                .orElseGet(() -> new PortKind(source(), isNonAsf()));
+                .orElseGet(() -> new PortKind(source(), isNonAsf(), get(SituationProperties.SHARED_SUBSCRIPTION),
+                        ofPort.kind().filter(PortKind::hosted).isPresent()));
         RequeueRule rule = new RequeueRule(get(SituationProperties.BOTHRESH), get(SituationProperties.BOQNAME));
         DestinationFacts facts = new DestinationFacts(Optional.of(kind), kind::access,
                 Optional.of(rule).filter(any -> !isWrapped()), ofPort.learnt());

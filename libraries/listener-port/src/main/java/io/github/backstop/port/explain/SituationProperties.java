@@ -74,11 +74,14 @@ public final class SituationProperties {
 
     public static final PropertyDefinition<Integer> INPUT_QUEUE_REASON = reason("inputQueueReason");
 
+    public static final PropertyDefinition<Boolean> SHARED_SUBSCRIPTION = PropertyDefinition.of("sharedSubscription",
+            Boolean.class, false, "Whether the subscription is shared, as a durable one without clientId is.");
+
     /** Without the port's. */
     public static final PropertyTable SURROUNDINGS = PropertyTable.of(QUEUE, BOTHRESH, BOQNAME, DEADQ,
             BACKOUT_QUEUE_REASON, DEAD_LETTER_QUEUE_REASON, REPLY_QUEUE_REASON, MARKINT, LONGEST_ON_MESSAGE,
             TRANSACTED, PERSISTENT, DISCARD, REPORT, NON_ASF_TIMEOUT, NON_ASF_ROLLBACK_ENABLED, WRAPPED, SUBSCRIPTION,
-            INPUT_QUEUE_REASON);
+            INPUT_QUEUE_REASON, SHARED_SUBSCRIPTION);
 
     public static final PropertyTable TABLE = SURROUNDINGS.and(PortProperties.TABLE);
 

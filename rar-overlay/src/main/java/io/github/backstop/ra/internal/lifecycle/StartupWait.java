@@ -83,11 +83,6 @@ public final class StartupWait implements Delegate {
     }
 
     @Override
-    public boolean choosesMessages() {
-        return consumer.choosesMessages();
-    }
-
-    @Override
     public boolean choosesMessages(PortSettings settings) {
         return consumer.choosesMessages(settings);
     }

@@ -44,11 +44,6 @@ final class GroupEngine implements Delegate {
     }
 
     @Override
-    public boolean choosesMessages() {
-        return true;
-    }
-
-    @Override
     public String consumer() {
         return consumer;
     }

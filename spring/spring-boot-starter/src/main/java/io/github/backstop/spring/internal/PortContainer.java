@@ -353,7 +353,7 @@ final class PortContainer extends DefaultMessageListenerContainer {
         }
         if (ports.properties().forPort(ports.nameOf(this)).containsKey(PortProperties.MAXIMUM_SESSIONS.name())) {
             keepsSessions("its port has a maximum-sessions of its own");
-        } else if (now.plan().isTopic() && !isSubscriptionShared()) {
+        } else if (now.plan().kind().needsOneSession()) {
             keepsSessions("a subscription that is not shared has one session");
         } else if (now.plan().missesPublications() && wanted) {
             keepsSessions("its subscription would lose publications; it applies from the next start");

@@ -4,6 +4,7 @@ package io.github.backstop.spring.internal;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.mq.jakarta.jms.MQDestination;
 import com.ibm.mq.jakarta.jms.MQTopic;
+import io.github.backstop.port.internal.rules.PortKind;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.spring.internal.StaysOnSpringException.Kind;
 import java.util.HashMap;
@@ -112,9 +113,6 @@ record PortPlan(MQConnectionFactory factory, Map<String, Object> factoryValues, 
         properties.put("destinationType", topic ? "jakarta.jms.Topic" : "jakarta.jms.Queue");
         properties.put("messageSelector", Objects.toString(container.getMessageSelector(), ""));
         properties.put("clientId", ""); // only one connection may have it, and only a named subscription needs it
-        if (container.hasConcurrency() && (!topic || container.isSubscriptionShared())) {
-            properties.put(SESSIONS, String.valueOf(container.getMaxConcurrentConsumers()));
-        }
         if (topic && (container.isSubscriptionDurable() || container.isSubscriptionShared())) {
             String clientId = Objects.toString(container.getClientId(), chain.clientId());
             if (chain.shared() && !clientId.isEmpty()) {
@@ -125,6 +123,9 @@ record PortPlan(MQConnectionFactory factory, Map<String, Object> factoryValues, 
             properties.put("subscriptionName", Objects.toString(container.getSubscriptionName(), ""));
             properties.put("subscriptionDurability", container.isSubscriptionDurable() ? "Durable" : "NonDurable");
             properties.put("sharedSubscription", String.valueOf(container.isSubscriptionShared()));
+        }
+        if (container.hasConcurrency() && !PortKind.of(properties, true).needsOneSession()) {
+            properties.put(SESSIONS, String.valueOf(container.getMaxConcurrentConsumers()));
         }
         return properties;
     }
@@ -152,13 +153,13 @@ record PortPlan(MQConnectionFactory factory, Map<String, Object> factoryValues, 
         return Optional.ofNullable(properties.get(SESSIONS)).map(Integer::valueOf);
     }
 
-    boolean isTopic() {
-        return properties.get("destinationType").endsWith("Topic");
+    PortKind kind() {
+        return PortKind.of(properties, true);
     }
 
     /** Whether publications are lost until the port has started. */
     boolean missesPublications() {
-        return isTopic() && !"Durable".equals(properties.get("subscriptionDurability"));
+        return kind().source() == PortKind.Source.NON_DURABLE_SUBSCRIPTION;
     }
 
     @Override

@@ -12,8 +12,9 @@ import io.github.backstop.port.explain.Warning.Kind;
 import io.github.backstop.port.internal.check.Finding.Severity;
 import io.github.backstop.port.internal.check.PortFindings;
 import io.github.backstop.port.internal.check.Rule;
+import io.github.backstop.port.internal.rules.Fact;
+import io.github.backstop.port.internal.rules.SettingsDecision;
 import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.requeue.PutBackCheck;
@@ -78,27 +79,24 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
 
     private List<Finding> putBacks(String subject, String name, QueueAttributes queue, Situation situation)
             throws MQException {
-        PortSettings settings = situation.settings();
         SourceQueue source = new SourceQueue("doctor", "", name);
         source.ask(manager);
         List<Finding> found = new ArrayList<>();
-        try {
-            String target = new PutBackCheck(source, settings, manager).run(
-                    new RequeueRule(queue.threshold(), queue.backoutQueue()),
-                    fact -> situation.decision().facts().check(fact, settings),
-                    why -> found.add(Finding.warning(subject,
-                            "a good message that reaches BOTHRESH in an outage cannot be fetched back from the backout "
-                                    + "queue: " + why + "; use a local one, with GET and BROWSE"))).target();
-            if (!target.equals(name)) {
-                found.add(Finding.ok(subject, "it takes no puts, so messages are put back on " + target));
-            }
-        } catch (InvalidPropertyException refusal) {
-            boolean leftOut = settings.isInherited(refusal);
-            String target = QueueAttributes.read(manager, name).putInhibited() ? queue.name() : name;
-            found.add(new Finding(leftOut ? Status.WARNING : Status.ERROR, subject, (leftOut
-                    ? "the port would run without the profile's value: " : "the port would not start: ")
-                    + refusal.getMessage(), List.of(authorities.grant(Resource.INPUT, target,
-                            Feature.OUTAGE_DETECTION.on(Resource.INPUT)))));
+        List<Fact> learnt = new ArrayList<>();
+        String target = new PutBackCheck(source, situation.settings(), manager).run(
+                new RequeueRule(queue.threshold(), queue.backoutQueue()), learnt::add,
+                why -> found.add(Finding.warning(subject, "a good message that reaches BOTHRESH in an outage cannot be "
+                        + "fetched back from the backout queue: " + why + "; use a local one, with GET and BROWSE")))
+                .target();
+        SettingsDecision port = SettingsDecision.of(situation.settings(), situation.decision().facts().with(learnt));
+        if (port.refusal().isPresent() || port.revises(situation.settings())) {
+            return List.of(new Finding(port.refusal().isPresent() ? Status.ERROR : Status.WARNING, subject,
+                    port.refusal().map(refusal -> "the port would not start: " + refusal.getMessage())
+                            .orElseGet(() -> "the port would run without the profile's value: " + port.settings()
+                                    .leftOut().get(situation.mode().isTimed() ? "retryFor" : "outageDetection")),
+                    List.of(authorities.grant(Resource.INPUT, target, Feature.OUTAGE_DETECTION.on(Resource.INPUT)))));
+        } else if (!target.equals(name)) {
+            found.add(Finding.ok(subject, "it takes no puts, so messages are put back on " + target));
         }
         return found;
     }

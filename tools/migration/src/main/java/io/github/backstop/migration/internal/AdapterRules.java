@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.internal;
 
+import io.github.backstop.port.internal.rules.DestinationFacts;
+import io.github.backstop.port.internal.rules.PortKind;
+import io.github.backstop.port.internal.rules.SettingsDecision;
+import io.github.backstop.port.internal.rules.StartRules;
 import io.github.backstop.port.settings.AllowedValues;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.settings.SettingSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -15,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Says which properties the adapter would refuse. The migration runs without the adapter, so this repeats its rules,
- * and the tests compare both. A value with a variable counts as set and valid.
+ * Says which properties the adapter would refuse. The migration runs without the adapter, so this repeats its checks
+ * of values and connections, and the tests compare both. A value with a variable counts as set and valid.
  */
 public final class AdapterRules {
     private static final String EXITS = "(security|send|receive)Exit(Init)?";
@@ -141,26 +148,32 @@ public final class AdapterRules {
 
     /** Adds the rules of a port with its bean. */
     public AdapterRules port(boolean topic) {
-        boolean durable = topic && is("subscriptionDurability", "Durable");
-        boolean sharedForLackOfId = durable && !isSet("clientId");
         if (!is("destinationType", topic ? ".*Topic" : ".*Queue")) {
             refuseIfSet("destinationType", "finds a " + (topic ? "topic" : "queue"));
         }
-        if (topic) {
-            require("subscriptionName", durable ? "subscriptionDurability" : "sharedSubscription");
-        } else {
-            refuseIfSet("sharedSubscription", "refuses it on a queue");
-        }
-        if (sharedForLackOfId && is("sharedSubscription", "false")) {
-            refuse("sharedSubscription"::equals, "then requires clientId");
-        }
-        if (topic && !sharedForLackOfId && !isSet("sharedSubscription") && !is("maximumSessions", "1?")) {
-            refuseIfSet("nonASFTimeout", "then allows an unshared subscription only one session");
-        }
-        if (is("messageRetention", "false|NO") && (topic || isSet("nonASFTimeout"))) {
-            refuse("messageRetention"::equals, "refuses it on a topic, and with nonASFTimeout");
+        try {
+            new StartRules(PortKind.of(properties, false)).checkSubscription(properties);
+            decide(properties).ifPresent(SettingsDecision::orElseThrow);
+        } catch (InvalidPropertyException e) {
+            refusals.add((e.value().isEmpty() ? "no " + e.property() : e.property() + "=" + e.value())
+                    .transform(ClassFile::oneLine) + ", but the adapter expects " + e.allowed());
         }
         return this;
+    }
+
+    /** Returns the port's own decision; empty if a setting is a variable, or invalid by itself. */
+    static Optional<SettingsDecision> decide(Map<String, String> given) {
+        Map<String, String> values = new HashMap<>(given);
+        values.putIfAbsent("maximumSessions", given.get("maxPoolDepth"));
+        values.computeIfPresent("messageRetention", (name, value) -> String.valueOf(!value.matches("(?i)false|NO")));
+        PortSettings.Builder settings = PortSettings.builder();
+        try {
+            PortProperties.TABLE.names()
+                    .forEach(name -> settings.set(name, values.get(name), SettingSource.ACTIVATION_SPEC));
+        } catch (InvalidPropertyException unknown) {
+            return Optional.empty();
+        }
+        return Optional.of(SettingsDecision.of(settings.build(), DestinationFacts.of(PortKind.of(given, false))));
     }
 
     /** Each reads as the object of "has". */

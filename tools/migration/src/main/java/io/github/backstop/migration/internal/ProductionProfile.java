@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.internal;
 
-import io.github.backstop.port.explain.Situation;
+import io.github.backstop.port.internal.rules.ImpliedOrder;
+import io.github.backstop.port.internal.rules.SettingsDecision;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,25 +19,20 @@ public final class ProductionProfile {
 
     /** Returns why the adapter would run a port with this activation specification without the profile's retryFor. */
     public static Optional<String> withoutRetryFor(Map<String, String> activation) {
-        return Optional.ofNullable(situation(activation, true).settings().leftOut().get("retryFor"));
+        return decide(Map.of(), activation).map(port -> port.settings().leftOut().get("retryFor"));
     }
 
     /** Returns what a poison message will cost a port that waits as a whole, and the remedy. */
     public static Optional<String> impliedOrder(Map<String, String> settings, Map<String, String> activation) {
-        return situation(activation, settings.getOrDefault("maximumSessions", "1").equals("1")).impliedOrder()
+        return decide(settings, activation).flatMap(port -> ImpliedOrder.of(port.mode()))
                 .map(order -> order.cost() + "; " + order.remedy());
     }
 
-    private static Situation situation(Map<String, String> activation, boolean oneSession) {
-        Map<String, String> port = new HashMap<>(Map.of("profile", NAME, "maximumSessions", oneSession ? "1" : "2"));
-        if (!activation.getOrDefault("nonASFTimeout", "0").matches("0*")) {
-            port.put("nonASFTimeout", "1"); // the value may be a variable
-        }
-        if (activation.getOrDefault("destinationType", "").endsWith("Topic")) {
-            port.put("subscription", "Durable".equalsIgnoreCase(activation.get("subscriptionDurability")) ? "DURABLE"
-                    : "NON_DURABLE");
-        }
-        return Situation.of(port);
+    private static Optional<SettingsDecision> decide(Map<String, String> settings, Map<String, String> activation) {
+        Map<String, String> port = new HashMap<>(activation);
+        port.putAll(settings);
+        port.put("profile", NAME);
+        return AdapterRules.decide(port);
     }
 
     /** The profile changes only defaults, so a limit that is carried over would stop the port as before. */

@@ -45,9 +45,10 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
         List<String> refusals = new ArrayList<>(new AdapterRules(all).refusals());
         Map<String, String> factory = factory();
         all.putAll(factory);
+        boolean topic = port.activation().getOrDefault("destinationType", "").endsWith("Topic");
+        refusals.addAll(new AdapterRules(all).port(topic).refusals()); // an activation also checks the bean alone
         all.putAll(port.settings());
-        refusals.addAll(new AdapterRules(all).connection()
-                .port(port.activation().getOrDefault("destinationType", "").endsWith("Topic")).refusals());
+        refusals.addAll(new AdapterRules(all).connection().port(topic).refusals());
         refusals.removeAll(new AdapterRules(factory).connection().refusals()); // the factory's own findings
         if (port.beans().size() > 1 && all.containsKey("clientId")) {
             refusals.add("a clientId, which the other beans of its port cannot use as well");

@@ -5,6 +5,7 @@ import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.plan.Finding.Kind;
+import io.github.backstop.port.internal.rules.PortKind;
 import java.util.List;
 import java.util.Map;
 
@@ -37,7 +38,8 @@ final class TopicPlan {
     /** Of the bean, and what a topic cannot have. */
     void subscription(Map<String, String> activation, Map<String, String> settings) {
         beans.stream().filter(BeanBinding::durable).findFirst().ifPresent(bean -> durable(bean, activation));
-        if (activation.containsKey("nonASFTimeout") && !settings.getOrDefault("maximumSessions", "1").equals("1")) {
+        if (PortKind.of(activation, false).needsOneSession()
+                && !settings.getOrDefault("maximumSessions", "1").equals("1")) {
             settings.put("maximumSessions", "1");
             complain("has several sessions and NON.ASF.RECEIVE.TIMEOUT, where each session would get each publication; "
                     + "it is written with one");

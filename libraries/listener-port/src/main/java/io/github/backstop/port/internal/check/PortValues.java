@@ -81,6 +81,8 @@ public record PortValues(ListenerPort port, PortSettings settings) {
         if (!Boolean.parseBoolean(known.get(SituationProperties.WRAPPED.name()))) {
             known.put(SituationProperties.SUBSCRIPTION.name(), subscription().name());
         }
+        new SettingsChange(port).facts().kind().ifPresent(kind ->
+                known.put(SituationProperties.SHARED_SUBSCRIPTION.name(), String.valueOf(kind.shared())));
         known.putAll(typed);
         return known;
     }

@@ -26,6 +26,10 @@ public record DestinationFacts(Optional<PortKind> kind, Function<PortSettings, P
         return new DestinationFacts(kind, access, Optional.empty(), List.of());
     }
 
+    public static DestinationFacts of(PortKind kind) {
+        return of(Optional.of(kind), kind::access);
+    }
+
     public DestinationFacts with(Fact fact) {
         return new DestinationFacts(kind, access,
                 fact instanceof QueueThreshold queue ? Optional.of(queue.rule()) : lastRule,

@@ -6,11 +6,15 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.settings.PortProperties;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SettingSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The settings that a port runs with: a pure function of what is saved and of the destination's facts. Each opening of
- * a consumer, Apply, the port's forecast, {@code explain} and {@code check} ask it.
+ * a consumer, Apply, the port's forecast, a host and every tool ask it.
  *
  * @param settings without the inherited values that cannot work
  * @param refusal  the first, if leaving those out does not help
@@ -21,6 +25,18 @@ public record SettingsDecision(PortSettings settings, DestinationFacts facts,
     public static SettingsDecision of(PortSettings saved, DestinationFacts facts) {
         SettingsDecision byKind = byKind(saved, facts);
         return byKind.refusal.isPresent() ? byKind : byFacts(byKind.settings, facts);
+    }
+
+    /** Returns those of a host's values for all ports that a port can use, given its decision with any of them. */
+    public static Map<String, String> inheritable(Map<String, String> ofHost,
+            Function<Map<String, String>, SettingsDecision> decide, Consumer<InvalidPropertyException> leftOut) {
+        SettingsDecision decision = decide.apply(ofHost);
+        Map<String, String> others = new HashMap<>(ofHost);
+        if (decision.refusal.filter(decision::isOfHost).map(refused -> others.remove(refused.property())).isEmpty()) {
+            return ofHost;
+        }
+        decision.refusal.ifPresent(leftOut);
+        return inheritable(others, decide, leftOut);
     }
 
     /** The port's own values displace inherited ones that contradict them, so any refusal may leave one out. */
@@ -49,7 +65,7 @@ public record SettingsDecision(PortSettings settings, DestinationFacts facts,
         return fallback.filter(less -> less.refusal.map(this::isOfHost).orElse(true)).orElse(this);
     }
 
-    /** A host has to learn which of its values for all ports is refused, because it then withdraws that. */
+    /** Such a refusal must come to light, because {@link #inheritable} then withdraws the value. */
     private boolean isOfHost(InvalidPropertyException refused) {
         return PortProperties.TABLE.find(refused.property())
                 .filter(property -> settings.source(property) == SettingSource.RESOURCE_ADAPTER).isPresent();

@@ -8,6 +8,7 @@ import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.RequeueEngine;
 import io.github.backstop.port.settings.StopScope;
+import java.util.Map;
 
 /** Refuses port settings that cannot work with the source of the port's messages. Each {@link Fact} has more. */
 public record StartRules(PortKind kind) {
@@ -37,13 +38,33 @@ public record StartRules(PortKind kind) {
         }
     }
 
-    private static void checkTopic(PortSettings settings) {
+    /** Refuses a subscription that would not be what these activation properties, without defaults, ask for. */
+    public void checkSubscription(Map<String, String> given) {
+        boolean durable = kind.source() == PortKind.Source.DURABLE_SUBSCRIPTION;
+        String shared = given.getOrDefault("sharedSubscription", "").strip();
+        boolean unnamed = given.getOrDefault("subscriptionName", "").isBlank();
+        if (kind.isQueue() && "true".equalsIgnoreCase(shared)) {
+            throw new InvalidPropertyException("sharedSubscription", shared,
+                    "false, as destinationType is not jakarta.jms.Topic");
+        } else if (kind.isTopic() && (durable || kind.shared()) && unnamed) {
+            throw new InvalidPropertyException("subscriptionName", "", "the name of the subscription with "
+                    + (durable ? "subscriptionDurability=Durable" : "sharedSubscription=true"));
+        } else if (durable && kind.shared() && "false".equalsIgnoreCase(shared)) {
+            throw new InvalidPropertyException("clientId", "",
+                    "a client id with subscriptionDurability=Durable and sharedSubscription=false");
+        }
+    }
+
+    private void checkTopic(PortSettings settings) {
         if (settings.engine() == RequeueEngine.BACKSTOP) {
             throw refused(settings, PortProperties.ENGINE, "AUTO or IBM" + MODEL_QUEUE);
         } else if (settings.backoutThreshold() >= 0) {
             throw refused(settings, PortProperties.BACKOUT_THRESHOLD, "-1" + MODEL_QUEUE);
         } else if (!settings.backoutRequeueQueue().isBlank()) {
             throw refused(settings, PortProperties.BACKOUT_REQUEUE_QUEUE, "blank" + MODEL_QUEUE);
+        } else if (kind.needsOneSession() && settings.maximumSessions() > 1) {
+            throw refused(settings, PortProperties.MAXIMUM_SESSIONS, "1 with " + TOPIC + " and nonASFTimeout, as each "
+                    + "session would have a subscription of its own, unless sharedSubscription=true");
         }
     }
 

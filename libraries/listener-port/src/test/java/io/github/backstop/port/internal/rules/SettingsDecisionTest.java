@@ -19,7 +19,7 @@ class SettingsDecisionTest {
         PortSettings.Builder saved = PortSettings.builder();
         Stream.of(("profile=production " + values).split(" ")).map(pair -> pair.split("=", 2))
                 .forEach(pair -> saved.set(pair[0], pair[1], SettingSource.ADMIN_OBJECT));
-        PortKind kind = new PortKind(source, false);
+        PortKind kind = new PortKind(source, false, false, false);
         DestinationFacts facts = DestinationFacts.of(Optional.of(kind), kind::access);
         return SettingsDecision.of(saved.build(), threshold == null ? facts : facts.with(queue("QM1", threshold)));
     }
