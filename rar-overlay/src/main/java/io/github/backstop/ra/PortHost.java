@@ -8,6 +8,8 @@ import io.github.backstop.port.internal.rules.SettingsDecision;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateFile;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.settings.Profile;
 import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.port.settings.StateRetention;
 import io.github.backstop.ra.config.ActivationConfig;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -40,6 +43,7 @@ public final class PortHost implements AutoCloseable {
 
     private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
     private final Map<String, String> inherited = new HashMap<>();
+    private final Map<String, String> defaults;
     private final List<EndpointActivation> activations = new CopyOnWriteArrayList<>();
     private final List<HostedPort> ports = new CopyOnWriteArrayList<>();
     private final ServerThreads threads;
@@ -55,6 +59,18 @@ public final class PortHost implements AutoCloseable {
      * @throws InvalidPropertyException for an unknown property or an invalid value
      */
     public PortHost(Executor executor, Map<String, String> properties) {
+        this(executor, properties, Map.of());
+    }
+
+    /**
+     * As {@link #PortHost(Executor, Map)}.
+     *
+     * @param defaults of a listener port's properties, for each port that runs without a profile
+     */
+    public PortHost(Executor executor, Map<String, String> properties, Map<String, String> defaults) {
+        defaults.forEach((name, value) ->
+                FOR_ALL_PORTS.without(AdapterProperties.ADAPTER_ONLY).get(name, value).parse(value));
+        this.defaults = Map.copyOf(defaults);
         properties.forEach((name, value) -> {
             FOR_ALL_PORTS.get(name, value).parse(value);
             if (AdapterProperties.ADAPTER_ONLY.find(name).isPresent()) {
@@ -130,8 +146,12 @@ public final class PortHost implements AutoCloseable {
 
     private ActivationConfig config(BackstopActivationSpec spec, Consumer<InvalidPropertyException> leftOut) {
         ActivationConfig own = ActivationConfig.of(spec, adapter);
+        Profile profile = own.given(PortProperties.PROFILE).or(() -> Optional.ofNullable(adapter.getProfile()))
+                .map(PortProperties.PROFILE::parse).orElse(Profile.NONE);
+        Map<String, String> offered = new HashMap<>(profile == Profile.NONE ? defaults : Map.of());
+        offered.putAll(inherited);
         ActivationConfig config = own.inheriting(
-                SettingsDecision.inheritable(inherited, some -> own.inheriting(some).decide(Map.of()), leftOut));
+                SettingsDecision.inheritable(offered, some -> own.inheriting(some).decide(Map.of()), leftOut));
         config.portSettings(Map.of());
         return config;
     }

@@ -59,7 +59,7 @@ final class ListenerPorts implements ApplicationContextAware, ApplicationListene
 
     synchronized PortHost host() {
         if (host == null) {
-            host = new PortHost(threads, properties.forAllPorts());
+            host = new PortHost(threads, properties.forAllPorts(), properties.defaults());
             threads.prestartCoreThread();
             shutdownLog.install();
         }

@@ -80,19 +80,21 @@ final class StarterProperties {
     /** Returns what the ports inherit, by the adapter's names. */
     Map<String, String> forAllPorts() {
         Map<String, String> values = read(List.of(ROOT), OF_A_PORT.and(OF_THE_HOST));
-        if (!hasProfile()) {
-            Map<String, String> defaults = new HashMap<>(DEFAULTS);
-            if (isConservative()) {
-                defaults.remove(PortProperties.OUTAGE_DETECTION.name());
-            }
-            defaults.forEach(values::putIfAbsent);
-        }
         // Spring destroys the listener's beans when the port has stopped, so the port must wait as long as Spring.
         long shutdown = binder.bind(SHUTDOWN_TIMEOUT, Duration.class).orElse(Duration.ZERO).toSeconds();
         if (shutdown > PortProperties.DRAIN_TIMEOUT.defaultValue()) {
             values.putIfAbsent(PortProperties.DRAIN_TIMEOUT.name(), String.valueOf(Math.min(shutdown, LONGEST_DRAIN)));
         }
         return values;
+    }
+
+    /** Returns the defaults of a port that has no profile, whatever the other ports have. */
+    Map<String, String> defaults() {
+        Map<String, String> defaults = new HashMap<>(DEFAULTS);
+        if (isConservative()) {
+            defaults.remove(PortProperties.OUTAGE_DETECTION.name());
+        }
+        return defaults;
     }
 
     boolean hasProfile() {
@@ -116,7 +118,7 @@ final class StarterProperties {
 
     /** Returns whether the port detects outages although the application has not asked for that. */
     boolean detectsOutagesUnasked(String port) {
-        return !hasProfile() && value(port, PortProperties.PROFILE).orElse(Profile.NONE) == Profile.NONE
+        return value(port, PortProperties.PROFILE).orElse(Profile.NONE) == Profile.NONE
                 && value(port, PortProperties.OUTAGE_DETECTION).isEmpty()
                 && value(port, PortProperties.RETRY_FOR).orElse(0) == 0;
     }

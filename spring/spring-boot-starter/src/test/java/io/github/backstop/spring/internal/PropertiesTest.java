@@ -6,15 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.json.JSONArray;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -79,6 +85,43 @@ class PropertiesTest {
             site.start(Map.of("backstop.profile", "production"), WithATopic.class);
             assertThat(Ports.awaitState("orders", "STARTED").getSettings()).containsEntry("retryFor", "900")
                     .containsEntry("stateRetention", "OPERATOR").containsEntry("recoveryInterval", "5");
+        }
+    }
+
+    static Stream<Arguments> profiles() {
+        List<String> profiles = List.of("", "none", "production");
+        return profiles.stream().flatMap(common -> profiles.stream().flatMap(own -> Stream.of("", "false", "true")
+                .map(conservative -> Arguments.of(common, own, conservative))));
+    }
+
+    @Tag("spring")
+    @ParameterizedTest
+    @MethodSource("profiles")
+    void aPortsDefaultsFollowItsOwnProfile(String common, String own, String conservative) {
+        boolean production = (own.isEmpty() ? common : own).equals("production");
+        try (Site site = Site.with("ORDERS")) {
+            site.start(Map.of("backstop.profile", common, "backstop.ports.orders.profile", own,
+                    "backstop.ports.shop-news.profile", own, "backstop.conservative", conservative), WithATopic.class);
+
+            assertThat(Ports.awaitState("orders", "STARTED").getSettings()).containsAllEntriesOf(Map.of(
+                    "maximumRetries", "-1", "recoveryInterval", "5", "recoveryRetries", "2147483647",
+                    "outageDetection", String.valueOf(production || !conservative.equals("true")),
+                    "retryFor", production ? "900" : "0", "stateRetention", production ? "OPERATOR" : "NONE"));
+            assertThat(Ports.awaitState("shop-news", "STARTED").getSettings()).containsAllEntriesOf(Map.of(
+                    "maximumRetries", production ? "100" : "-1", "recoveryRetries", "2147483647",
+                    "outageDetection", "false", "retryFor", "0"));
+            assertThat(site.logged("BSTP4314W")).hasSize(!production && conservative.isEmpty() ? 1 : 0);
+        }
+    }
+
+    @Test
+    void aPortThatLeavesTheCommonProfileMovesABadMessageAndGoesOn() throws JMSException {
+        try (Site site = Site.with("ORDERS")) {
+            site.send("ORDERS", "bad", "1");
+            site.start(Map.of("backstop.profile", "production", "backstop.ports.orders.profile", "none"), Simple.class);
+
+            assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).containsExactly("bad");
+            assertThat(site.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("1");
         }
     }
 
