@@ -60,6 +60,9 @@ class ApplyAnswersTest {
                 .store(new SettingsStore(Optional.of(this::saved), true, ""))).open();
         retryFor = NEW;
         prepare(fixture, cell.next());
+        if (cell.waiting() == Wait.TIMEOUT && cell.next() == Next.NO_CONNECTION) {
+            fixture.delegate.failNext(new IOException("down")); // or it would be back between two tries of an attempt
+        }
 
         SettingsChange.Result answer = apply(fixture, cell.waiting());
         if (cell.waiting() == Wait.STOP) {

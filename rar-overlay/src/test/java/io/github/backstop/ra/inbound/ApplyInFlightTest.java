@@ -148,7 +148,7 @@ class ApplyInFlightTest extends AdministeredPort {
 
         await().until(() -> port.getCommitted() == 1 && isStarted());
         assertThat(port.getMaximumSessions()).isOne();
-        assertThat(port.getStops()).isEmpty();
+        assertThat(port.getStops().values()).containsOnly(0L);
         assertThat(port.savedSettings().problem()).contains("admits one consumer");
     }
 
