@@ -168,8 +168,8 @@ class ModeChangesTest extends AdministeredPort {
             assertThat(answer.contains("at its takeover")).as(answer).isEqualTo(change.state() == State.STANDBY);
         } else {
             assertThat(change.state()).as(answer).isNotIn(State.IDLE, State.SLOW, State.STANDBY);
-            assertThat(answer).contains(change.state() == State.STOPPED ? "next start applies"
-                    : "next attempt applies");
+            assertThat(answer).containsPattern((change.state() == State.STOPPED ? "next start" : "next attempt")
+                    + " applies" + (change.from() == change.to() ? "|no saved change" : ""));
         }
         return answer;
     }

@@ -155,8 +155,9 @@ public final class AdapterRules {
             new StartRules(PortKind.of(properties, false)).checkSubscription(properties);
             decide(properties).ifPresent(SettingsDecision::orElseThrow);
         } catch (InvalidPropertyException e) {
-            refusals.add((e.value().isEmpty() ? "no " + e.property() : e.property() + "=" + e.value())
-                    .transform(ClassFile::oneLine) + ", but the adapter expects " + e.allowed());
+            String lead = e.value().isEmpty() ? "no %1$s, but the adapter requires %1$s to be "
+                    : "%s=%s, but the adapter expects ";
+            refusals.add(ClassFile.oneLine(lead.formatted(e.property(), e.value())) + e.allowed());
         }
         return this;
     }
