@@ -57,12 +57,12 @@ class StartableOutputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"java:global/jms/in, CANNOT_START NOTHING_FOUND NOTHING_FOUND",
-        "java:app/jms/in, CANNOT_START CANNOT_START CANNOT_START"})
-    void aNameThatAScriptCannotBindIsNoCleanVerdict(String name, String results) throws IOException {
+    @ValueSource(strings = {"java:global/jms/in", "java:app/jms/in"})
+    void aNameThatAScriptCannotBindIsNoCleanVerdict(String name) throws IOException {
         input.migrate(bean("destinationLookup=" + name));
 
-        assertThat(input.results()).isEqualTo(results);
+        assertThat(input.results()).isEqualTo("FAILS_IF_CALLED FAILS_IF_CALLED FAILS_IF_CALLED");
+        assertThat(input.written("payara.sh") + input.written("wildfly.cli")).doesNotContain(name);
     }
 
     @Test

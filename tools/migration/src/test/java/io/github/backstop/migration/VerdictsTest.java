@@ -107,6 +107,14 @@ class VerdictsTest {
     }
 
     @Test
+    void aFindingNamesTheServersThatItIsAbout() throws Exception {
+        assertThat(input.migrate(war("java.util.List", "WEB-INF/classes/META-INF/persistence.xml", """
+                <persistence><persistence-unit><provider>org.eclipse.persistence.jpa.PersistenceProvider</provider>
+                </persistence-unit></persistence>""")))
+                .containsPattern("BSTP0703W .*: on WildFly, application shop.war names the provider");
+    }
+
+    @Test
     void aWildFlyThatHadTheNameKeepsIt() throws Exception {
         assertThat(input.migrate(input.write("mq.cli", """
                 /subsystem=resource-adapters/resource-adapter=mq:add(archive=wmq.jakarta.jmsra.rar)

@@ -110,7 +110,8 @@ class WildFlyInputTest {
         assertThat(input.written("wildfly.cli")).contains("\"java:/jms/cf\"", "\"java:jboss/in\"");
         assertThat(input.written("secrets.env")).contains("CHANNEL=APP\n", "QM=QM1\n");
         assertThat(input.converted("orders.jar", "META-INF/glassfish-ejb-jar.xml")).contains("<jndi-name>jms/cf<");
-        assertThat(input.runsOn()).as("Liberty prefers the bean's ${qm}").containsExactly("Payara", "WildFly");
+        assertThat(input.runsOn()).as("Liberty never sees the ${qm} of jboss-ejb3.xml")
+                .containsExactly("Payara", "WildFly", "Liberty");
     }
 
     @Test

@@ -2,6 +2,7 @@
 package io.github.backstop.migration.cell;
 
 import io.github.backstop.migration.internal.ArchiveContents;
+import io.github.backstop.migration.internal.ModuleMessaging;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,11 @@ public record Application(String name, Optional<Archive> archive, List<ModuleCon
     public Application(String name, Optional<Archive> archive, List<ModuleConfig> modules, List<String> targets,
                        List<Resource> resources) {
         this(name, archive, modules, targets, resources, new ArchiveContents());
+    }
+
+    /** Returns the JNDI names by which it reaches JMS. */
+    public List<ModuleMessaging.Use> jmsUses() {
+        return JmsUses.of(this);
     }
 
     Application with(List<ModuleConfig> others) {

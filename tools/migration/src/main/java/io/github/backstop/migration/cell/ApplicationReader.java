@@ -104,6 +104,7 @@ final class ApplicationReader {
         List<ModuleConfig> modules = new ArrayList<>();
         for (Map.Entry<String, ModuleFiles> module : merged.entrySet()) {
             List<String> own = moduleTargets.getOrDefault(module.getKey(), List.of());
+            module.getValue().listeners.putAll(contents.otherListeners(alone ? "" : module.getKey() + "/"));
             modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own.isEmpty() ? targets : own,
                     origin).read(moduleName -> serverBindings.claim(moduleName, alone)));
         }

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.ArchiveContents;
+import io.github.backstop.migration.internal.Change;
 import io.github.backstop.migration.internal.EnvironmentVariable;
+import io.github.backstop.migration.internal.JndiNames;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,13 +26,20 @@ final class ArchiveAlone {
 
     private final ServerInput server;
     private final Set<String> variables = new HashSet<>();
+    private final Set<String> topics = new HashSet<>();
+    private final Map<String, ArchiveContents> contents = new HashMap<>();
 
     ArchiveAlone(Path file) {
         server = new ServerInput(file);
     }
 
     Cell read(List<Application> applications) {
+        applications.forEach(this::declarations);
         List<Application> bound = ServerInput.rebind(applications, this::bind);
+        if (applications.stream().flatMap(application -> application.jmsUses().stream())
+                .anyMatch(use -> use.name().equals(JndiNames.DEFAULT_FACTORY))) {
+            resource(JndiNames.SPARE_FACTORY, "ConnectionFactory");
+        }
         bound.stream().flatMap(application -> application.modules().stream())
                 .forEach(module -> module.components().types().forEach(this::resource));
         if (!server.resources.isEmpty()) {
@@ -42,9 +53,18 @@ final class ArchiveAlone {
         return server.cell(bound, runtime.build());
     }
 
+    private void declarations(Application application) {
+        contents.put(application.name(), application.contents());
+        application.contents().defined().inServer().forEach(one -> server.add(
+                one.isTopic() ? ServerInput.TOPIC : ServerInput.QUEUE, JndiNames.plain(one.name()), one.mqProperties(),
+                new Source(one.file(), 1)));
+        application.modules().stream().flatMap(module -> module.components().types().entrySet().stream())
+                .filter(type -> type.getValue().endsWith("Topic")).forEach(type -> topics.add(type.getKey()));
+    }
+
     private void resource(String jndiName, String javaType) {
         String type = javaType.replaceFirst(".*\\.jms\\.(MQ|Jms)?(XA)?", "");
-        if (server.resources.containsKey(jndiName)) {
+        if (server.resources.containsKey(jndiName) || JndiNames.isScoped(jndiName)) {
             return;
         } else if (type.matches("(Queue|Topic)?ConnectionFactory")) {
             server.add("MQ" + type, jndiName, CONNECTION, server.source);
@@ -64,16 +84,26 @@ final class ArchiveAlone {
         if (bean.bean().isEmpty()) {
             return bean;
         }
-        Map<String, String> properties = bean.properties();
+        Map<String, String> properties = new LinkedHashMap<>(bean.properties());
         String named = properties.getOrDefault("destination", "");
         boolean jndi = named.matches("[^:]*/[^:]*") || "true".equalsIgnoreCase(properties.get("useJNDI"));
         String destination = Stream.of(bean.destination(), properties.getOrDefault("destinationLookup", ""),
                 jndi ? named : "").filter(name -> !name.isEmpty()).findFirst().orElse("");
-        if (destination.isEmpty() && (named.isEmpty() || !bean.port().isEmpty())) {
-            destination = "jms/" + (bean.port().isEmpty() ? bean.bean() : bean.port());
+        ArchiveContents archive = contents.get(bean.application());
+        boolean defined = archive.defined().destination(destination).isPresent();
+        boolean topic = properties.containsKey("destinationType") ? properties.get("destinationType").endsWith("Topic")
+                : bean.durable() || topics.contains(destination) || archive.defined().isTopic(destination);
+        String standIn = "jms/" + (bean.port().isEmpty() ? bean.bean() : bean.port());
+        if (JndiNames.isScoped(destination) && (!defined || !bean.port().isEmpty())) {
+            archive.addChange(new Change(bean.source().file(), "has bean " + bean.bean() + " on " + destination
+                    + ", a name that a script cannot create. Its port reads " + standIn + "; name that destination in "
+                    + "secrets.env, and make sure that the senders use it too").whenCalled());
+            destination = standIn;
+        } else if (destination.isEmpty() && (named.isEmpty() || !bean.port().isEmpty())) {
+            destination = standIn;
         }
         if (!destination.isEmpty()) {
-            resource(destination, properties.getOrDefault("destinationType", "").endsWith("Topic") ? "Topic" : "Queue");
+            resource(destination, topic ? "Topic" : "Queue");
         }
         if (!bean.port().isEmpty()) {
             port(bean.port(), destination);
@@ -87,6 +117,9 @@ final class ArchiveAlone {
         }
         if (properties.containsKey("connectionFactoryLookup")) {
             resource(properties.get("connectionFactoryLookup"), "ConnectionFactory");
+        }
+        if (topic) {
+            properties.putIfAbsent("destinationType", "jakarta.jms.Topic");
         }
         return bean.boundTo(specification, destination, properties);
     }

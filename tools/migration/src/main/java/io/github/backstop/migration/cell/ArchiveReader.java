@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.internal.ApiUsage;
 import io.github.backstop.migration.internal.ArchiveContents;
 import io.github.backstop.migration.internal.ClassFile;
+import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.internal.UnreadFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +31,7 @@ final class ArchiveReader {
     private static final Pattern ESSENTIAL = Pattern.compile("(?s).*\\.class|(.*/)?(META|WEB)-INF/(MANIFEST\\.MF"
             + "|(application(-client)?|ejb-jar|web(-fragment|services)?|ra|beans|persistence|orm|validation"
             + "|faces-config|(glassfish|payara|sun|jboss|ibm)-[\\w-]+)\\.xml)");
+    private static final Pattern BEAN_CLASS = Pattern.compile("<ejb-class>\\s*+([\\w.]++)");
     private static final Pattern ESCAPING = Pattern.compile("^[/\\\\]|^\\w:|(^|[/\\\\])\\.\\.([/\\\\]|$)|\\x00");
 
     /** The modules and libraries by their paths. A single module has its file name as its path. */
@@ -35,28 +41,39 @@ final class ArchiveReader {
     private final ArchiveContents contents;
     private final Map<String, ModuleFiles> modules = new TreeMap<>();
     private final byte[] buffer = new byte[65_536];
+    /** The modules whose own code is in a framework's package, as that of the servers' samples is. */
+    private final Set<String> likeFrameworks;
     private long unpacked;
     private int entries;
 
-    private ArchiveReader(Path shown, Set<String> names) {
+    private ArchiveReader(Path shown, Set<String> names, Set<String> likeFrameworks) {
         this.shown = shown;
+        this.likeFrameworks = likeFrameworks;
         contents = new ArchiveContents(names);
     }
 
     /** @param names those of the old server, to look for among the archive's strings */
-    static Packed read(Path shown, Path file, boolean isModule, Set<String> names) throws UnreadableCellException {
-        ArchiveReader reader = new ArchiveReader(shown, names);
+    static Packed read(Path shown, Path file, boolean isModule, Set<String> names, Origin.Type origin)
+            throws UnreadableCellException {
+        Set<String> likeFrameworks = new HashSet<>();
+        Packed packed = new ArchiveReader(shown, names, likeFrameworks).read(file, isModule, origin);
+        // only its beans tell such a module from a library, and other classes may have come before them
+        return likeFrameworks.isEmpty() ? packed
+                : new ArchiveReader(shown, names, likeFrameworks).read(file, isModule, origin);
+    }
+
+    private Packed read(Path file, boolean isModule, Origin.Type origin) throws UnreadableCellException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Limits.checkSize(shown, Files.size(file), Limits.ARCHIVE_BYTES);
-            reader.scan(shown, "", in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
-            reader.contents.repair();
+            scan(shown, "", in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
+            contents.repair(origin);
         } catch (IOException | InvalidPathException e) {
             throw new UnreadableCellException(shown + ": cannot be read as an archive: " + e.getMessage());
         }
-        if (reader.entries == 0) {
+        if (entries == 0) {
             throw new UnreadableCellException(shown + ": cannot be read as an archive: it has no entries");
         }
-        return new Packed(reader.modules, reader.contents);
+        return new Packed(modules, contents);
     }
 
     /** Depth 0 is the EAR, 1 a module, and more a library inside a module. */
@@ -99,9 +116,11 @@ final class ArchiveReader {
         Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(name);
         boolean isDescriptor = descriptor.matches() && depth == (descriptor.group(1) == null ? 1 : 0);
         boolean isClass = depth > 0 && name.endsWith(".class");
-        boolean scanned = ArchiveContents.isRead(name);
+        boolean scanned = ArchiveContents.isRead(name)
+                && (!ApiUsage.isFramework(name) || (depth == 1 && likeFrameworks.contains(module)));
+        boolean unread = !isDescriptor && UnreadFiles.isSearched(name);
         boolean required = isDescriptor || ESSENTIAL.matcher(name).matches();
-        if (!required && !scanned) {
+        if (!required && !scanned && !unread) {
             return 0;
         }
         Path file = archive.resolve(name);
@@ -111,7 +130,11 @@ final class ArchiveReader {
         if (scanned) {
             contents.add(file, prefix, name, bytes);
         }
-        if (isDescriptor) {
+        if (unread) {
+            contents.unread().add(file, name, bytes);
+        } else if (isDescriptor) {
+            BEAN_CLASS.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).results()
+                    .forEach(found -> beanClass(module, found.group(1).replace('.', '/')));
             files(depth == 0 ? descriptor.group(1) : module, archive).descriptors
                     .put(descriptor.group(2), new Descriptor(file, bytes));
         } else if (isClass && (depth == 1 || scanned)) {
@@ -119,6 +142,9 @@ final class ArchiveReader {
             Optional<ClassFile.Declarations> declared = ClassFile.read(file, bytes)
                     .filter(type -> scanned || !type.beanType().isEmpty());
             declared.ifPresent(type -> {
+                if (!scanned) {
+                    beanClass(module, name);
+                }
                 files.classes.add(type);
                 contents.add(prefix, type);
             });
@@ -127,6 +153,12 @@ final class ArchiveReader {
             }
         }
         return bytes.length;
+    }
+
+    private void beanClass(String module, String entry) {
+        if (ApiUsage.isFramework(entry) && !module.startsWith("lib/")) {
+            likeFrameworks.add(module);
+        }
     }
 
     private ModuleFiles files(String module, Path archive) {

@@ -6,6 +6,7 @@ import io.github.backstop.migration.internal.ClassFile.Declarations;
 import io.github.backstop.migration.internal.ClassFile.Injection;
 import io.github.backstop.migration.internal.Components;
 import io.github.backstop.migration.internal.JndiNames;
+import io.github.backstop.migration.internal.ModuleMessaging;
 import io.github.backstop.migration.internal.ModuleSettings;
 import io.github.backstop.migration.internal.TargetServer;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class ComponentReader {
     private final Set<String> lookups = new TreeSet<>();
     private final Set<String> injected = new TreeSet<>();
     private final Set<String> values = new TreeSet<>();
+    private final List<ModuleMessaging.Use> uses = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
 
     /** @param annotated whether the server reads the module's annotations */
@@ -52,7 +54,7 @@ final class ComponentReader {
         }
     }
 
-    Components read(ModuleFiles files, boolean modern, ModuleSettings settings) {
+    Components read(ModuleFiles files, boolean modern, ModuleSettings settings, MessageDrivenBeans listeners) {
         Map<String, String> superclasses = new HashMap<>();
         files.classes.forEach(type -> superclasses.put(type.name(), type.superclass()));
         Map<String, Set<String>> users = new HashMap<>();
@@ -70,7 +72,21 @@ final class ComponentReader {
             }
         });
         changes.addAll(references.changes());
-        return new Components(beans, references.types(), lookups, injected, values, modern, changes, settings);
+        changes.addAll(listeners.changes());
+        Map<String, byte[]> descriptors = new TreeMap<>();
+        if (!listeners.otherListeners().isEmpty()) {
+            files.descriptors.forEach((name, file) -> descriptors.put(name, file.bytes()));
+        }
+        return new Components(beans, references.types(), lookups, injected, values, modern, changes, settings,
+                new ModuleMessaging(uses, listeners.propertyFiles(), listeners.otherListeners(), descriptors));
+    }
+
+    private void use(Injection injection, Declarations type) {
+        if (injection.isJms()) {
+            boolean byDefault = injection.target().isEmpty() && !injection.isDestination();
+            uses.add(new ModuleMessaging.Use(byDefault ? JndiNames.DEFAULT_FACTORY : injection.target(), type.file(),
+                    injection.target().isEmpty() ? JndiNames.inEnvironment(injection.name()) : ""));
+        }
     }
 
     /** @param owners the beans that have the class's references; an empty name stands for the web module */
@@ -90,9 +106,15 @@ final class ComponentReader {
                 injected.add(injection.target());
             }
             if (!injection.name().isEmpty() && !owners.isEmpty()) {
-                owners.forEach(bean -> references.inject(bean, beans.getOrDefault(bean, ""), injection,
-                        new Source(type.file(), 1)));
-            } else if (global) {
+                for (String bean : owners) {
+                    if (!references.inject(bean, beans.getOrDefault(bean, ""), injection, new Source(type.file(), 1))) {
+                        use(injection, type);
+                    }
+                }
+                continue;
+            }
+            use(injection, type);
+            if (global) {
                 lookups.add(injection.target());
                 references.type(JndiNames.plain(injection.target()), injection.type());
             }

@@ -13,13 +13,15 @@ import java.util.regex.Pattern;
 final class ModuleFiles {
     /** Group 1 is the module's directory, if any, and group 2 the file name. */
     static final Pattern DESCRIPTOR = Pattern.compile("(?:(.*)/)?(?:META|WEB)-INF/((?:ejb-jar|ejb-jar_merged|web"
-            + "|glassfish-ejb-jar|glassfish-web|payara-web|jboss-ejb3|jboss-web)\\.xml"
+            + "|(?:glassfish|payara|sun)-(?:ejb-jar|web)|jboss|jboss-ejb3|jboss-web)\\.xml"
             + "|ibm-(?:ejb-jar|web)-(?:bnd|ext)\\.xm[il]|ibm-managed-bean-bnd\\.xml)");
 
     final Map<String, Descriptor> descriptors = new TreeMap<>();
     final List<Declarations> classes = new ArrayList<>();
     /** The classes of the application's libraries, which no binding of this module can name. */
     final List<Declarations> libraryClasses = new ArrayList<>();
+    /** The listener interfaces of its message-driven beans, where their classes tell. */
+    final Map<String, String> listeners = new TreeMap<>();
     final Source source;
 
     ModuleFiles(Path shown) {
@@ -27,7 +29,8 @@ final class ModuleFiles {
     }
 
     boolean isLibrary(String path) {
-        boolean described = descriptors.keySet().stream().anyMatch(name -> !name.contains("managed-bean"));
+        boolean described = descriptors.keySet().stream().anyMatch(name -> !name.contains("managed-bean")
+                && !name.matches("jboss\\.xml|sun-.*"));
         return !described && !ModuleConfig.isWeb(path) && classes.stream().noneMatch(type ->
                 type.beanType().equals("message-driven") || (!type.beanType().isEmpty() && !path.startsWith("lib/")));
     }

@@ -5,7 +5,6 @@ import io.github.backstop.migration.cell.ModuleConfig.Note;
 import io.github.backstop.migration.internal.ClassFile;
 import io.github.backstop.migration.internal.Components;
 import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.PropertyNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,11 +31,10 @@ final class ModuleReader {
     private final Map<String, Descriptor> bindings = new TreeMap<>();
     private final Map<String, XmlElement> declared = new LinkedHashMap<>();
     private final Map<String, String> beanIds = new HashMap<>();
-    private final Map<String, Map<String, String>> activation = new TreeMap<>();
-    private final Map<String, String> mappedNames = new HashMap<>();
+    private final MessageDrivenBeans listeners;
     private final Origin.Type origin;
     private final ReferenceReader references;
-    private final ModuleSettingsReader settings = new ModuleSettingsReader(notes, beanIds);
+    private final ModuleSettingsReader settings;
 
     ModuleReader(String application, String path, ModuleFiles files, List<String> targets, Origin.Type origin) {
         this.application = application;
@@ -44,7 +42,9 @@ final class ModuleReader {
         this.files = files;
         this.targets = targets;
         this.origin = origin;
+        listeners = new MessageDrivenBeans(files, origin);
         references = new ReferenceReader(notes, origin != Origin.Type.CELL);
+        settings = new ModuleSettingsReader(notes, beanIds, listeners);
     }
 
     /** @param server returns what Liberty's configuration has for a module of that name, by element */
@@ -62,14 +62,15 @@ final class ModuleReader {
         files.classes.stream().filter(type -> annotated && !type.beanType().isEmpty())
                 .forEach(type -> annotatedBean(type, components));
         // WebSphere merges the annotations into this file, so they are known even without the archive
-        parse("ejb-jar_merged.xml").ifPresent(this::activationProperties);
+        parse("ejb-jar_merged.xml").ifPresent(listeners::descriptor);
         ejbJar.ifPresent(this::declarations);
         Stream.concat(declared.values().stream(), web.stream()).forEach(settings::declaration);
         declared.forEach((name, bean) -> components.bean(name, bean.name(), bean.textOf("ejb-class")));
-        if (origin == Origin.Type.WILDFLY) {
-            parse("jboss-ejb3.xml").ifPresent(this::wildFlyBindings);
-            parse("jboss-web.xml").ifPresent(root -> references.wildFlyBindings("", root));
+        listeners.serverDescriptors(references);
+        if (origin == Origin.Type.ARCHIVE) {
+            Stream.concat(ejbJar.stream(), web.stream()).forEach(references::mappedDestinations);
         }
+        ejbJar.ifPresent(references::interceptors);
         Set<String> withoutBindings = new LinkedHashSet<>(declared.keySet());
         Optional<XmlElement> ejbBindings = binding("ibm-ejb-jar-bnd", ejbJar, "3.0", "ejb-jar-bnd", "EJBJarBinding");
         XmlElement webBindings = followedBy(binding("ibm-web-bnd", web, "2.5", "web-bnd", "WebAppBinding"),
@@ -85,10 +86,10 @@ final class ModuleReader {
         }
         references.read("", "", webBindings, web);
         settings.binding("", webBindings);
-        Set<String> unbound = new TreeSet<>(activation.keySet());
+        Set<String> unbound = new TreeSet<>(listeners.names());
         beans.forEach(bean -> unbound.remove(bean.bean()));
         unbound.forEach(bean -> add(bean, "", "", "", "", files.source));
-        Components found = components.read(files, modern, settings.read(files, modern, configured));
+        Components found = components.read(files, modern, settings.read(files, modern, configured), listeners);
         if (isWeb) {
             references.shareBindings();
         }
@@ -104,7 +105,8 @@ final class ModuleReader {
     private XmlElement followedBy(Optional<XmlElement> archive, XmlElement server) {
         XmlElement all = archive.orElseGet(this::none);
         for (XmlElement binding : server == null ? List.<XmlElement>of() : server.children) {
-            if (binding.name().equals("message-driven") && !activation.containsKey(binding.get("name"))) {
+            if (binding.name().equals("message-driven") && !listeners.names().contains(binding.get("name"))
+                    && !listeners.otherListeners().contains(binding.get("name"))) {
                 notes.add(new Note(binding.source(), "has no message-driven bean " + binding.get("name")
                         + ", so this binding is ignored, as it is by Liberty"));
             } else {
@@ -121,24 +123,8 @@ final class ModuleReader {
     private void annotatedBean(ClassFile.Declarations type, ComponentReader components) {
         components.bean(type.beanName(), type.beanType(), type.name());
         if (type.beanType().equals("message-driven")) {
-            Map<String, String> own = activation.computeIfAbsent(type.beanName(), key -> new LinkedHashMap<>());
-            type.activation().forEach((name, value) -> own.put(PropertyNames.canonical(name), value));
-            mappedNames.put(type.beanName(), type.mappedName());
-            if (origin == Origin.Type.WILDFLY && !type.adapter().isEmpty()) {
-                own.put("resourceAdapter", type.adapter());
-            }
+            listeners.annotation(type);
         }
-    }
-
-    private void wildFlyBindings(XmlElement root) {
-        activationProperties(root);
-        root.descendants("resource-adapter-binding").forEach(binding -> activation.forEach((bean, own) -> {
-            if (List.of("*", bean).contains(binding.textOf("ejb-name"))) {
-                own.put("resourceAdapter", binding.textOf("resource-adapter-name"));
-            }
-        }));
-        root.children("enterprise-beans").flatMap(all -> all.children.stream())
-                .forEach(bean -> references.wildFlyBindings(bean.textOf("ejb-name"), bean));
     }
 
     private Optional<XmlElement> parse(String name) throws UnreadableCellException {
@@ -147,24 +133,12 @@ final class ModuleReader {
     }
 
     private void declarations(XmlElement ejbJar) {
-        activationProperties(ejbJar);
+        listeners.descriptor(ejbJar);
         ejbJar.children("enterprise-beans").flatMap(all -> all.children.stream()).forEach(bean -> {
             declared.put(bean.textOf("ejb-name"), bean);
             beanIds.put(bean.get("id"), bean.textOf("ejb-name"));
         });
         beanIds.remove("");
-    }
-
-    private void activationProperties(XmlElement ejbJar) {
-        ejbJar.descendants("message-driven").forEach(bean -> {
-            Map<String, String> own = activation.computeIfAbsent(bean.textOf("ejb-name"), key -> new LinkedHashMap<>());
-            bean.descendants("subscription-durability").forEach(old -> own.put("subscriptionDurability", old.text()));
-            bean.descendants("destination-type").forEach(old -> own.put("destinationType", old.text()));
-            bean.descendants("message-selector").forEach(old -> own.put("messageSelector", old.text()));
-            bean.descendants("activation-config-property").forEach(property -> own.put(
-                    PropertyNames.canonical(property.textOf("activation-config-property-name")),
-                    property.textOf("activation-config-property-value")));
-        });
     }
 
     /** Picks the file that WebSphere reads. The version of the module decides. */
@@ -217,6 +191,9 @@ final class ModuleReader {
         }
         inForce.forEach((name, binding) -> {
             withoutBindings.remove(name);
+            if (binding.is("MessageDrivenBeanBinding") || binding.name().equals("message-driven")) {
+                listeners.check(KnownElements.IBM_BINDING, binding, name);
+            }
             settings.binding(name, binding);
             Optional<XmlElement> declaration = Optional.ofNullable(declared.get(name));
             references.read(name, declaration.orElse(binding).name(), binding, declaration);
@@ -224,18 +201,24 @@ final class ModuleReader {
     }
 
     private void add(String bean, String port, String specification, String destination, String alias, Source source) {
-        Map<String, String> own = activation.getOrDefault(bean, Map.of());
+        if (listeners.otherListeners().contains(bean)) {
+            return;
+        }
+        boolean ibm = !(port + specification).isEmpty();
+        MessageDrivenBeans.Settings found = listeners.settings(bean, Optional.of(source.file()).filter(any -> ibm));
+        Map<String, String> own = found.properties();
         // WildFly's reader masks the secrets, once it has expanded their expressions
         Map<String, String> properties = origin == Origin.Type.WILDFLY ? own : FlatAttributes.of(own);
         boolean mapped = origin == Origin.Type.ARCHIVE && destination.isEmpty() && !own.containsKey("destination")
                 && !own.containsKey("destinationLookup");
-        String link = declared.getOrDefault(bean, none()).textOf("message-destination-link");
-        String bound = origin == Origin.Type.LIBERTY && destination.isEmpty() ? references.linked(link) : destination;
-        Map<String, String> masked = new LinkedHashMap<>(own);
+        String linked = references.linked(found.link());
+        String bound = origin == Origin.Type.LIBERTY && destination.isEmpty() ? linked : destination;
+        Map<String, String> masked = new LinkedHashMap<>(found.declared());
         masked.replaceAll((name, value) -> FlatAttributes.isSecret(name, value) ? Resource.HIDDEN : value);
         beans.add(new BeanBinding(application, path, bean, port, specification,
                 "Durable".equalsIgnoreCase(properties.get("subscriptionDurability")),
                 properties.getOrDefault("subscriptionName", ""), targets, source,
-                mapped ? mappedNames.getOrDefault(bean, "") : bound, alias, properties, masked));
+                mapped ? BeanActivation.first(found.mappedName(), ibm ? "" : linked) : bound, alias, properties,
+                masked));
     }
 }

@@ -24,13 +24,15 @@ final class ModuleSettingsReader {
 
     private final List<ModuleConfig.Note> notes;
     private final Map<String, String> beanIds;
+    private final MessageDrivenBeans listeners;
     private final Map<String, String> referenceIds = new HashMap<>();
     private final Map<List<String>, String> isolation = new HashMap<>();
     private final Map<String, Integer> timeouts = new TreeMap<>();
     private final Map<List<String>, ModuleSettings.EnvironmentEntry> entries = new LinkedHashMap<>();
     private final Set<String> beanNames = new HashSet<>();
 
-    ModuleSettingsReader(List<ModuleConfig.Note> notes, Map<String, String> beanIds) {
+    ModuleSettingsReader(List<ModuleConfig.Note> notes, Map<String, String> beanIds, MessageDrivenBeans listeners) {
+        this.listeners = listeners;
         this.notes = notes;
         this.beanIds = beanIds;
     }
@@ -98,6 +100,9 @@ final class ModuleSettingsReader {
     }
 
     private void extension(String bean, XmlElement owner) {
+        if (listeners.names().contains(bean)) {
+            listeners.check(KnownElements.IBM_EXTENSION, owner, bean);
+        }
         for (XmlElement child : owner.children) {
             String level = child.get("isolation-level") + child.get("isolationLevel");
             String timeout = child.get("transaction-time-out") + child.get("componentTransactionTimeout");

@@ -41,12 +41,13 @@ final class ReferenceReader {
     private final List<Note> notes;
     private final List<Reference> references = new ArrayList<>();
     private final Map<String, String> destinations = new HashMap<>();
-    private final Map<List<String>, String> wildFlyNames = new HashMap<>();
+    private final Map<List<String>, String> serverNames = new HashMap<>();
     private final Map<List<String>, Integer> positions = new HashMap<>();
     private final Map<List<String>, XmlElement> explicit = new LinkedHashMap<>();
     private final Map<List<String>, XmlElement> withoutBinding = new LinkedHashMap<>();
     private final Map<String, String> types = new TreeMap<>();
     private final List<Change> unsupplied = new ArrayList<>();
+    private final Map<List<String>, Change> disagreements = new LinkedHashMap<>();
     private final boolean defaultBindings;
 
     /** @param defaultBindings whether a reference without a binding stands for the resource of its own name */
@@ -66,33 +67,68 @@ final class ReferenceReader {
     }
 
     List<Change> changes() {
-        return Stream.concat(unsupplied.stream(), withoutBinding.entrySet().stream().map(one -> new Change(
-                one.getValue().source().file(), "has no binding for reference " + one.getKey().get(1)
-                        + "; if it is used, bind it and migrate again").whenCalled())).toList();
+        Stream<Change> undecided = disagreements.keySet().stream().filter(key -> !explicit.containsKey(key))
+                .map(disagreements::get);
+        return Stream.concat(Stream.concat(unsupplied.stream(), undecided),
+                withoutBinding.entrySet().stream().map(one -> new Change(
+                        one.getValue().source().file(), "has no binding for reference " + one.getKey().get(1)
+                                + "; if it is used, bind it and migrate again").whenCalled())).toList();
     }
 
-    /** Reads the names that WildFly's own descriptor gives the references of a bean or a web module. */
-    void wildFlyBindings(String bean, XmlElement component) {
+    /** Reads the names that a server's descriptor gives the references of a bean or a web module. The first wins. */
+    void serverBindings(String bean, XmlElement component) {
         for (Reference.Type type : Reference.Type.values()) {
-            component.children(type.element())
-                    .forEach(element -> wildFlyNames.put(key(bean, element.textOf(type.nameElement())),
-                    element.textOf(element.textOf("jndi-name").isEmpty() ? "lookup-name" : "jndi-name")));
+            component.children(type.element()).filter(element -> !mappedName(element).isEmpty()).forEach(element -> {
+                List<String> key = key(bean, element.textOf(type.nameElement()));
+                String taken = serverNames.computeIfAbsent(key, any -> mappedName(element));
+                if (!JndiNames.plain(taken).equals(JndiNames.plain(mappedName(element)))) {
+                    disagreements.put(key, new Change(element.source().file(), "disagrees about reference " + key.get(1)
+                            + " with another descriptor, whose " + taken + " is taken; remove the descriptor that the "
+                            + "old server did not read, and migrate again").whenCalled());
+                }
+            });
         }
     }
 
-    /** Adds an annotation's reference, unless a binding or a descriptor has it. */
-    void inject(String bean, String beanType, ClassFile.Injection injection, Source source) {
+    /** Reads the logical destinations to which a descriptor other than WebSphere's gives a JNDI name. */
+    void mappedDestinations(XmlElement root) {
+        root.descendants("message-destination").filter(one -> !mappedName(one).isEmpty())
+                .forEach(one -> destinations.putIfAbsent(one.textOf("message-destination-name"), mappedName(one)));
+    }
+
+    private static String mappedName(XmlElement element) {
+        return BeanActivation.first(element.textOf("jndi-name"), element.textOf("lookup-name"),
+                element.textOf("mapped-name"));
+    }
+
+    /** Reports the JMS references of interceptors, which get no bindings. */
+    void interceptors(XmlElement ejbJar) {
+        for (Reference.Type type : Reference.Type.values()) {
+            ejbJar.descendants("interceptor").flatMap(one -> one.children(type.element()))
+                    .map(element -> new Declaration(type, element)).filter(one -> one.javaType().contains(".jms."))
+                    .forEach(one -> unsupplied.add(new Change(ejbJar.source().file(), "declares reference " + one.name()
+                            + " for an interceptor, where it is not checked; declare it for the bean").whenCalled()));
+        }
+    }
+
+    /** Adds an annotation's reference, unless a binding or a descriptor has it. Returns whether it is bound now. */
+    boolean inject(String bean, String beanType, ClassFile.Injection injection, Source source) {
         List<String> key = key(bean, injection.name());
         Integer bound = positions.getOrDefault(key, positions.get(key("", injection.name())));
-        String target = wildFlyNames.getOrDefault(key, injection.target());
+        String target = serverNames.getOrDefault(key,
+                serverNames.getOrDefault(key("", injection.name()), injection.target()));
         if (bound != null) {
             type(references.get(bound).jndiName(), injection.type());
-        } else if (target.isEmpty() || JndiNames.isGlobal(target)) {
+        } else if (JndiNames.isScoped(target) && target.equals(injection.target())
+                && !(injection.mapped() && injection.isJms())) {
+            return false; // every server follows such a lookup by itself
+        } else {
             withoutBinding.remove(key);
             add(new Reference(bean, beanType, injection.isDestination()
                     ? Reference.Type.RESOURCE_ENV : Reference.Type.RESOURCE, injection.name(), false,
                     JndiNames.plain(target.isEmpty() ? key.get(1) : target), "", source), injection.type());
         }
+        return true;
     }
 
     private void add(Reference reference, String javaType) {
@@ -206,7 +242,7 @@ final class ReferenceReader {
         String resource = destinations.getOrDefault(element.textOf("message-destination-link")
                 .replaceFirst(".*#", ""), element.textOf("lookup-name"));
         List<String> key = key(bean, declaration.name());
-        resource = wildFlyNames.getOrDefault(key, resource);
+        resource = serverNames.getOrDefault(key, resource);
         if (resource.isEmpty() && defaultBindings && declaration.javaType().matches(".*\\.(jms|sql|mail|net)\\..*")) {
             resource = element.textOf("mapped-name").isEmpty() ? key.get(1) : element.textOf("mapped-name");
         }

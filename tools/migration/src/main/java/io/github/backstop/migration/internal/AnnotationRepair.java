@@ -86,15 +86,15 @@ final class AnnotationRepair {
             values(annotation, "name").forEach(value -> {
                 String name = JndiNames.inEnvironment(value.stringifyValue());
                 if (value instanceof SimpleElementValue text && !name.equals(text.stringifyValue())) {
-                    text.setIndex(addConstant(name)); // a lookup in the code may share the old constant
+                    // a lookup in the code may share the old constant
+                    text.setIndex(addConstant(type.getConstantPool(), name));
                     repairs.add("removed java:comp/env/ from the name of a @Resource");
                 }
             });
         }
     }
 
-    private int addConstant(String text) {
-        ConstantPool pool = type.getConstantPool();
+    static int addConstant(ConstantPool pool, String text) {
         Constant[] constants = Arrays.copyOf(pool.getConstantPool(), pool.getLength() + 1);
         constants[constants.length - 1] = new ConstantUtf8(text);
         pool.setConstantPool(constants);

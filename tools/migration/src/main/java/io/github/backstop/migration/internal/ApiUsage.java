@@ -22,7 +22,7 @@ public final class ApiUsage {
     private static final Pattern METADATA = Pattern.compile("(.*/)?(ibm-[^/]*|META-INF/(maven|ibmconfig)/.*)");
     private static final Pattern COMMENT = Pattern.compile("(?s:<!--.*?(?:-->|\\z))|(?m:^[ \\t]*[#!].*)");
     /** Frameworks integrate with every server and API. That counts only where the application names such a class. */
-    private static final Pattern FRAMEWORK = Pattern.compile("(WEB-INF/classes/|META-INF/versions/\\d+/)?(javax|jakarta"
+    private static final Pattern FRAMEWORK = Pattern.compile("(META-INF/versions/\\d+/)?(javax|jakarta"
             + "|org/(springframework|hibernate|apache|eclipse|jboss|quartz|glassfish|aspectj|slf4j|primefaces|mybatis)"
             + "|com/(sun|google|fasterxml|atomikos)|net/(sf|bytebuddy)|ch/qos|io/(netty|micrometer)|oracle)/.*");
     private static final Pattern PLATFORM = Pattern.compile("(javax|jakarta)[./]((?:[a-z]+[./]){1,5})([A-Z]\\w*|\\*)");
@@ -60,9 +60,12 @@ public final class ApiUsage {
     private final Map<Namespace, Path> namespaces = new HashMap<>();
 
     public static boolean isScanned(String entry) {
-        return entry.endsWith(".class") ? !FRAMEWORK.matcher(entry).matches()
-                : TEXT.matcher(entry).matches() && !METADATA.matcher(entry).matches()
-                        && !FRAMEWORK.matcher(entry).matches();
+        return entry.endsWith(".class") || (TEXT.matcher(entry).matches() && !METADATA.matcher(entry).matches());
+    }
+
+    /** Returns whether a jar's entry is in a framework's package. Nothing in WEB-INF/classes is. */
+    public static boolean isFramework(String entry) {
+        return FRAMEWORK.matcher(entry).matches();
     }
 
     /** Returns whether an entry is a class of IBM MQ's client. */

@@ -4,7 +4,9 @@ package io.github.backstop.migration.internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What follows from all the beans of an application together, since they can share classes. */
@@ -14,6 +16,7 @@ public final class ApplicationBeans {
 
     private final Set<Path> withUnusedAttributes;
     private final List<RemoteBean> remote = new ArrayList<>();
+    private final Map<String, Map<String, String>> otherListeners = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
 
     ApplicationBeans(List<EnterpriseBean> beans, ClassIndex classes) {
@@ -32,6 +35,8 @@ public final class ApplicationBeans {
                         remote.add(new RemoteBean(name, type.file(), ClassFile.oneLine(global))));
                 if (bean.type().equals("message-driven")) {
                     constructor(bean.module(), type, classes);
+                    bean.otherListener(classes).map(ClassFile::oneLine).ifPresent(listener ->
+                            otherListeners.computeIfAbsent(bean.module(), key -> new TreeMap<>()).put(name, listener));
                 }
             });
         }
@@ -48,6 +53,11 @@ public final class ApplicationBeans {
     /** Returns whether only beans that manage their own transactions get the attributes of this class. */
     boolean hasUnusedAttributes(Path classFile) {
         return withUnusedAttributes.contains(classFile);
+    }
+
+    /** Returns the listener interfaces other than that of JMS, by module and bean. */
+    Map<String, Map<String, String>> otherListeners() {
+        return otherListeners;
     }
 
     List<RemoteBean> remote() {

@@ -70,6 +70,9 @@ public final class ArchiveContents {
     private final Map<String, Path> mqClients = new TreeMap<>();
     private final Set<String> withOtherClasses = new HashSet<>();
     private final Map<Path, String> largeDataFiles = new TreeMap<>();
+    private final DefinedResources defined = new DefinedResources();
+    private final UnreadFiles unread = new UnreadFiles();
+    private final Map<String, Map<String, String>> otherListeners = new TreeMap<>();
     private final NamedStrings strings;
     private Manifest manifest = new Manifest();
 
@@ -94,6 +97,7 @@ public final class ArchiveContents {
      */
     public void entry(Path archive, String prefix, String entry) {
         libraries.entry(prefix, entry);
+        unread.entry(archive, entry);
         if (ApiUsage.isMqClient(entry)) {
             mqClients.putIfAbsent(prefix, archive);
         } else if (entry.endsWith(".class")
@@ -115,6 +119,8 @@ public final class ArchiveContents {
                 libraries.add(file, prefix, bytes);
             } else if (bytes.length <= LARGEST_REPAIRED) {
                 descriptor(file, prefix, entry, bytes);
+            } else if (DESCRIPTOR.matcher(entry).matches()) {
+                unread.addDefinitions(file, bytes);
             }
         } catch (IOException e) {
             unreadable(file, e);
@@ -139,7 +145,7 @@ public final class ArchiveContents {
             if (unconverted.contains(entry)) {
                 warnings.put(file, "has a file that is too large to convert or search whole, so each entry named "
                         + ClassFile.oneLine(entry) + " is copied unchanged; if it names javax packages, rename them");
-            } else if (isRead(entry)) {
+            } else if (isRead(entry) && !ApiUsage.isFramework(entry)) {
                 warnings.put(file, "has a file that is too large to search whole; check it for WebSphere's APIs");
             }
         });
@@ -162,7 +168,7 @@ public final class ArchiveContents {
                 declared.add(moduleOf(prefix), type);
             }
         });
-        if (AnnotationRepair.mayApply(bytes)) {
+        if (AnnotationRepair.mayApply(bytes) || DestinationAnnotations.mayApply(bytes)) {
             annotatedClasses.put(new AnnotatedClass(prefix + entry, file), bytes);
         }
     }
@@ -178,6 +184,7 @@ public final class ArchiveContents {
             Element root = XmlDocuments.parse(new ByteArrayInputStream(bytes));
             if (moduleOf(prefix).equals(prefix)) { // no server reads a descriptor in a library of a WAR
                 declared.add(prefix, file, root);
+                defined.add(file, root);
             }
             descriptors.add(new Descriptor(prefix, path, file, root, new ArrayList<>(DescriptorRepair.apply(root))));
             DescriptorRepair.invalidUrlPatterns(root).forEach(pattern -> changes.add(new Change(
@@ -218,6 +225,7 @@ public final class ArchiveContents {
     /** Notes what a class of a module declares. */
     public void add(String prefix, ClassFile.Declarations type) {
         classes.computeIfAbsent(moduleOf(prefix), key -> new ModuleClasses()).add(type);
+        defined.add(type);
         jakartaChanges.addAll(type.jakartaChanges());
         if (type.signsOnToDatabase()) {
             signOn.annotated(type.file());
@@ -225,7 +233,8 @@ public final class ArchiveContents {
     }
 
     /** Call it when the whole archive has been read. */
-    public void repair() throws IOException {
+    public void repair(Origin.Type origin) throws IOException {
+        defined.decide(origin == Origin.Type.ARCHIVE, apis.usesMqDestinations());
         Map<String, Element> ejbJars = new TreeMap<>();
         descriptors.stream().filter(one -> one.path().endsWith("/ejb-jar.xml"))
                 .forEach(one -> ejbJars.put(one.prefix(), one.root()));
@@ -239,10 +248,13 @@ public final class ArchiveContents {
         ApplicationBeans beans = new ApplicationBeans(all, index);
         changes.addAll(beans.changes());
         remoteBeans.addAll(beans.remote());
+        otherListeners.putAll(beans.otherListeners());
         annotatedClasses.forEach((one, bytes) -> {
             try {
-                AnnotationRepair.apply(one.path(), one.file(), bytes, beans.hasUnusedAttributes(one.file()))
-                        .ifPresent(classRepairs::add);
+                Optional<Repair> pointed = DestinationAnnotations.apply(one.path(), one.file(), bytes, defined);
+                pointed.ifPresent(repairs::add);
+                AnnotationRepair.apply(one.path(), one.file(), pointed.flatMap(Repair::bytes).orElse(bytes),
+                        beans.hasUnusedAttributes(one.file())).ifPresent(classRepairs::add);
             } catch (IOException e) {
                 unreadable(one.file(), e);
             }
@@ -255,6 +267,7 @@ public final class ArchiveContents {
     private void repairDescriptors(List<EnterpriseBean> beans) throws IOException {
         for (Descriptor one : descriptors) {
             one.repairs().addAll(classes.get(one.prefix()).removeInjectedDestinations(one.root()));
+            one.repairs().addAll(defined.repair(one.root()));
             one.repairs().addAll(signOn.repair(one.file(), one.root()));
             // no server reads a descriptor in a library of a WAR
             if (one.path().endsWith("/ejb-jar.xml") && moduleOf(one.prefix()).equals(one.prefix())) {
@@ -298,6 +311,19 @@ public final class ArchiveContents {
                 + "Liberty reads there; declare it with its value in ejb-jar.xml or web.xml").whenCalled()));
     }
 
+    public DefinedResources defined() {
+        return defined;
+    }
+
+    public UnreadFiles unread() {
+        return unread;
+    }
+
+    /** Returns the interfaces of a module's message-driven beans that are no JMS listeners, by bean. */
+    public Map<String, String> otherListeners(String prefix) {
+        return otherListeners.getOrDefault(prefix, Map.of());
+    }
+
     public NamedStrings strings() {
         return strings;
     }
@@ -339,6 +365,9 @@ public final class ArchiveContents {
             all.add(new Repair(MANIFEST, apis.usesMqClient().orElse(Path.of(MANIFEST)), manifest(old),
                     "uses IBM MQ's classes; they come from the adapter now"
                             + (namespace == Namespace.JAKARTA ? ", in their Jakarta packages" : "")));
+        } else if (!defined.inApplication().isEmpty()) {
+            all.add(new Repair(MANIFEST, Path.of(MANIFEST), manifest(old),
+                    "added the dependency on Backstop that WildFly needs for the application's own destinations"));
         }
         return all;
     }
@@ -382,6 +411,8 @@ public final class ArchiveContents {
         List<Change> all = new ArrayList<>(changes);
         all.addAll(apis.changes(others));
         all.addAll(signOn.changes());
+        all.addAll(defined.changes());
+        all.addAll(unread.changes());
         mqClients.forEach((prefix, file) -> {
             if (!isRemovable(prefix)) {
                 all.add(new Change(file, "has IBM MQ's client mixed with other classes; build it without the client"));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -21,8 +22,10 @@ import org.apache.bcel.classfile.ClassParser;
 import org.apache.bcel.classfile.ElementValue;
 import org.apache.bcel.classfile.ElementValuePair;
 import org.apache.bcel.classfile.Field;
+import org.apache.bcel.classfile.FieldOrMethod;
 import org.apache.bcel.classfile.JavaClass;
 import org.apache.bcel.classfile.Method;
+import org.apache.bcel.classfile.ParameterAnnotationEntry;
 import org.apache.bcel.generic.CHECKCAST;
 import org.apache.bcel.generic.ClassGenException;
 import org.apache.bcel.generic.ConstantPoolGen;
@@ -33,13 +36,11 @@ import org.apache.bcel.generic.LDC;
 
 /** What a class declares to its container, read without loading it. */
 public final class ClassFile {
-    /** The text of a change that does not apply where IBM's adapter was the server's default. */
-    public static final String DEFAULT_FACTORY = "injects a JMSContext of the server's default connection factory, "
-            + "which is not IBM MQ; add @JMSConnectionFactory, or make a Backstop factory the default";
-
     private static final Pattern DECLARES = Pattern.compile("/ejb/(MessageDriven|Stateless|Stateful|Singleton|EJB"
             + "|Schedules?);|/annotation/Resources?;|/jms/JMS(Context|\\w+Definitions?);|javax/naming/"
-            + "|/inject/Produces;");
+            + "|/inject/Produces;|/resource/\\w+Definitions?;");
+    private static final String FACTORY = "jakarta.jms.ConnectionFactory";
+    private static final Pattern CONTEXT = Pattern.compile("/jms/JMSContext;");
     private static final Pattern BUILT_IN = Pattern.compile("(javax|jakarta)\\.faces\\.(context\\.(FacesContext"
             + "|ExternalContext|Flash)|application\\.ResourceHandler|component\\.UIViewRoot)");
     private static final Pattern VALUE_TYPE = Pattern.compile("byte|char|short|int|long|float|double|boolean"
@@ -52,8 +53,17 @@ public final class ClassFile {
      *
      * @param name   of the reference; empty if the code looks the resource up itself
      * @param target its {@code lookup} or {@code mappedName}, or empty
+     * @param mapped whether that is a {@code mappedName}, which not every server reads
      */
-    public record Injection(String name, String type, String target) {
+    public record Injection(String name, String type, String target, boolean mapped) {
+        Injection(String type, String target) {
+            this("", type, target, false);
+        }
+
+        public boolean isJms() {
+            return type.contains(".jms.");
+        }
+
         /** Returns whether it is a text or a number that the server binds, and no resource. */
         public boolean isValue() {
             return VALUE_TYPE.matcher(type).matches();
@@ -81,7 +91,8 @@ public final class ClassFile {
     public record Declarations(Path file, String name, String superclass, String beanType, String beanName,
                                String mappedName, String adapter, Map<String, String> activation,
                                List<Injection> injections, boolean signsOnToDatabase, List<Change> changes,
-                               List<Change> jakartaChanges) { }
+                               List<Change> jakartaChanges, String listener, List<String> wildFlyAnnotations,
+                               List<DestinationDefinition> destinations) { }
 
     /** Returns nothing for a class that declares nothing. */
     public static Optional<Declarations> read(Path shown, byte[] bytes) throws IOException {
@@ -100,6 +111,7 @@ public final class ClassFile {
         annotations(type.getAnnotationEntries(), "", "");
         for (Field field : type.getFields()) {
             annotations(field.getAnnotationEntries(), field.getName(), field.getType().toString());
+            contexts(field, Stream.empty());
             producer(field.getAnnotationEntries(), field.getType().toString());
         }
         ConstantPoolGen constants = new ConstantPoolGen(type.getConstantPool());
@@ -107,6 +119,8 @@ public final class ClassFile {
             annotations(method.getAnnotationEntries(),
                     PropertyNames.canonical(method.getName().replaceFirst("^set", "")),
                     method.getArgumentTypes().length == 1 ? method.getArgumentTypes()[0].toString() : "");
+            contexts(method, Stream.of(method.getParameterAnnotationEntries())
+                    .map(ParameterAnnotationEntry::getAnnotationEntries));
             producer(method.getAnnotationEntries(), method.getReturnType().toString());
             if (method.getCode() != null) {
                 code(method, constants);
@@ -131,7 +145,27 @@ public final class ClassFile {
                         ? type.getClassName().replaceFirst(".*\\.", "") : name).orElse(""),
                 bean.map(one -> text(one, "mappedName")).orElse(""),
                 find(type.getAnnotationEntries(), "ejb3/annotation/ResourceAdapter").map(one -> text(one, "value"))
-                        .orElse(""), activation, injections, signsOnToDatabase, changes, jakartaChanges);
+                        .orElse(""), activation, injections, signsOnToDatabase, changes, jakartaChanges,
+                listener.map(one -> className(one, "messageListenerInterface")).orElse(""), wildFlyAnnotations(),
+                DestinationAnnotations.read(shown, type));
+    }
+
+    /** Returns those that say when, where and with how many instances a bean gets messages. */
+    private List<String> wildFlyAnnotations() {
+        return Stream.of("Pool", "DeliveryActive", "DeliveryGroup", "DeliveryGroups", "ClusteredSingleton")
+                .filter(name -> find(type.getAnnotationEntries(), "ejb3/annotation/" + name).isPresent()).toList();
+    }
+
+    /** An injected JMSContext without {@code @JMSConnectionFactory} belongs to the server's default factory. */
+    private void contexts(FieldOrMethod member, Stream<AnnotationEntry[]> parameters) {
+        List<AnnotationEntry> factories = Stream.concat(Stream.<AnnotationEntry[]>of(member.getAnnotationEntries()),
+                parameters).flatMap(all -> find(all, "jms/JMSConnectionFactory").stream()).toList();
+        factories.forEach(one -> injections.add(new Injection(FACTORY, text(one, "value"))));
+        String signature = Objects.requireNonNullElse(member.getGenericSignature(), member.getSignature());
+        if (find(member.getAnnotationEntries(), "inject/Inject").isPresent()
+                && CONTEXT.matcher(signature).results().count() > factories.size()) {
+            injections.add(new Injection(FACTORY, JndiNames.DEFAULT_FACTORY));
+        }
     }
 
     /** Before Faces 2.3, applications produced these objects themselves. A qualifier keeps a producer apart. */
@@ -147,13 +181,6 @@ public final class ClassFile {
         find(annotations, "annotation/Resource").ifPresent(one -> resource(one, member, memberType));
         find(annotations, "annotation/Resources").stream().flatMap(all -> nested(all, "value"))
                 .forEach(one -> resource(one, member, memberType));
-        Optional<AnnotationEntry> factory = find(annotations, "jms/JMSConnectionFactory");
-        factory.ifPresent(one ->
-                injections.add(new Injection("", "jakarta.jms.ConnectionFactory", text(one, "value"))));
-        if (memberType.endsWith(".jms.JMSContext") && factory.isEmpty() && find(annotations, "inject/Inject")
-                .isPresent()) {
-            changes.add(new Change(shown, DEFAULT_FACTORY).whenCalled());
-        }
         find(annotations, "ejb/EJB").map(one -> text(one, "lookup")).filter(JndiNames::isGlobal).ifPresent(name ->
                 changes.add(new Change(TargetServer.LIBERTY.others(), shown, "looks up a bean by WebSphere's name "
                         + name + "; use its java:global name")));
@@ -162,23 +189,37 @@ public final class ClassFile {
             changes.add(new Change(Set.of(TargetServer.LIBERTY), shown, "has a persistent timer; set persistent=false, "
                     + "or add Liberty's persistent timer feature and a DefaultDataSource"));
         }
-        if (find(annotations, "jms/JMS\\w+Definitions?").isPresent()) {
-            changes.add(new Change(shown, "defines a JMS resource of its own; point the definition at Backstop, see "
-                    + "docs/reference/existing-applications.md").whenCalled());
-        }
+        Stream.concat(repeated(annotations, "jms/JMSConnectionFactoryDefinition"),
+                Stream.of("ConnectionFactory", "AdministeredObject")
+                        .flatMap(kind -> repeated(annotations, "resource/" + kind + "Definition"))
+                        .filter(one -> DefinedResources.mayBeJms(text(one, "interfaceName"))))
+                .forEach(one -> changes.add(DefinedResources.notCarriedOver(shown, text(one, "name"))));
+    }
+
+    /** Returns the annotations of a type, including those in its container annotation. */
+    static Stream<AnnotationEntry> repeated(AnnotationEntry[] annotations, String name) {
+        return Stream.concat(find(annotations, name).stream(),
+                find(annotations, name + "s").stream().flatMap(all -> nested(all, "value")));
+    }
+
+    private static String className(AnnotationEntry annotation, String name) {
+        return text(annotation, name).replaceAll("^L|;$", "").replace('/', '.');
     }
 
     private void resource(AnnotationEntry resource, String member, String memberType) {
-        String declared = text(resource, "type").replaceAll("^L|;$", "").replace('/', '.');
+        String declared = className(resource, "type");
         String javaType = declared.isEmpty() ? memberType : declared;
         String name = text(resource, "name");
         String lookup = text(resource, "lookup");
         signsOnToDatabase |= javaType.equals("javax.sql.DataSource")
                 && text(resource, "authenticationType").equals("APPLICATION");
         boolean boundValue = VALUE_TYPE.matcher(javaType).matches() && !lookup.isEmpty();
+        if (lookup.equals(JndiNames.DEFAULT_FACTORY) && !javaType.contains(".jms.")) {
+            javaType = FACTORY;
+        }
         if (boundValue || RESOURCE_TYPE.matcher(javaType).matches()) {
             injections.add(new Injection(name.isEmpty() ? type.getClassName() + "/" + member : name, javaType,
-                    lookup.isEmpty() ? text(resource, "mappedName") : lookup));
+                    lookup.isEmpty() ? text(resource, "mappedName") : lookup, lookup.isEmpty()));
         }
     }
 
@@ -193,7 +234,7 @@ public final class ClassFile {
                         && call.getMethodName(constants).matches("lookup|doLookup")
                         && code[i + 2] instanceof CHECKCAST cast
                         && RESOURCE_TYPE.matcher(cast.getType(constants).toString()).matches()) {
-                    injections.add(new Injection("", cast.getType(constants).toString(), oneLine(name)));
+                    injections.add(new Injection(cast.getType(constants).toString(), oneLine(name)));
                 }
             }
         }
@@ -211,7 +252,7 @@ public final class ClassFile {
                         .map(one -> ((AnnotationElementValue) one).getAnnotationEntry()) : Stream.empty();
     }
 
-    private static String text(AnnotationEntry annotation, String name) {
+    static String text(AnnotationEntry annotation, String name) {
         return oneLine(member(annotation, name).map(ElementValue::stringifyValue).orElse(""));
     }
 

@@ -17,8 +17,8 @@ import java.util.Set;
  */
 public record Components(Map<String, String> beans, Map<String, String> types, Set<String> lookups,
                          Set<String> injected, Set<String> values, boolean annotated, List<Change> changes,
-                         ModuleSettings settings) {
+                         ModuleSettings settings, ModuleMessaging messaging) {
 
     public static final Components NONE = new Components(Map.of(), Map.of(), Set.of(), Set.of(), Set.of(), false,
-            List.of(), ModuleSettings.NONE);
+            List.of(), ModuleSettings.NONE, ModuleMessaging.NONE);
 }

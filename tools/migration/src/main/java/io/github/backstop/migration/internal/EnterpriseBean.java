@@ -26,6 +26,29 @@ record EnterpriseBean(String module, String name, String type, boolean annotated
         return declaration.stream().flatMap(bean -> XmlDocuments.texts(bean, element).stream());
     }
 
+    /** Returns the listener interface of a message-driven bean, if its classes show one other than that of JMS. */
+    Optional<String> otherListener(ClassIndex classes) {
+        Optional<String> named = annotation.map(ClassFile.Declarations::listener)
+                .filter(one -> !one.isEmpty() && !one.equals(Object.class.getName()));
+        if (named.isPresent()) {
+            return named.filter(one -> !isJms(one, classes));
+        } else if (annotatedClass().filter(own -> !isJms(own.name(), classes)).isEmpty()
+                || !hierarchy.get(hierarchy.size() - 1).superclass().equals(Object.class.getName())) {
+            return Optional.empty(); // a superclass that was not read may be a JMS listener
+        }
+        return hierarchy.stream().flatMap(own -> businessInterfaces(own).stream()).findFirst();
+    }
+
+    private boolean isJms(String className, ClassIndex classes) {
+        return classes.withSupertypes(module, List.of(className)).stream()
+                .anyMatch(one -> one.endsWith(".jms.MessageListener"));
+    }
+
+    private static List<String> businessInterfaces(ClassOutline type) {
+        return type.interfaces().stream()
+                .filter(one -> !one.matches("java\\.io\\..*|(javax|jakarta)\\.ejb\\..*")).toList();
+    }
+
     boolean managesTransactions() {
         return declared("transaction-type").findFirst().map("Bean"::equals)
                 .orElse(annotatedClass().filter(ClassOutline::beanManaged).isPresent());
@@ -49,8 +72,7 @@ record EnterpriseBean(String module, String name, String type, boolean annotated
     }
 
     private Stream<String> remoteInterfaces(ClassOutline type, ClassIndex classes) {
-        List<String> business = type.interfaces().stream()
-                .filter(one -> !one.matches("java\\.io\\..*|(javax|jakarta)\\.ejb\\..*")).toList();
+        List<String> business = businessInterfaces(type);
         return Stream.concat(type.remote().map(listed -> listed.isEmpty() ? business : listed).stream()
                 .flatMap(List::stream), business.stream()
                 .filter(one -> classes.find(module, one).flatMap(ClassOutline::remote).isPresent()));

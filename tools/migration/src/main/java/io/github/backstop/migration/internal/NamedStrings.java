@@ -27,10 +27,11 @@ public final class NamedStrings {
             Pattern.compile("(?i)Ibm(NewX509|X509|PKIX|JSSE2?|JCE(FIPS|Plus)?|SecureRandom"
             + "|CertPath)|SSL_TLS(v2)?");
     /** A name with a dot is more likely a file's. */
-    private static final Pattern RESOURCE = Pattern.compile("(java:/?)?(jdbc|jms|jboss/datasources)(/[\\w-]+){1,9}");
+    private static final Pattern RESOURCE = Pattern.compile("(java:/?)?(jdbc|jms|jboss/datasources)(/[\\w-]+){1,9}"
+            + "|java:/?(JmsXA|ConnectionFactory|jboss/DefaultJMSConnectionFactory)");
     private static final Pattern WORD = Pattern.compile("[\\w./:-]++");
     private static final Pattern SERVER_DESCRIPTOR =
-            Pattern.compile("(.*/)?(glassfish|payara|sun|jboss|weblogic)-[^/]*");
+            Pattern.compile("(.*/)?((glassfish|payara|sun|jboss|weblogic)-[^/]*|jboss\\.xml)");
     private static final Pattern REFERENCE_NAME = Pattern.compile("-ref-name>[^<]*+|<(lookup|mapped)-name>[^<]*+");
     private static final int LONGEST = 256;
     private static final int VERSION_BYTES = 8;
@@ -58,6 +59,10 @@ public final class NamedStrings {
     }
 
     void add(Path file, String text) {
+        // code may look the name up in steps, and a properties file may escape its colon
+        if (text.endsWith("DefaultJMSConnectionFactory") && text.matches("((.*:)?comp/)?DefaultJMSConnectionFactory")) {
+            files.putIfAbsent(JndiNames.DEFAULT_FACTORY, file);
+        }
         if (text.length() <= LONGEST && (wanted.contains(text) || text.startsWith("ejb/")
                 || ((text.indexOf('/') > 0 || text.indexOf(':') > 0 || text.length() < 20) && Stream.of(ALSO_LIBERTY,
                         WEBSPHERE, IBM_JDK, RESOURCE).anyMatch(pattern -> pattern.matcher(text).matches())))) {

@@ -5,6 +5,7 @@ import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.internal.DestinationDefinition;
 import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
@@ -60,6 +61,7 @@ final class ActivationSpecs {
             PortSettingsPlan.batches(settings, activation).ifPresent(text -> from.report(Kind.BATCH, text));
         }
         String factory = factory(from, jndiName);
+        resources.leftBehind.put(bean, from.names("").stream().filter(bean.properties()::containsKey).toList());
         lookups.put(PortPlan.FACTORY, factory);
         activation.putAll(resources.factories.address(factory));
         settings.putAll(resources.factories.portSettings(factory));
@@ -116,21 +118,30 @@ final class ActivationSpecs {
                 || !(from.peek("destinationLookup") + from.peek("destinationJndiName")).isEmpty();
         String name = from.take("destinationLookup", "destinationJndiName", "destination");
         from.withoutEffect(name + " wins", "destinationJndiName", "destination");
-        if (jndi) {
+        Optional<DestinationDefinition> defined = resources.definedBy(bean.application(), name);
+        if (defined.isPresent()) { // a port's object is outside the application, so it gets a destination of its own
+            create(defined.get().isTopic(), defined.get().mqProperties(), source, activation, lookups);
+        } else if (jndi) {
             resources.require("destination", name, from.subject(), source)
                     .ifPresent(found -> resources.destinations.bind(found, activation, lookups));
         } else if (name.contains("${") ? resources.origin.isIbmAdapter()
                 : bean.declared().containsKey("destination") && !name.contains("://")) {
             // only an administered object can take its name from the environment, and Liberty gives a bean no other
-            String jndiName = resources.jndiNames.claim("jms/" + UniqueNames.plain(activation.get("listenerPort")));
-            Resource made = new Resource(jndiName, topic ? "MQTopic" : "MQQueue",
-                    Map.of("jndiName", jndiName, topic ? "baseTopicName" : "baseQueueName", name), "", source);
-            resources.destinations.add(made);
-            resources.destinations.bind(made, activation, lookups);
+            create(topic, Map.of(topic ? "baseTopicName" : "baseQueueName", name), source, activation, lookups);
         } else {
             activation.put("destinationType", topic ? "jakarta.jms.Topic" : "jakarta.jms.Queue");
             activation.put(topic ? "topicName" : "queueName", name);
         }
+    }
+
+    private void create(boolean topic, Map<String, String> properties, Source source, Map<String, String> activation,
+                        Map<String, String> lookups) {
+        String jndiName = resources.jndiNames.claim("jms/" + UniqueNames.plain(activation.get("listenerPort")));
+        Map<String, String> values = new LinkedHashMap<>(properties);
+        values.put("jndiName", jndiName);
+        Resource made = new Resource(jndiName, topic ? "MQTopic" : "MQQueue", values, "", source);
+        resources.destinations.add(made, true);
+        resources.destinations.bind(made, activation, lookups);
     }
 
     /** A specification counts failures in a row, of any messages. It has no limit for a single message. */

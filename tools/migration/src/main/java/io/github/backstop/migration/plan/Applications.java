@@ -30,7 +30,7 @@ final class Applications {
         application.resources().forEach(resource -> resources.leave(resource, "it is defined within "
                 + application.name() + ", where it overrides any resource of the server with that name"));
         List<ModulePlan> modules = application.modules().stream()
-                .map(module -> module("module " + application.name() + "/" + module.path(), module)).toList();
+                .map(module -> module(application.name(), module)).toList();
         Stream.of(application.contents().dataSources().keySet().stream(), application.modules().stream()
                         .flatMap(module -> module.components().lookups().stream()),
                         application.contents().strings().files().keySet().stream())
@@ -41,22 +41,24 @@ final class Applications {
                 verdicts.of(application, modules));
     }
 
-    private ModulePlan module(String subject, ModuleConfig module) {
+    private ModulePlan module(String application, ModuleConfig module) {
+        String subject = "module " + application + "/" + module.path();
         module.notes().forEach(note -> findings.add(Kind.APPLICATION, note.source(), subject + " " + note.text()));
         List<BoundReference> references = module.references().stream()
-                .flatMap(reference -> bind(subject, reference,
+                .flatMap(reference -> bind(application, subject, reference,
                         module.components().settings().isolation(reference.bean(), reference.name())).stream())
                                 .toList();
-        List<String> own = module.files().stream().filter(file -> file.matches("(glassfish|payara|jboss)-.*"))
+        List<String> own = module.files().stream().filter(file -> file.matches("(glassfish|payara|sun|jboss).*"))
                 .sorted().toList();
         if (!own.isEmpty() && !(references.isEmpty() && module.beans().isEmpty())) {
-            findings.add(Kind.APPLICATION, module.source(), subject + " already has " + own + "; one that is replaced "
-                    + "stays in the copy as *.original, so merge what you still need");
+            findings.add(Kind.APPLICATION, module.source(), subject + " already has " + own + ". The new descriptors "
+                    + "replace or hide them, and a replaced one stays in the copy as *.original; merge what you still "
+                    + "need beyond the ports and references that report.txt lists");
         }
         return new ModulePlan(module, references);
     }
 
-    private Optional<BoundReference> bind(String subject, Reference reference, String isolation) {
+    private Optional<BoundReference> bind(String application, String subject, Reference reference, String isolation) {
         Optional<Resource> target = resources.find(reference.jndiName());
         if (target.isPresent() && target.get().isMq() && target.get().isFactory()) {
             return Optional.of(new BoundReference(reference,
@@ -64,7 +66,10 @@ final class Applications {
         } else if (target.filter(DataSources::canCreate).isPresent()) {
             return Optional.of(new BoundReference(reference,
                     resources.dataSources.forReference(target.get(), reference.alias(), isolation), Target.FACTORY));
-        } else if (resources.destinations.has(reference.jndiName())) {
+        } else if (reference.jndiName().equals(JndiNames.DEFAULT_FACTORY)) {
+            return Optional.of(new BoundReference(reference, reference.jndiName(), Target.OTHER));
+        } else if (resources.destinations.has(reference.jndiName())
+                || resources.definedBy(application, reference.jndiName()).isPresent()) {
             return Optional.of(new BoundReference(reference, reference.jndiName(), Target.DESTINATION));
         }
         // WebSphere's tools also bind an injected MessageDrivenContext, to a name that nothing has

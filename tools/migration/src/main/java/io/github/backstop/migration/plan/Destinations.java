@@ -36,10 +36,11 @@ final class Destinations {
         return plans.containsKey(jndiName);
     }
 
-    void add(Resource destination) {
+    /** @param ofAdapter whether its properties have the names and values of IBM's adapter, and not WebSphere's */
+    void add(Resource destination, boolean ofAdapter) {
         Attributes from = Attributes.of("destination", destination, findings);
         Map<String, String> properties = Rule.apply(destination.isTopic() ? Rules.TOPIC : Rules.QUEUE, from);
-        if (origin.isIbmAdapter()) {
+        if (ofAdapter) {
             properties.putAll(Rule.apply(Rules.ADAPTER_DESTINATION, from));
         }
         properties.putAll(Rule.apply(Rules.DESTINATION, from));

@@ -8,12 +8,17 @@ import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.internal.AdapterRules;
+import io.github.backstop.migration.internal.DefinedResources;
+import io.github.backstop.migration.internal.DestinationDefinition;
+import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The resources that one server sees, and what they become. */
@@ -24,6 +29,9 @@ final class ServerResources {
     final Destinations destinations;
     final Factories factories;
     final DataSources dataSources;
+    /** The activation properties of each bean that its port did not get. */
+    final Map<BeanBinding, List<String>> leftBehind = new HashMap<>();
+    private final Map<String, DefinedResources> defined = new TreeMap<>();
     private final Cell cell;
     private final ServerConfig server;
 
@@ -31,6 +39,7 @@ final class ServerResources {
         this.cell = cell;
         this.server = server;
         origin = cell.origin();
+        cell.applications(server).forEach(one -> defined.put(one.name(), one.contents().defined()));
         findings = new Findings(origin.type() == Origin.Type.ARCHIVE);
         Credentials credentials = new Credentials(cell.security(), server, origin);
         destinations = new Destinations(findings, credentials, origin);
@@ -51,7 +60,7 @@ final class ServerResources {
             } else if (resource.isFactory()) {
                 factories.add(resource, ports.getOrDefault(resource.jndiName(), 0L));
             } else if (!resource.isActivationSpec()) {
-                destinations.add(resource);
+                destinations.add(resource, origin.type() != Origin.Type.CELL);
             } else if (!specifications.contains(resource.jndiName())) {
                 leave(resource, "no bean of this server is bound to it");
             }
@@ -67,6 +76,9 @@ final class ServerResources {
         }
         cell.beans(server).stream().filter(bean -> origin.type() == Origin.Type.WILDFLY
                 && !bean.activationSpec().isEmpty()).forEach(bean -> reportKept(bean.properties(), bean.source()));
+        defined.values().stream().flatMap(own -> own.inApplication().stream()).forEach(one -> findings.add(Kind.EDITED,
+                new Source(one.file(), 1), "only the copy in apps/ defines " + one.name() + " on Backstop; to use the "
+                        + "edited files, change the definition as docs/reference/existing-applications.md describes"));
     }
 
     private void reportKept(Map<String, String> values, Source source) {
@@ -93,6 +105,12 @@ final class ServerResources {
 
     Optional<Resource> find(String jndiName) {
         return cell.find(server, jndiName);
+    }
+
+    /** Finds a destination that the copy of an application defines on Backstop. */
+    Optional<DestinationDefinition> definedBy(String application, String jndiName) {
+        return Optional.ofNullable(defined.get(application)).flatMap(own -> own.destination(jndiName))
+                .filter(any -> JndiNames.isScoped(jndiName));
     }
 
     /** Finds a resource, and reports it if it is missing. */

@@ -2,16 +2,19 @@
 package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.internal.Change;
+import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.internal.TargetServer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The JNDI names that a new server's own configuration has or forbids. One stops the whole script, and with it every
- * application. The script removes nothing itself, because other applications may use the server's resource.
+ * The JNDI names that a new server's own configuration has or forbids. One that the user can free must be freed before
+ * the script runs, which removes nothing itself, because other applications may use the server's resource. In place of
+ * any other, the script creates a name that the server allows.
  */
 final class TakenNames {
     private static final String BROKER = "/subsystem=messaging-activemq/server=default/";
@@ -25,9 +28,7 @@ final class TakenNames {
                     + ":write-attribute(name=entries, value=[java:/JmsXA]), then reload"),
             wildFly("jms/queue/DLQ", BROKER + "jms-queue=DLQ:remove"),
             wildFly("jms/queue/ExpiryQueue", BROKER + "jms-queue=ExpiryQueue:remove"),
-            wildFly("jboss/datasources/ExampleDS", "/subsystem=datasources/data-source=ExampleDS:remove, then reload"),
-            new Taken(TargetServer.PAYARA, "jdbc/__default", "give yours another name"),
-            new Taken(TargetServer.PAYARA, "jdbc/__TimerPool", "give yours another name"));
+            wildFly("jboss/datasources/ExampleDS", "/subsystem=datasources/data-source=ExampleDS:remove, then reload"));
 
     private record Taken(TargetServer server, String jndiName, String remedy) { }
 
@@ -44,11 +45,20 @@ final class TakenNames {
                 resources.dataSources.all().stream().map(DataSourcePlan::jndiName)).flatMap(names -> names).toList();
         Stream<Change> taken = TAKEN.stream().filter(one -> created.contains(one.jndiName())).map(one ->
                 change(one.server(), one.jndiName(), "has for a resource of its own; " + one.remedy()));
-        Stream<Change> refused = created.stream().flatMap(name -> Stream.of(TargetServer.values())
-                .filter(server -> name.matches(server == TargetServer.PAYARA ? ".*:.*" : "java:(comp|module|app)/.*"))
-                .map(server -> change(server, name, "does not allow in its configuration; use one such as jms/name")));
+        Stream<Change> refused = created.stream().filter(name -> !name.equals(JndiNames.PAYARA_DEFAULT_FACTORY))
+                .flatMap(name -> Stream.of(TargetServer.values()).flatMap(server -> refusal(server, name).stream()));
         return Stream.concat(taken, refused).filter(change -> namespace.servers().containsAll(change.servers())
                 && resources.origin.others().containsAll(change.servers())).toList();
+    }
+
+    private static Optional<Change> refusal(TargetServer server, String name) {
+        String allowed = JndiNames.allowedOn(server, name);
+        if (!allowed.equals(name)) {
+            return Optional.of(change(server, allowed + " in place of " + name, "has taken or does not allow. Ports "
+                    + "and bindings follow; change the name wherever else an application has it").whenCalled());
+        }
+        return Optional.of(change(server, name, "does not allow in its configuration; use one such as jms/name"))
+                .filter(any -> JndiNames.isOfOneApplication(name));
     }
 
     private static Change change(TargetServer server, String jndiName, String why) {

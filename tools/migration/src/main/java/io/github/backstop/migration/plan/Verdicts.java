@@ -6,7 +6,6 @@ import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.ClassFile;
 import io.github.backstop.migration.internal.Components;
 import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.internal.LibertyFeatures;
@@ -65,11 +64,10 @@ final class Verdicts {
                 "application " + application.name() + " " + unit.providerChange(resources.origin)));
         Set<Change> changes = new LinkedHashSet<>(application.contents().changes(namespace, resources.origin.others()));
         changes.addAll(application.contents().missingLibraries(resources.origin.others()));
-        modules.stream().flatMap(module -> module.module().components().changes().stream())
-                .map(this::withDefaultFactory).forEach(changes::add);
+        modules.stream().flatMap(module -> module.module().components().changes().stream()).forEach(changes::add);
+        changes.addAll(UnsettledMessaging.of(resources, application));
         changes.addAll(strings(application));
-        changes.forEach(change -> resources.findings.add(Kind.APPLICATION, new Source(change.file(), 1),
-                "application " + application.name() + " " + change.text()));
+        changes.forEach(change -> report(application, change));
         if (application.archive().isEmpty()) {
             return List.of();
         }
@@ -122,11 +120,15 @@ final class Verdicts {
         return all;
     }
 
-    /** Liberty's default factory is the one with this id, which the migration keeps. */
-    private Change withDefaultFactory(Change change) {
-        return change.text().equals(ClassFile.DEFAULT_FACTORY)
-                && resources.origin.liberty().ids().containsValue("DefaultJMSConnectionFactory")
-                ? change.onlyOn(TargetServer.LIBERTY.others()) : change;
+    /** A finding has no verdict around it, so it must say which servers it is about. */
+    private void report(Application application, Change change) {
+        List<String> servers = namespace.servers().stream().filter(change.servers()::contains)
+                .map(TargetServer::toString).toList();
+        if (!servers.isEmpty()) {
+            resources.findings.add(Kind.APPLICATION, new Source(change.file(), 1),
+                    (servers.size() == namespace.servers().size() ? "" : "on " + String.join(" and ", servers) + ", ")
+                            + "application " + application.name() + " " + change.text());
+        }
     }
 
     /** Returns what the application's strings name of the old server, and a new one does not have. */

@@ -21,24 +21,25 @@ public final class AsadminCommands {
     /** Words of each command, without {@code asadmin} and without a shell's quotes. */
     public static List<List<String>> of(ServerPlan plan) {
         List<List<String>> commands = new ArrayList<>();
-        Dialect dialect = new Dialect(TargetServer.PAYARA, plan.origin());
+        Dialect dialect = new Dialect(TargetServer.PAYARA, plan);
         Stream.concat(plan.pools().stream(), ServerSettings.recoveryPools(plan)).forEach(pool -> {
             commands.add(pool(pool, dialect));
-            commands.add(command(List.of("create-connector-resource", "--poolname", pool.name()), pool.jndiName()));
+            commands.add(command(List.of("create-connector-resource", "--poolname", pool.name()),
+                    dialect.jndi(pool.jndiName())));
         });
         boolean castable = ServerSettings.castsDestinations(plan);
         plan.destinations().forEach(destination -> commands.add(adminObject(castable
                 ? List.of("jakarta.jms.Destination", "--classname", "io.github.backstop.ra.BackstopMQ"
                         + destination.type())
                 : List.of("jakarta.jms." + destination.type()), dialect.properties(destination, castable),
-                destination.jndiName())));
+                dialect.jndi(destination.jndiName()))));
         plan.ports().forEach(port -> commands.add(adminObject(List.of("io.github.backstop.ra.ListenerPortSettings"),
                 dialect.properties(port), port.jndiName())));
         ServerDataSources.jars(plan).forEach(jar -> commands.add(List.of("add-library", jar.path())));
         ServerDataSources.of(plan, TargetServer.PAYARA).forEach(dataSource -> {
             commands.add(jdbcPool(dataSource));
             commands.add(command(List.of("create-jdbc-resource", "--connectionpoolid", dataSource.name()),
-                    dataSource.jndiName()));
+                    dialect.jndi(dataSource.jndiName())));
         });
         plan.setup().runtime().names().forEach((name, value) -> commands.add(withProperties(new ArrayList<>(List.of(
                 "create-custom-resource", "--restype", "java.lang.String", "--factoryclass",

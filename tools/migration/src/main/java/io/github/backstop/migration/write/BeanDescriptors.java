@@ -39,15 +39,22 @@ final class BeanDescriptors {
     private final Dialect payara;
     private final Dialect wildFly;
     private final List<String> webAliases = new ArrayList<>();
+    private boolean hasPayaraDescriptor;
 
     BeanDescriptors(ServerPlan plan) {
         namespace = plan.namespace();
-        payara = new Dialect(TargetServer.PAYARA, plan.origin());
-        wildFly = new Dialect(TargetServer.WILDFLY, plan.origin());
+        payara = new Dialect(TargetServer.PAYARA, plan);
+        wildFly = new Dialect(TargetServer.WILDFLY, plan);
+    }
+
+    void add(ApplicationPlan.ModulePlan module) {
+        module.references().forEach(this::add);
+        addAliases(module.module());
+        hasPayaraDescriptor = module.module().files().contains("payara-ejb-jar.xml");
     }
 
     /** WildFly resolves a relative {@code lookup} under java:comp/env, so each gets a reference of that name. */
-    void addAliases(ModuleConfig module) {
+    private void addAliases(ModuleConfig module) {
         Components components = module.components();
         if (module.isWeb()) {
             webAliases.addAll(components.injected());
@@ -66,7 +73,7 @@ final class BeanDescriptors {
         bean.binding = binding;
     }
 
-    void add(BoundReference bound) {
+    private void add(BoundReference bound) {
         if (bound.reference().bean().isEmpty()) {
             webReferences.add(bound);
             return;
@@ -92,7 +99,10 @@ final class BeanDescriptors {
     Map<String, String> files() {
         Map<String, String> files = new TreeMap<>();
         if (!beans.isEmpty()) {
-            files.put("glassfish-ejb-jar.xml", payara());
+            files.put("glassfish-ejb-jar.xml", payara("glassfish-ejb-jar"));
+            if (hasPayaraDescriptor) { // Payara 7 would prefer the old one
+                files.put("payara-ejb-jar.xml", payara("payara-ejb-jar"));
+            }
             files.put("jboss-ejb3.xml", wildFly());
         }
         if (!webReferences.isEmpty() || !webAliases.isEmpty()) {
@@ -122,8 +132,8 @@ final class BeanDescriptors {
                         null), name, ApplicationPlan.Target.OTHER))).toList();
     }
 
-    private String payara() {
-        XmlWriter xml = new XmlWriter().open("glassfish-ejb-jar").open("enterprise-beans");
+    private String payara(String root) {
+        XmlWriter xml = new XmlWriter().open(root).open("enterprise-beans");
         beans.forEach((name, bean) -> {
             references(xml.open("ejb").text("ejb-name", Dialect.text(name)), bean.references, payara);
             if (bean.port != null) {

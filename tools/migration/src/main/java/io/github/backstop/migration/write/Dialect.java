@@ -2,6 +2,7 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.internal.TargetServer;
@@ -10,13 +11,23 @@ import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
+import io.github.backstop.migration.plan.ServerPlan;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How each server spells literal text, environment variables and global JNDI names. */
-record Dialect(TargetServer server, Origin origin) {
+record Dialect(TargetServer server, Origin origin, Set<String> created) {
+    Dialect(TargetServer server, ServerPlan plan) {
+        this(server, plan.origin(), Stream.of(plan.pools().stream().map(PoolPlan::jndiName),
+                plan.destinations().stream().map(DestinationPlan::jndiName),
+                plan.dataSources().stream().map(DataSourcePlan::jndiName)).flatMap(names -> names)
+                .collect(Collectors.toSet()));
+    }
+
 
     /**
      * Keeps the server from expanding an expression. Payara and Liberty have no escape for that, and WildFly expands an
@@ -45,7 +56,9 @@ record Dialect(TargetServer server, Origin origin) {
                 .orElse((server == TargetServer.PAYARA ? "${ENV=" : "${env.") + name + "}");
     }
 
-    String jndi(String name) {
+    String jndi(String old) {
+        String name = created.contains(old) && origin.others().contains(server) ? JndiNames.allowedOn(server, old)
+                : old;
         return server == TargetServer.WILDFLY && !name.startsWith("java:")
                 ? (name.startsWith("jboss/") ? "java:" : "java:/") + name : name;
     }

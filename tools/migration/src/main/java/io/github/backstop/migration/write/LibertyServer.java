@@ -28,7 +28,7 @@ final class LibertyServer {
     private final Dialect dialect;
 
     private LibertyServer(ServerPlan plan) {
-        dialect = new Dialect(TargetServer.LIBERTY, plan.origin());
+        dialect = new Dialect(TargetServer.LIBERTY, plan);
     }
 
     static String xml(ServerPlan plan) {

@@ -129,8 +129,7 @@ public final class Output {
         Map<String, Map<String, String>> modules = new TreeMap<>();
         for (ApplicationPlan.ModulePlan module : application.modules()) {
             BeanDescriptors own = beans.computeIfAbsent(module.module().path(), path -> new BeanDescriptors(plan));
-            module.references().forEach(own::add);
-            own.addAliases(module.module());
+            own.add(module);
             modules.put(module.module().path(), new LibertyBindings(module, own).files());
         }
         beans.forEach((path, own) -> modules.computeIfAbsent(path, key -> new TreeMap<>()).putAll(own.files()));
@@ -141,6 +140,9 @@ public final class Output {
             }
         }
         if (application.archive().isPresent()) {
+            for (ApplicationPlan.ModulePlan module : application.modules()) {
+                OtherListeners.keep(module.module().components().messaging(), modules.get(module.module().path()));
+            }
             archive(new Conversion(application.archive().get(), modules,
                     application.contents().repairs(namespace), application.contents().largeDataFiles(), namespace),
                     server.resolve("apps").resolve(application.fileName()));

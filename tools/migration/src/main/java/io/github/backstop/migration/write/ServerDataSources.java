@@ -17,7 +17,7 @@ final class ServerDataSources {
 
     /** Their properties are ready to be written, and include the secrets' variables. */
     static List<DataSourcePlan> of(ServerPlan plan, TargetServer server) {
-        Dialect dialect = new Dialect(server, plan.origin());
+        Dialect dialect = new Dialect(server, plan);
         return plan.dataSources().stream().map(source -> {
             Optional<XaWrapper> wrapper = XaWrapper.of(source.className(), server)
                     .filter(any -> source.xa() && plan.setup().production());

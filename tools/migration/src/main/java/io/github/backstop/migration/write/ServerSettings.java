@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.internal.JndiNames;
+import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.LinkedHashMap;
@@ -30,7 +32,8 @@ final class ServerSettings {
         return plan.pools().stream().filter(pool -> !pool.xa() && ofPorts.contains(pool.jndiName())).map(pool -> {
             Map<String, String> properties = new LinkedHashMap<>(pool.properties());
             properties.remove("clientId"); // only one connection may have it
-            return new PoolPlan("recovery/" + pool.jndiName(), true, "2", properties, pool.type(), pool.secrets(),
+            return new PoolPlan("recovery/" + JndiNames.allowedOn(TargetServer.PAYARA, pool.jndiName()), true, "2",
+                    properties, pool.type(), pool.secrets(),
                     "recovery_" + pool.name());
         });
     }

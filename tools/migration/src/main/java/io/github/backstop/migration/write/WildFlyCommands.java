@@ -22,7 +22,7 @@ final class WildFlyCommands {
     private final Dialect dialect;
 
     private WildFlyCommands(ServerPlan plan) {
-        dialect = new Dialect(TargetServer.WILDFLY, plan.origin());
+        dialect = new Dialect(TargetServer.WILDFLY, plan);
     }
 
     static String script(ServerPlan plan) {

@@ -52,7 +52,7 @@ public final class AdapterJudge {
 
     public static List<Refusal> refusals(ServerPlan plan, TargetServer server) {
         AdapterJudge judge = new AdapterJudge();
-        Dialect dialect = new Dialect(server, plan.origin());
+        Dialect dialect = new Dialect(server, plan);
         try (DeploymentCheck adapter = new DeploymentCheck(server == TargetServer.LIBERTY)) {
             plan.pools().forEach(pool -> judge.deploy("", () -> adapter.factory(
                     Dialect.text(dialect.jndi(pool.jndiName())), filledIn(dialect.properties(pool)))));

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.migration.MigrateCommand;
+import io.github.backstop.servers.migrated.CopyBean;
+import io.github.backstop.servers.migrated.DefaultFactoryBean;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Archives from GlassFish are migrated alone. The step for the default factory is taken from the report. */
+@Tag("tools")
+class ArchiveMigrationIT {
+    private static final String OUTPUT = "out/copy/";
+    private static final String DEPLOYMENTS = "deploy %1$sapps/copy.jar\ndeploy %1$sapps/reply.war\n".formatted(OUTPUT);
+    private static final String BEANS = "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0' "
+            + "bean-discovery-mode='annotated'/>";
+    /** Payara adds these only to a domain without a jms-service, which the tests' domain needs to stay on loopback. */
+    private static final String PAYARA_DEFAULT = """
+            create-connector-connection-pool --raname jmsra --connectiondefinition jakarta.jms.ConnectionFactory own
+            create-connector-resource --poolname own jms/__defaultConnectionFactory
+            """;
+    private static final List<String> ORDERS = IntStream.range(0, 30).mapToObj(i -> "order " + i).toList();
+
+    private ClientQueues queues;
+    private Site site;
+
+    @BeforeEach
+    void migrate() throws IOException {
+        queues = new ClientQueues("QM1", Stream.of("REQUESTS", "REPLIES", "ORDERS", "COPIES")
+                .map(name -> "DEFINE QLOCAL(" + name + ")\n").collect(Collectors.joining()));
+        site = Site.prepare("ArchiveMigrationIT", "", queues.port(), List.of());
+        assertThat(new CommandLine(new MigrateCommand()).execute(copyJar().toString(),
+                site.directory().resolve("out").toString(), "--ear=" + replyWar())).isZero();
+        assertThat(output("report.txt")).contains("BSTP2400I copy.jar runs on Payara, WildFly, Liberty")
+                .doesNotContain("BSTP2400I reply.war", "cannot start");
+        site.write("""
+                MQ_HOST=127.0.0.1
+                MQ_PORT=%d
+                MQ_CHANNEL=SYSTEM.DEF.SVRCONN
+                MQ_QUEUE_MANAGER=QM1
+                MQ_USER=app
+                MQ_PASSWORD=unchecked
+                """.formatted(queues.port()), "server.env");
+        queues.send("ORDERS?priority=9", List.of("for another bean"));
+        queues.send("ORDERS", ORDERS);
+        queues.send("REQUESTS", List.of("request"));
+    }
+
+    @AfterEach
+    void stop() {
+        queues.close();
+    }
+
+    @Test
+    void onPayara() throws Exception {
+        Payara payara = new Payara();
+        try (ServerProcess server = payara.launch(site)) {
+            payara.configure(site, site.write(PAYARA_DEFAULT + "deploy backstop.rar\n"
+                    + (output("payara.sh") + step("Payara")).lines().filter(line -> line.startsWith("asadmin "))
+                            .map(line -> line.substring("asadmin ".length()) + "\n")
+                            .collect(Collectors.joining())
+                    + "restart-domain --domaindir " + site.directory().resolve("domains") + " domain1\n" + DEPLOYMENTS,
+                    "install.asadmin"));
+            assertRoutes(server);
+        }
+    }
+
+    @Test
+    void onWildFly() throws Exception {
+        WildFly wildFly = new WildFly();
+        try (ServerProcess server = wildFly.launch(site)) {
+            wildFly.configure(site, site.write("deploy backstop.rar\n" + output("wildfly.cli") + step("WildFly")
+                    + "\nreload\n" + DEPLOYMENTS, "install.cli"));
+            assertRoutes(server);
+        }
+    }
+
+    @Test
+    void onLiberty() throws Exception {
+        site.write(output("liberty-server.xml").replace("id=\"jms/defaultFactory\"", step("Liberty")),
+                Liberty.SERVER + "server.xml");
+        site.move(OUTPUT + "apps", Liberty.SERVER + "apps");
+        Stream.of("server.env", "backstop.rar").forEach(file -> site.move(file, Liberty.SERVER + file));
+        site.write("<server><httpEndpoint id='defaultHttpEndpoint' httpPort='-1' httpsPort='-1'/></server>",
+                Liberty.SERVER + "configDropins/defaults/site.xml");
+        try (ServerProcess server = new Liberty().launch(site)) {
+            assertRoutes(server);
+        }
+    }
+
+    private void assertRoutes(ServerProcess server) throws Exception {
+        await().untilAsserted(() -> assertThat(queues.depth("REPLIES")).as(server::output).isEqualTo(5));
+        await().untilAsserted(() -> assertThat(queues.texts("REPLIES"))
+                .containsExactlyInAnyOrder("bare", "named", "resource", "mapped", "code"));
+        await().untilAsserted(() -> assertThat(queues.texts("COPIES")).isEqualTo(ORDERS));
+        assertThat(queues.texts("ORDERS")).containsExactly("for another bean");
+        try (ServerPorts ports = ServerPorts.of(server.java())) {
+            ServerPort news = ports.port("News");
+            await().until(news::state, "STARTED"::equals);
+            news.stop();
+            await().until(news::state, "STOPPED"::equals);
+            queues.publish("news", "during the stop");
+            news.start();
+            await().untilAsserted(() -> assertThat(queues.texts("COPIES")).containsOnlyOnce("during the stop"));
+        }
+    }
+
+    private String output(String file) throws IOException {
+        return Files.readString(site.directory().resolve(OUTPUT + file));
+    }
+
+    private String step(String server) throws IOException {
+        return Pattern.compile("on " + server + ", .*default connection factory.*`(.*)`").matcher(output("report.txt"))
+                .results().findFirst().orElseThrow().group(1);
+    }
+
+    private Path copyJar() throws IOException {
+        return new Archive().classes("", CopyBean.class).text("META-INF/beans.xml", BEANS)
+                .text("META-INF/ejb-jar.xml", "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'>"
+                        + "<enterprise-beans>" + declaration("Orders", "Queue") + declaration("News", "Topic")
+                        + "</enterprise-beans></ejb-jar>")
+                .text("META-INF/glassfish-ejb-jar.xml", "<glassfish-ejb-jar><enterprise-beans>"
+                        + binding("Orders", "destination=ORDERS", "messageSelector=JMSPriority = 4", "maxPoolDepth=1")
+                        + binding("News", "destination=news", "subscriptionDurability=Durable", "clientId=shop",
+                                "subscriptionName=all") + "</enterprise-beans></glassfish-ejb-jar>")
+                .write(site.directory().resolve("copy.jar"));
+    }
+
+    private static String declaration(String bean, String type) {
+        return """
+                <message-driven><ejb-name>%s</ejb-name><ejb-class>%s</ejb-class>
+                  <messaging-type>jakarta.jms.MessageListener</messaging-type>
+                  <transaction-type>Container</transaction-type>
+                  <message-destination-type>jakarta.jms.%s</message-destination-type>
+                </message-driven>""".formatted(bean, CopyBean.class.getName(), type);
+    }
+
+    private static String binding(String bean, String... properties) {
+        return """
+                <ejb><ejb-name>%s</ejb-name><mdb-resource-adapter><resource-adapter-mid>wmq.jmsra</resource-adapter-mid>
+                <activation-config>%s</activation-config></mdb-resource-adapter></ejb>""".formatted(bean,
+                Stream.of(properties).map(pair -> pair.split("=", 2))
+                        .map(pair -> "<%1$s><%1$s-name>%2$s</%1$s-name><%1$s-value>%3$s</%1$s-value></%1$s>"
+                                .formatted("activation-config-property", pair[0], pair[1]))
+                        .collect(Collectors.joining()));
+    }
+
+    private Path replyWar() throws IOException {
+        return new Archive().classes("WEB-INF/classes/", DefaultFactoryBean.class).text("WEB-INF/beans.xml", BEANS)
+                .text("WEB-INF/web.xml", """
+                        <web-app xmlns='https://jakarta.ee/xml/ns/jakartaee' version='6.0'><jms-destination>
+                          <name>java:app/jms/replies</name><interface-name>jakarta.jms.Queue</interface-name>
+                          <resource-adapter>jmsra</resource-adapter><destination-name>REPLIES</destination-name>
+                        </jms-destination></web-app>""").write(site.directory().resolve("reply.war"));
+    }
+}
