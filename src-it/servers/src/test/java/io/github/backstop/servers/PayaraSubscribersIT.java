@@ -2,12 +2,14 @@
 package io.github.backstop.servers;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class PayaraSubscribersIT extends SubscribersContract {
 
+    private final Payara payara = new Payara();
+
     @Override
     int install(List<String> properties) {
-        Payara payara = new Payara();
         server = payara.launch(site);
         site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "user.password");
         payara.configure(site, site.write("""
@@ -19,5 +21,21 @@ class PayaraSubscribersIT extends SubscribersContract {
                 deploy bank.jar
                 """.formatted(String.join(":", properties), USER, site.mqPort()), "commands.asadmin"));
         return payara.httpPort();
+    }
+
+    private void run(String commands) {
+        payara.configure(site, site.write(commands + "\n", "commands.asadmin"));
+    }
+
+    @Test
+    void aSlowSubscriberOutlastsApplyAndRestart() throws Exception {
+        try (SlowSubscriber subscriber = new SlowSubscriber(site, payara.httpPort())) {
+            subscriber.writeModule("listenerPortJndi=lp/slow");
+            run("create-admin-object --raname backstop --restype io.github.backstop.ra.ListenerPortSettings "
+                    + "--property maximumRetries=5 lp/slow\ndeploy slow.jar");
+            subscriber.outlastsApplyAndRestart(value ->
+                    run("set resources.admin-object-resource.lp/slow.property.maximumRetries=" + value));
+            run("undeploy slow");
+        }
     }
 }

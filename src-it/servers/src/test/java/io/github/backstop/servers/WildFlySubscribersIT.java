@@ -38,4 +38,15 @@ class WildFlySubscribersIT extends SubscribersContract {
         assertNoPublicationIsLostBy(() ->
                 run("/deployment=bank.jar/subsystem=ejb3/message-driven-bean=Idle:stop-delivery\n"));
     }
+
+    /** WildFly shows a saved value only after a reload, so Apply gets an altered queue. */
+    @Test
+    void aSlowSubscriberOutlastsApplyAndRestart() throws Exception {
+        try (SlowSubscriber subscriber = new SlowSubscriber(site, wildFly.httpPort())) {
+            subscriber.writeModule("maximumRetries=5");
+            run("deploy slow.jar\n");
+            subscriber.outlastsApplyAndRestart(subscriber::alterThreshold);
+            run("undeploy slow.jar\n");
+        }
+    }
 }
