@@ -62,7 +62,8 @@ public record StartRules(PortKind kind) {
             throw refused(settings, PortProperties.BACKOUT_THRESHOLD, "-1" + MODEL_QUEUE);
         } else if (!settings.backoutRequeueQueue().isBlank()) {
             throw refused(settings, PortProperties.BACKOUT_REQUEUE_QUEUE, "blank" + MODEL_QUEUE);
-        } else if (kind.needsOneSession() && settings.maximumSessions() > 1) {
+        } else if (kind.needsOneSession() && settings.maximumSessions() > 1
+                && !settings.keepOrder()) { // which refuses them too, and is the value that a host then leaves out
             throw refused(settings, PortProperties.MAXIMUM_SESSIONS, "1 with " + TOPIC + " and nonASFTimeout, as each "
                     + "session would have a subscription of its own, unless sharedSubscription=true");
         }
