@@ -8,6 +8,8 @@ import io.github.backstop.testing.QuickUsers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +87,12 @@ class DoctorRulesTest {
 
             CommandRun first = CommandRun.of(doctor);
             assertThat(first.out()).contains("would not start", "alias ORDERS.GET has PUT(DISABLED)");
+            List<String> withProfile = new ArrayList<>(List.of(doctor));
+            withProfile.set(2, "--setting=profile=production");
+            assertThat(CommandRun.of(withProfile.toArray(String[]::new)).out())
+                    .contains("would run without the profile's value: retryFor=900");
+            withProfile.add("--setting=outageDetection=true");
+            assertThat(CommandRun.of(withProfile.toArray(String[]::new)).out()).contains("would not start");
             secured.mqsc(first.mqsc().lines().filter(line -> line.contains("SET AUTHREC")).findFirst().orElseThrow());
 
             assertThat(CommandRun.of(doctor).out()).contains("messages are put back on ORDERS", "Errors: 0");
