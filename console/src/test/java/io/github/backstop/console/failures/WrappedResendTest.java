@@ -62,6 +62,11 @@ class WrappedResendTest {
         }
 
         @Override
+        public Map<String, String> getStatus() {
+            return Map.of("state", getState());
+        }
+
+        @Override
         public String getState() {
             return restart.isEmpty() ? "STARTED" : "STOPPED";
         }
