@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.json.JSONObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,13 +62,19 @@ final class PutCommand implements Callable<Integer> {
         try {
             List<String> ids = send(connector.baseConnection());
             spec.commandLine().getOut().println(json ? new JSONObject().put("messageIds", ids).toString()
-                    : String.join(System.lineSeparator(), ids));
+                    : text(ids));
             return ExitCode.DONE.number();
         } catch (MQException failure) {
             spec.commandLine().getErr().println(SafeText.line("cannot put to " + queue + " (" + connector + "): "
                     + Reasons.advise(failure)));
             return MqConnectionOptions.exitCode(failure);
         }
+    }
+
+    /** The queue manager returns no id for a publication. */
+    private static String text(List<String> ids) {
+        return ids.stream().map(id -> id.matches("ID:0+") ? "published; each subscriber's copy gets its own id" : id)
+                .collect(Collectors.joining(System.lineSeparator()));
     }
 
     private List<String> send(MQQueueManager manager) throws MQException, IOException {

@@ -55,4 +55,12 @@ class BackstopTest {
             assertThat(mq.queue("Q").depth()).isEqualTo(2);
         }
     }
+
+    @Test
+    void putPrintsNoIdOfZerosForAPublication() {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1")
+                .mqsc("DEFINE TOPIC(T) TOPICSTR('news')\nDEFINE QALIAS(NEWS) TARGET(T) TARGTYPE(TOPIC)").start()) {
+            assertThat(CommandRun.on(mq, "put NEWS a").out()).startsWith("published").doesNotContain("ID:");
+        }
+    }
 }
