@@ -175,8 +175,12 @@ final class Warnings {
         }
     }
 
-    /** The remedy that leads to no further warning. It comes first, before the alternatives that follow "; or ". */
-    private String useRetryFor() {
+    static String useProfile(Situation situation) {
+        return new Warnings(situation).useProfile();
+    }
+
+    /** The remedy that leads to no further warning. */
+    private String useProfile() {
         String replaced = Stream.of(PortProperties.BACKOUT_THRESHOLD, PortProperties.MAXIMUM_RETRIES,
                         PortProperties.MAX_SEQUENTIAL_DELIVERY_FAILURES, PortProperties.RETRY_FOR)
                 .filter(property -> settings.source(property) == SettingSource.ACTIVATION_SPEC
@@ -184,7 +188,11 @@ final class Warnings {
                 .map(PropertyDefinition::name).collect(Collectors.joining(" and "));
         return "set profile=production" + (replaced.isEmpty() ? "" : " in place of " + replaced)
                 + (situation.isTopic() ? ", with BOTHRESH(0) on the subscription's queue"
-                        : situation.clientsRule().threshold() == 0 ? "" : ", with " + alter + "BOTHRESH(0)")
+                        : situation.clientsRule().threshold() == 0 ? "" : ", with " + alter + "BOTHRESH(0)");
+    }
+
+    private String useRetryFor() {
+        return useProfile()
                 + "; or do the same with retryFor, the seconds for which a message may fail, instead of the profile";
     }
 

@@ -16,6 +16,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Judges a port's settings and queues for unattended use, by the rules that {@code explain} applies. */
 public final class PortFindings {
@@ -26,7 +27,8 @@ public final class PortFindings {
     /** Each says what an outage does to a port that counts failures. */
     private static final Set<Kind> OF_COUNTING = EnumSet.of(Kind.THRESHOLD_ZERO, Kind.THRESHOLD_NOT_BELOW_RETRIES,
             Kind.STOPS_AT_FIRST_FAILURE, Kind.OUTAGE_MOVES_ALL, Kind.PARTIAL_OUTAGE_MOVES);
-    private static final String SET_PROFILE = "set profile=production";
+    public static final String SET_PROFILE = "set profile=production";
+    private static final String FREE_PROFILE = "remove what keeps the port from using the profile's retryFor";
     private static final Duration LONGEST_ABSENCE = Duration.ofDays(7);
 
     private PortFindings() { }
@@ -38,11 +40,10 @@ public final class PortFindings {
         if (queuesKnown && first.kind() == Ending.Kind.REFUSED) {
             return List.of(Rule.REFUSED.of(subject, first.text(), "change that, then start the port"));
         }
-        PortSettings settings = situation.settings();
         List<Finding> found = new ArrayList<>();
         List<Warning> warnings = explanation.warnings().stream()
                 .filter(warning -> queuesKnown || OF_SETTINGS_ALONE.contains(warning.kind())).toList();
-        warnings.forEach(warning -> found.add(finding(subject, warning, settings)));
+        warnings.forEach(warning -> found.add(finding(subject, warning, situation)));
         if (!situation.mode().isTimed() && warnings.stream().map(Warning::kind).noneMatch(OF_COUNTING::contains)) {
             found.add(Rule.COUNTS_FAILURES.of(subject, "the port counts failures, so an outage can stop it, or move "
                     + "good messages to the backout queue", SET_PROFILE));
@@ -58,17 +59,22 @@ public final class PortFindings {
         return found;
     }
 
-    /** A warning names the remedy for unattended use first. The others lead to further warnings. */
-    private static Finding finding(String subject, Warning warning, PortSettings settings) {
+    /** Returns whether a finding is mended by {@link #SET_PROFILE}, whatever particulars its remedy adds. */
+    public static boolean needsProfile(String rule, String remedy) {
+        return !remedy.equals(FREE_PROFILE) && Stream.<Enum<?>>concat(
+                Stream.of(Rule.COUNTS_FAILURES, Rule.RECONNECTION_ENDS),
+                Stream.of(Kind.values()).filter(Kind::isMendedByProfile)).anyMatch(one -> one.name().equals(rule));
+    }
+
+    private static Finding finding(String subject, Warning warning, Situation situation) {
         Severity severity = switch (warning.kind()) {
             case NO_TRANSACTION, BACKOUT_QUEUE_IS_INPUT -> Severity.ERROR;
             case SEVERAL_SESSIONS -> Severity.NOTE;
             default -> Severity.WARNING;
         };
-        String remedy = warning.remedy().split("; or ", 2)[0];
-        boolean hasProfile = remedy.startsWith(SET_PROFILE) && !settings.leftOut().isEmpty();
+        boolean hasProfile = warning.kind().isMendedByProfile() && !situation.settings().leftOut().isEmpty();
         return new Finding(severity, warning.kind().name(), subject, warning.text(),
-                hasProfile ? "remove what keeps the port from using the profile's retryFor" : remedy);
+                hasProfile ? FREE_PROFILE : warning.firstRemedy(situation));
     }
 
     /** Takes the settings of the port itself if there is one, since it can know of more obstacles. */
