@@ -180,6 +180,11 @@ public final class Activation {
         return recovery;
     }
 
+    /** Returns true while a port that a fault has stopped tries again by itself. Its start has been reported. */
+    public boolean isRestart() {
+        return port.guarded.read(port.consumer.restarts::isUnproven);
+    }
+
     /** The delegate is about to fail without having tried the provider, so this uses up none of recoveryRetries. */
     public void notAttempted() {
         attempted = false;

@@ -61,7 +61,7 @@ public final class ListenerPort implements AutoCloseable {
         configuration = builder.configuration;
         history = new PortHistory(builder.identity.name());
         messages = new MessageOperations(builder, history, consumer.outages);
-        guarded.events.listen(history);
+        guarded.events.logWith(new EventReports(guarded, consumer.restarts, history, builder.scheduler));
         notices = new PortNotices(builder.identity.name(), history, builder.clock);
         reports = new DeliveryReports(this, guarded, new Judgement(guarded, consumer), notices);
         health = new PortHealth(guarded, consumer, builder.scheduler, notices, saved);

@@ -134,6 +134,8 @@ final class Opening {
         opened = true;
         if (!activation.isTrial()) {
             guarded.change(() -> settings.haveOpened(activation.isCurrent() && !port.health().isStandby()));
+        }
+        if (!activation.isTrial() && !activation.isRestart()) {
             EngineChoice choice = activation.mode().engine();
             LOG.write(PortMessage.ENGINE, guarded.identity.name(), choice.engine(), choice.reason(), port.consumer());
             if (!activation.isRecovery()) {

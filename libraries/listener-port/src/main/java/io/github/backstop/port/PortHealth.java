@@ -13,6 +13,7 @@ import io.github.backstop.port.state.PortState;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
@@ -66,8 +67,13 @@ public final class PortHealth {
         boolean failing = failingCount() > 0;
         String cause = failing ? new WaitingMessages(guarded, consumer.outages).mostFrequentCause() : "";
         List<String> waits = recoveryWaits();
-        return guarded.read(() -> new StatusReading(this, guarded, consumer)
-                .of(condition(failing, waits), !waits.isEmpty() || !awaitedRecovery().isEmpty(), cause)).fields();
+        return guarded.read(() -> {
+            Condition condition = condition(failing, waits);
+            Map<String, String> fields = new HashMap<>(new StatusReading(this, guarded, consumer)
+                    .of(condition, !waits.isEmpty() || !awaitedRecovery().isEmpty(), cause).fields());
+            fields.putAll(new DetailsReading(guarded, consumer.outages).of(condition).fields());
+            return fields;
+        });
     }
 
     private Condition condition(boolean failing, List<String> waits) {
@@ -284,6 +290,10 @@ public final class PortHealth {
     }
 
     void reportHung(Delivery delivery) {
+        if (PayaraRecovery.isAwaitedBy(delivery.thread())) {
+            notices.write(PortMessage.AWAITS_RECOVERY, delivery.messageId, guarded.read(() -> describe(delivery)));
+            return;
+        }
         String frame = Arrays.stream(delivery.thread().getStackTrace())
                 .filter(element -> !"java.base".equals(element.getModuleName()))
                 .findFirst().map(element -> ", at " + element).orElse("");

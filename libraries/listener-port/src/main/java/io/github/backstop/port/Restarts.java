@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /** Starts a stopped port again where the {@link RestartRule} says so. Guarded by the port's lock. */
 final class Restarts {
     /** A consumer that has run for so long would have met the fault again. */
-    private static final Duration PROOF = Duration.ofSeconds(10);
+    static final Duration PROOF = Duration.ofSeconds(10);
 
     private final ListenerPort port;
     private final GuardedState guarded;
@@ -47,13 +47,18 @@ final class Restarts {
         return inAttempt ? stopBeforeRestart : state;
     }
 
+    /** Returns whether the port has started by itself, and may still meet the same fault. */
+    boolean isUnproven() {
+        return stopBeforeRestart != null;
+    }
+
     /** Somebody starts the port while its consumer is open, and expects to see it started. */
     CompletableFuture<PortState> startAgain() {
         stopBeforeRestart = null;
         return CompletableFuture.completedFuture(guarded.state());
     }
 
-    private boolean follows(StoppedBy by) {
+    boolean follows(StoppedBy by) {
         return RestartRule.restartsAfter(by, guarded.settings()) && safe.test(guarded.settings()) && !port.isClosed();
     }
 

@@ -12,6 +12,7 @@ import io.github.backstop.dlq.move.AmbiguousMessageException;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.port.internal.threads.PortTime;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.ConnectAdvice;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +66,8 @@ final class QueueSessions {
         try {
             return ContextLoader.callAsAdapter(call);
         } catch (MQException e) {
-            throw new IllegalStateException(Reasons.explain(e) + switch (e.getReason()) {
+            String refusal = ConnectAdvice.introduction(e) + Reasons.explain(e);
+            throw new IllegalStateException(refusal + switch (e.getReason()) {
                 case CMQC.MQRC_NOT_AUTHORIZED -> "; " + ifNotAuthorized;
                 case CMQC.MQRC_OPTION_NOT_VALID_FOR_TYPE -> "; only a local queue can be read";
                 default -> "";

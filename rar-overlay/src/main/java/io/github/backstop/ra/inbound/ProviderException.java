@@ -4,8 +4,10 @@ package io.github.backstop.ra.inbound;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.internal.LinkedCauses;
 import io.github.backstop.port.internal.status.ConnectProblem;
+import io.github.backstop.port.internal.status.Fault;
 import io.github.backstop.port.internal.status.Reason;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.Optional;
 
@@ -13,23 +15,38 @@ import java.util.Optional;
 public final class ProviderException extends Exception implements ConnectProblem {
     private static final long serialVersionUID = 1L;
 
-    private static final String IN_USE = "another consumer has the subscription, and this port tries to take it over; "
-            + "if both need every publication, give each its own clientId";
+    private static final Fault IN_USE = new Fault("another consumer has the subscription, and this port tries to take "
+            + "it over", "if both need every publication, give each its own clientId");
 
     private final String detail;
     private final Throwable original;
+    private final transient Fault fault;
 
-    public ProviderException(String subject, Throwable thrown) {
-        this(subject, thrown, Optional.empty());
+    public ProviderException(String subject, ConnectionSettings connection, Throwable thrown) {
+        this(subject, connection, thrown, Optional.empty());
     }
 
     /** @param advice comes first, and turns the client's words into details */
-    public ProviderException(String subject, Throwable thrown, Optional<String> advice) {
+    public ProviderException(String subject, ConnectionSettings connection, Throwable thrown, Optional<Fault> advice) {
         // no cause: its text is in the line, and its page-long messages are for nobody
-        super(advice.map(line -> new Reason(line, subject + ": " + MqFailure.of(thrown).text()).text())
+        super(advice.map(known -> new Reason(known.text(), subject + ": " + MqFailure.of(thrown).text()).text())
                 .orElseGet(() -> subject + ": " + MqFailure.explain(thrown)));
         detail = MqFailure.explain(thrown);
         original = thrown;
+        fault = advice.map(known -> new Fault("cannot read its queue" + where(connection) + ": " + known.problem(),
+                known.remedy())).orElseGet(() -> new Fault("cannot read its queue on " + connection, ""));
+    }
+
+    private static String where(ConnectionSettings connection) {
+        if (!connection.queueManager().isBlank()) {
+            return " on " + connection.queueManager();
+        }
+        return connection.table().isPresent() ? " on " + connection : " at " + connection.address();
+    }
+
+    @Override
+    public Fault fault() {
+        return fault;
     }
 
     /**
@@ -37,13 +54,14 @@ public final class ProviderException extends Exception implements ConnectProblem
      *
      * @throws InvalidPropertyException if that is among the causes, because no further attempt can succeed
      */
-    public static ProviderException ofStart(String subject, Throwable thrown, Optional<String> advice) {
+    public static ProviderException ofStart(String subject, ConnectionSettings connection, Throwable thrown,
+            Optional<Fault> advice) {
         for (Throwable cause : LinkedCauses.chain(thrown)) {
             if (cause instanceof InvalidPropertyException refused) {
                 throw refused;
             }
         }
-        return new ProviderException(subject, thrown, isInUse(thrown) ? Optional.of(IN_USE) : advice);
+        return new ProviderException(subject, connection, thrown, isInUse(thrown) ? Optional.of(IN_USE) : advice);
     }
 
     private static boolean isInUse(Throwable thrown) {

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.mq;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.port.internal.status.Fault;
 import io.github.backstop.ra.config.ConnectionSettings;
 import java.util.Optional;
 
@@ -10,21 +11,30 @@ public final class ConnectAdvice {
 
     private ConnectAdvice() { }
 
-    public static Optional<String> of(Throwable thrown, ConnectionSettings connection) {
+    public static Optional<Fault> of(Throwable thrown, ConnectionSettings connection) {
         if (MqFailure.isRefusedLogin(thrown)) {
-            return Optional.of("the queue manager refused the login; " + MqFailure.LOGIN_ADVICE);
+            return Optional.of(new Fault("the queue manager refused the login", MqFailure.LOGIN_ADVICE));
         } else if (connection.table().isPresent()) {
             return Optional.empty(); // the address and channel below are not in use
         }
         String reached = "the queue manager at " + connection.address();
+        return Optional.ofNullable(switch (MqFailure.of(thrown).reason()) {
+            case CMQC.MQRC_HOST_NOT_AVAILABLE -> new Fault("nothing answers at " + connection.address(),
+                    "start the queue manager and its listener, or correct the address");
+            case CMQC.MQRC_Q_MGR_NAME_ERROR -> new Fault(reached + " is not " + connection.queueManager(),
+                    "correct queueManager or the address");
+            case CMQC.MQRC_UNKNOWN_CHANNEL_NAME -> new Fault(reached + " has no channel " + connection.channel(),
+                    "define the channel, or correct the property channel");
+            default -> null;
+        });
+    }
+
+    /** Returns words to put before a reason code that a page would otherwise show bare; often an empty string. */
+    public static String introduction(Throwable thrown) {
         return switch (MqFailure.of(thrown).reason()) {
-            case CMQC.MQRC_HOST_NOT_AVAILABLE -> Optional.of("nothing answers at " + connection.address()
-                    + "; start the queue manager and its listener, or correct the address");
-            case CMQC.MQRC_Q_MGR_NAME_ERROR -> Optional.of(reached + " is not " + connection.queueManager()
-                    + "; correct queueManager or the address");
-            case CMQC.MQRC_UNKNOWN_CHANNEL_NAME -> Optional.of(reached + " has no channel " + connection.channel()
-                    + "; define it, or correct the property channel");
-            default -> Optional.empty();
+            case CMQC.MQRC_UNKNOWN_OBJECT_NAME -> "the queue does not exist: ";
+            case CMQC.MQRC_HOST_NOT_AVAILABLE -> "the queue manager does not answer: ";
+            default -> "";
         };
     }
 }

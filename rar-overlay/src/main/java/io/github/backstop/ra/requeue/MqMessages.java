@@ -24,6 +24,7 @@ import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.mq.ConnectAdvice;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.ArrayList;
@@ -222,7 +223,8 @@ public final class MqMessages implements QueuedMessages {
     }
 
     private String describe(MQException e) {
-        return "completion code " + e.getCompCode() + ", " + MqFailure.of(e).text() + " on " + connections;
+        return ConnectAdvice.introduction(e) + "completion code " + e.getCompCode() + ", " + MqFailure.of(e).text()
+                + " on " + connections;
     }
 
     private <T> T on(Feature feature, List<MessagePlace> places, Call<T> call) {

@@ -197,7 +197,8 @@ public final class MqQueueProbe implements QueueProbe {
             try {
                 return ContextLoader.<T, MQException>callAsAdapter(call::call);
             } catch (MQException e) {
-                MessageRefusedException refused = new MessageRefusedException(subject + ": completion code "
+                MessageRefusedException refused = new MessageRefusedException(subject + ": "
+                        + ConnectAdvice.introduction(e) + "completion code "
                         + e.getCompCode() + ", " + MqFailure.of(e).text() + " on " + connections + advice(e));
                 if (e.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
                     poll.denied(request, refused);
@@ -215,6 +216,6 @@ public final class MqQueueProbe implements QueueProbe {
             return "; give the port's user +inq on its queues and on the queue manager";
         }
         return MqFailure.of(failure).kind() == MqFailure.Kind.CONNECTION_LOST ? "; restore the connection"
-                : ConnectAdvice.of(failure, connections.settings()).map(advice -> "; " + advice).orElse("");
+                : ConnectAdvice.of(failure, connections.settings()).map(advice -> "; " + advice.text()).orElse("");
     }
 }

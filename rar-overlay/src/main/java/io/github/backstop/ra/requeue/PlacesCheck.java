@@ -86,7 +86,9 @@ public final class PlacesCheck {
             Optional<RequeueRule> queue = source.visibleRule(manager);
             if (queue.isPresent()) {
                 activation.learn(source.threshold(queue.get()));
-                check(manager, activation.mode(), RequeueRule.of(settings, queue.get()));
+                if (!activation.isRestart()) {
+                    check(manager, activation.mode(), RequeueRule.of(settings, queue.get()));
+                }
             } else if (!activation.isTrial()) {
                 warnings.add(MoverMessage.TARGET_HIDDEN.log(port, source.baseName(), source.name(),
                         grant(Resource.INPUT, source.baseName(), Set.of(Authority.INQ))));

@@ -12,6 +12,7 @@ import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.mq.ConnectAdvice;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.LinkedHashMap;
@@ -59,7 +60,7 @@ public final class Surroundings {
                     manager.disconnect();
                 }
             } catch (MQException e) {
-                failure.accept(MqFailure.of(e).text());
+                failure.accept(ConnectAdvice.introduction(e) + MqFailure.of(e).text());
             }
             return known;
         });

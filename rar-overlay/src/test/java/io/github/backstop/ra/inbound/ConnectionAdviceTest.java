@@ -86,14 +86,15 @@ class ConnectionAdviceTest {
     @Test
     void aRefusedSessionIsALoginButARefusedOpenIsNot() throws Exception {
         useOwnChannel();
-        try (Connection connection = new MqConnections(ConnectionSettings.of(site.adapter(), null)).connection()) {
+        ConnectionSettings settings = ConnectionSettings.of(site.adapter(), null);
+        try (Connection connection = new MqConnections(settings).connection()) {
             Session session = connection.createSession();
             site.queueManager().faults().fail(Verb.MQOPEN, "Q1", CMQC.MQRC_NOT_AUTHORIZED);
             refuseLogins();
 
-            assertThat(new ProviderException("Q1", catchThrowable(connection::createSession)).detail())
+            assertThat(new ProviderException("Q1", settings, catchThrowable(connection::createSession)).detail())
                     .contains(LOGIN).contains("the queue manager refused the login");
-            assertThat(new ProviderException("Q1", catchThrowable(() ->
+            assertThat(new ProviderException("Q1", settings, catchThrowable(() ->
                     session.createConsumer(session.createQueue("Q1")))).detail())
                     .contains("2035").doesNotContain("login");
         }

@@ -22,6 +22,11 @@ public final class EventQueue {
         listeners.add(listener);
     }
 
+    /** Lets this listener write the log lines. It is told first. */
+    public void logWith(PortEventListener writer) {
+        listeners.set(0, writer);
+    }
+
     public void forget(PortEventListener listener) {
         listeners.remove(listener);
     }

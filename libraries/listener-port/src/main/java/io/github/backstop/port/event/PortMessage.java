@@ -85,6 +85,7 @@ public enum PortMessage {
     BROKER_UNREACHABLE("BSTP0366W", "%s; the wrapped adapter reconnects by itself; check the broker, the network and "
             + "that factory's pool"),
     BROKER_REACHABLE("BSTP0367I", "the broker can be reached again"),
+    AWAITS_RECOVERY("BSTP0368W", "%s; it waits for the server's transaction recovery, and goes on when that ends"),
     STOPS_UNKNOWN("BSTP2613W", "goes by the fleet-wide stops that this server saw last, because the shared "
             + "journal cannot be read: %s"),
     INVALID_WAIT("BSTP2614W", "the system property %s must be a number from 0 to 9999, but is '%s'; using %s"),

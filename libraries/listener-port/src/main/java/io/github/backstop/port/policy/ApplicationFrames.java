@@ -51,7 +51,7 @@ public final class ApplicationFrames {
     }
 
     /** Takes a class name or a whole frame. */
-    static boolean isApplication(String frame) {
+    public static boolean isApplication(String frame) {
         for (String prefix : PLATFORM) {
             if (frame.startsWith(prefix)) {
                 return false;

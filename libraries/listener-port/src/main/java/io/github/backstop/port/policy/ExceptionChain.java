@@ -116,7 +116,8 @@ public record ExceptionChain(List<Link> links) {
     String wrappers() {
         StringBuilder text = new StringBuilder();
         for (int i = links.size() - 2; i >= 0; i--) {
-            if (!links.get(i).message().isEmpty()) {
+            // The JDK's HTTP client says by this class alone that it could not connect.
+            if (!links.get(i).message().isEmpty() || links.get(i).exceptionClass().startsWith("java.net.")) {
                 text.append("; wrapped in ").append(cut(links.get(i).headline(), MAX_SUMMARY / links.size()));
             }
         }

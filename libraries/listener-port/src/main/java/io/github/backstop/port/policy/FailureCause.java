@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
  * @param message        its message, masked and shortened to {@value #LONGEST_TEXT} characters, or empty
  * @param stackTop       the first frames, the one that threw before the others, in as many characters, or empty
  * @param chain          the whole chain, for the journal
+ * @param ownFrame       the application's frame nearest to the throw; empty if it is not known
  */
-public record FailureCause(String exceptionClass, String message, String stackTop, ExceptionChain chain) {
+public record FailureCause(String exceptionClass, String message, String stackTop, ExceptionChain chain,
+        String ownFrame) {
     static final int LONGEST_TEXT = 1024;
     private static final int MOST_FRAMES = 5;
     private static final String FRAME = " at ";
@@ -28,6 +30,10 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         exceptionClass = shorten(exceptionClass);
         message = shown(message);
         stackTop = shorten(stackTop);
+    }
+
+    public FailureCause(String exceptionClass, String message, String stackTop, ExceptionChain chain) {
+        this(exceptionClass, message, stackTop, chain, "");
     }
 
     /** Creates a cause of which only one exception, or a phrase in its place, is known. */
@@ -54,6 +60,11 @@ public record FailureCause(String exceptionClass, String message, String stackTo
                 .map(link -> new FailureCause(exceptionClass, message, top(link), whole)).orElse(this);
     }
 
+    /** Returns this cause with the frame of the application that the bean belongs to. */
+    public FailureCause in(String beanClass) {
+        return new FailureCause(exceptionClass, message, stackTop, chain, chain.applicationFrame(beanClass));
+    }
+
     /** Returns this cause without its messages if the privacy file hides the port, and otherwise as it is. */
     public FailureCause shownFor(String port) {
         if (!Privacy.ofThisServer().hides(port)) {
@@ -61,7 +72,7 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         }
         return new FailureCause(exceptionClass, hidden(message), stackTop, new ExceptionChain(chain.links().stream()
                 .map(link -> new ExceptionChain.Link(link.exceptionClass(), hidden(link.message()), link.frames(),
-                        link.codes())).toList()));
+                        link.codes())).toList()), ownFrame);
     }
 
     private static String hidden(String message) {
@@ -93,8 +104,11 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         return text(stackTop);
     }
 
-    /** As {@link #text()}, with the frame that threw alone: for a line of the log, where five hide what happened. */
+    /** As {@link #text()}, with one frame: the application's own if it is known, or else the one that threw. */
     public String line() {
+        if (!ownFrame.isEmpty()) {
+            return text(ownFrame);
+        }
         int end = stackTop.indexOf(FRAME);
         return text(end < 0 ? stackTop : stackTop.substring(0, end));
     }

@@ -92,7 +92,7 @@ final class Readers {
             if (MqConnections.isPausedLogin(e)) {
                 activation.notAttempted();
             }
-            throw ProviderException.ofStart(roster.connections().toString(), e,
+            throw ProviderException.ofStart(roster.connections().toString(), roster.connections().settings(), e,
                     ConnectAdvice.of(e, roster.connections().settings()));
         }
     }

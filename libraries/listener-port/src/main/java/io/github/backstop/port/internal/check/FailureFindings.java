@@ -3,6 +3,7 @@ package io.github.backstop.port.internal.check;
 
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.PortSnapshot;
+import io.github.backstop.port.internal.cause.CauseLine;
 import io.github.backstop.port.internal.poison.CommitFailure;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortSettings;
@@ -31,7 +32,7 @@ public final class FailureFindings {
             return Optional.empty();
         }
         FailureCause cause = now.lastFailure().get().cause();
-        String last = "; the last cause was: " + cause.line();
+        String last = "; the last cause was: " + CauseLine.of(cause.line());
         String nothing = "it has committed nothing, and ";
         String remedy = "remove that cause, and check again once a good message has been processed";
         if (CommitFailure.PREPARE_REFUSED.is(cause)) {

@@ -54,6 +54,7 @@ public enum Rule {
     DATABASE_DOWN(Severity.NOTE),
     TIMEOUT_NOT_APPLIED(Severity.NOTE),
     PAUSED(Severity.NOTE),
+    SERVER_GONE(Severity.NOTE),
     QUEUE_FILLING(Severity.NOTE),
     SUBSCRIPTION_ACCESS(Severity.NOTE),
     ORDER_IMPLIED(Severity.NOTE),

@@ -137,4 +137,8 @@ public final class RecentOutcomes {
         clear();
         overruled = true;
     }
+
+    public boolean isOverruled() {
+        return overruled;
+    }
 }

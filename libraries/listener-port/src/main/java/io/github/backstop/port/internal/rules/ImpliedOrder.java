@@ -12,8 +12,10 @@ public record ImpliedOrder(String cost, String remedy) {
             return Optional.empty();
         }
         boolean passes = mode.canPassMessages();
+        int sessions = mode.settings().maximumSessions();
         String why = passes ? "with one session the port keeps the order"
-                : "on a topic or behind a wrapped adapter no message can pass one that waits";
+                : "on a topic or behind a wrapped adapter " + (sessions == 1 ? "no message can pass one that waits"
+                        : "all " + sessions + " sessions wait at a failed message, although they keep no order");
         return Optional.of(new ImpliedOrder(why + ", so each poison message holds up all others for at least "
                 + mode.retryFor().toSeconds() + " s (retryFor), and these waits add up",
                 shorterWait(passes) + (passes ? ", or keepOrder=true if the order matters" : "")));

@@ -6,4 +6,6 @@ public interface ConnectProblem {
 
     /** Returns whether another consumer has the port's durable subscription. */
     boolean isSubscriptionInUse();
+
+    Fault fault();
 }

@@ -46,6 +46,12 @@ class PortFindingsTest {
                 .allSatisfy(finding -> assertThat(finding.mqsc()).isEmpty());
     }
 
+    @Test
+    void severalSessionsAreNotSaidToKeepAnOrder() {
+        assertThat(findings("subscription=DURABLE maximumSessions=10").map(Finding::text))
+                .anyMatch(text -> text.contains("all 10 sessions wait")).noneMatch(text -> text.contains("can pass"));
+    }
+
     private static Stream<Finding> findings(String changes) {
         Map<String, String> values = new HashMap<>(Map.of("profile", "production", "BOQNAME", "BOQ", "DEADQ", "DLQ"));
         Pattern.compile("(\\w+)=(\\w+)").matcher(changes).results()

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.cause;
+
+import io.github.backstop.port.policy.ApplicationFrames;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Shortens an exception chain to its most telling exception and the application's frame. It reads text, because that
+ * is how every release gives a chain through JMX and keeps it in the journal.
+ */
+public final class CauseLine {
+
+    public static final int MAX_LENGTH = 200;
+
+    private static final int SHORTEST_MESSAGE = 20;
+    private static final String CLASS = "(?:[\\w$]++\\.)++[A-Z][\\w$]*+(?=: |; | at |$)";
+    private static final Pattern CAUSED_BY = Pattern.compile("; caused by (?=" + CLASS + ")");
+    private static final Pattern WRAPPED_IN = Pattern.compile("; wrapped in (?=" + CLASS + ")");
+    /** A sentence, as of a failed commit, that goes on with an exception. Its label stays. */
+    private static final Pattern INTRODUCTION = Pattern.compile(
+            "(?s)^(?=[a-z\\d]++ )([a-z ]++: |).*?; (?:cause: )?(?=" + CLASS + ")");
+    private static final Pattern FRAME = Pattern.compile(
+            " at ((?:[a-z][\\w$]*+\\.)*+([\\w$.<>]++\\([^()]*+\\)))(?=$| at |; wrapped in )");
+    private static final Pattern NETWORK_FAILURE = Pattern.compile(
+            "java\\.net\\.(?:Connect|Socket|NoRoute|http\\.)|java\\.nio\\.channels\\.|java\\.io\\.EOF");
+    private static final Pattern ADDRESS = Pattern.compile("://|[\\w\\]]:\\d{2,5}\\b|\\bport[ =]\\d");
+    /** These tell more than a closed channel or the end of a stream. */
+    private static final Pattern SAYS_HOW = Pattern.compile("java\\.net\\.|[\\w.]*SQL\\w*: ");
+    private static final Pattern SENTENCE_END = Pattern.compile("\\R|\\.\\s+(?=\\p{Lu})");
+
+    private CauseLine() { }
+
+    /** Takes {@code FailureCause.line()} or {@code ExceptionChain.summary()}. */
+    public static String of(String chain) {
+        String frame = FRAME.matcher(chain).results().filter(found -> ApplicationFrames.isApplication(found.group(1)))
+                .findFirst().map(found -> " at " + found.group(2)).orElse("");
+        return fit(mostTelling(chain), MAX_LENGTH - frame.length()) + frame;
+    }
+
+    public static boolean isChain(String text) {
+        return WRAPPED_IN.matcher(text).find() || CAUSED_BY.matcher(text).find();
+    }
+
+    /** As {@link #of}, without the frame. */
+    public static String exception(String chain) {
+        return fit(mostTelling(chain), MAX_LENGTH);
+    }
+
+    private static String mostTelling(String chain) {
+        String text = FRAME.matcher(chain).replaceAll("");
+        Matcher introduction = INTRODUCTION.matcher(text);
+        return introduction.find() ? introduction.group(1) + mostTelling(rootFirst(text.substring(introduction.end())))
+                : mostTelling(rootFirst(text));
+    }
+
+    /** That is the root cause, unless it is a socket's: only the driver or client above says whom it has called. */
+    private static String mostTelling(List<String> links) {
+        String root = links.get(0);
+        if (!NETWORK_FAILURE.matcher(root).lookingAt()) {
+            return root;
+        }
+        return links.stream().filter(ADDRESS.asPredicate()).findFirst()
+                .or(() -> links.stream().filter(link -> SAYS_HOW.matcher(link).lookingAt()).findFirst())
+                .map(CauseLine::firstSentence).orElse(root);
+    }
+
+    private static List<String> rootFirst(String chain) {
+        if (WRAPPED_IN.matcher(chain).find()) {
+            return List.of(WRAPPED_IN.split(chain, -1));
+        }
+        List<String> links = Arrays.asList(CAUSED_BY.split(chain, -1));
+        Collections.reverse(links);
+        return links;
+    }
+
+    private static String firstSentence(String link) {
+        Matcher end = SENTENCE_END.matcher(link);
+        return end.find(Math.min(link.length(), link.indexOf(": ") + SHORTEST_MESSAGE))
+                ? link.substring(0, end.start()) : link;
+    }
+
+    private static String fit(String link, int room) {
+        String line = (link.length() > room ? firstSentence(link) : link).replaceAll("\\s+", " ").strip();
+        int end = Math.max(room - "...".length(), SHORTEST_MESSAGE);
+        if (line.length() <= end + "...".length()) {
+            return line;
+        }
+        return line.substring(0, Character.isLowSurrogate(line.charAt(end)) ? end - 1 : end) + "...";
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.cause;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.policy.FailureCause;
+import java.net.ConnectException;
+import java.nio.channels.ClosedChannelException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CauseLineTest {
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "recorded-chains.csv", maxCharsPerColumn = 10_000)
+    void aRecordedChainGivesItsTellingExceptionAndTheBeansLine(String source, String expected, String ofPort,
+            String ofJournal) {
+        assertThat(CauseLine.of(ofPort)).as(source).isEqualTo(expected).hasSizeLessThanOrEqualTo(200);
+        assertThat(CauseLine.exception(ofJournal)).isNotEmpty().isSubstringOf(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            no exception left the bean                                        | no exception left the bean
+            java.net.UnknownHostException: db; wrapped in a.SQLException: no  | java.net.UnknownHostException: db
+            java.io.EOFException; wrapped in a.PSQLException: I/O error       | a.PSQLException: I/O error
+            a.B: no at org.postgresql.X.run(X.java:1)                         | a.B: no
+            a.B: late; caused by the weather                                  | a.B: late; caused by the weather
+            3 failed deliveries (maximumRetries=3); cause: a.B: no            | a.B: no
+            """)
+    void otherTextsKeepWhatTheyTell(String chain, String expected) {
+        assertThat(CauseLine.of(chain)).isEqualTo(expected);
+    }
+
+    @Test
+    void aMessageOfAnyLengthLeavesRoomForTheFrameAndSplitsNoCharacter() {
+        for (int length = 0; length < 300; length++) {
+            String line = CauseLine.of("a.B: " + "x".repeat(length % 2) + "😀".repeat(length)
+                    + "\nmore at shop.Bean.on(Bean.java:1)");
+
+            assertThat(line).hasSizeLessThanOrEqualTo(200).hasLineCount(1).endsWith(" at Bean.on(Bean.java:1)")
+                    .doesNotContainPattern("\\p{Cs}");
+        }
+    }
+
+    @Test
+    void theFrameIsTheBeansAndNotThatOfAnUnlistedLibrary() {
+        Throwable thrown = new ConnectException().initCause(new ClosedChannelException());
+        thrown.getCause().setStackTrace(new StackTraceElement[] {
+            new StackTraceElement("okhttp3.Call", "execute", "Call.java", 1),
+            new StackTraceElement("shop.Rates", "get", "Rates.java", 2)});
+
+        assertThat(CauseLine.of(FailureCause.of(thrown).in("shop.OrderBean").line()))
+                .isEqualTo("java.net.ConnectException at Rates.get(Rates.java:2)");
+    }
+}
