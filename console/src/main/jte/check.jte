@@ -3,7 +3,6 @@
 @import io.github.backstop.console.check.CheckServlet
 @import io.github.backstop.console.check.FixGroup
 @import io.github.backstop.fleet.internal.ports.PortStory
-@import java.util.Map
 @param CheckServlet.Page page
 !{CheckReport report = page.report();}
 @template.layout.page(visit = page.visit(), title = "Check", section = "check", content = @`
@@ -21,33 +20,21 @@
     <b>${report.summary()}</b></p>
   @for(FixGroup group : page.groups())
     !{CheckReport.CheckFinding first = group.first();}
-    !{Map<FixGroup.Case, String> cases = group.cases();}
-    !{boolean folded = cases.size() > 3;}
-    !{boolean oneFix = group.hasOneFix();}
     <section class="card finding">
       <div class="heading">
         <span class="badge ${page.tone(first)}">${page.label(first)}</span>
-        <h2><bdi>${PortStory.capital(group.heading())}</bdi></h2>
+        <h2 class="wrap">To do: <bdi>${group.fix()}</bdi></h2>
         <code class="quiet">${group.rules()}</code>
       </div>
       <div class="padded stack">
-        @if(group.findings().size() == 1)
-          <p>@template.part.sentence(PortStory.capital(first.text()))</p>
-          @if(report.servers().size() > 1)<p class="quiet">On <bdi>${String.join(", ", first.servers())}</bdi></p>@endif
-        @else
-          <details open="${!folded}">
+        @if(group.cases().size() > 3)
+          <details>
             <summary>${group.findings().size()} findings</summary>
-            <ul class="steps">
-              @for(FixGroup.Case one : cases.keySet())
-                <li><b><bdi>${PortStory.capital(cases.get(one))}</bdi>:</b> @template.part.sentence(one.text()).
-                  @if(!oneFix)<b>Fix:</b> ${one.remedy()}.@endif
-                  @if(report.servers().size() > 1)<bdi class="quiet">On ${String.join(", ", one.servers())}</bdi>@endif
-                  <code class="quiet">${one.rule()}</code></li>
-              @endfor
-            </ul>
+            <div class="stack">@template.part.findings(page, group)</div>
           </details>
+        @else
+          @template.part.findings(page, group)
         @endif
-        @if(folded || oneFix)<p><b>Fix:</b> <bdi>${group.fix()}</bdi></p>@endif
       </div>
     </section>
   @endfor

@@ -6,6 +6,7 @@
 @import io.github.backstop.console.privacy.Originals
 @param FailuresServlet.Listing listing
 !{boolean operator = listing.visit().operator();}
+!{boolean ofAllPorts = listing.visit().get("port").isEmpty();}
 <form action="confirm" class="card selectable">
   <div class="heading">
     @template.failure.pager(listing.criteria().link(), listing.page())
@@ -28,7 +29,8 @@
     <thead>
       <tr>
         @if(operator)<td class="select"><input type="checkbox" id="select-all" aria-label="Select this page"></td>@endif
-        <th>Message</th><th>Correlation id</th><th>Failed</th><th>Cause</th><th>Origin</th>
+        <th>Message</th><th>Correlation id</th><th>Failed</th><th>Cause</th>
+        @if(ofAllPorts)<th>Port</th>@endif<th>Origin</th>
         <th class="extra">Now on</th><th class="number">Size</th>
       </tr>
     </thead>
@@ -50,8 +52,11 @@
         <td class="quiet">@template.part.time(message.time())</td>
         <td class="fill"><span class="clip" title="${message.detail()}">
           <bdi>${Format.unqualified(message.cause().title())}</bdi>
-          <bdi class="quiet">${Format.withoutClasses(message.detail())}</bdi>
+          <bdi class="quiet">${Format.besideClass(message.cause().title(), message.detail())}</bdi>
         </span>@template.failure.expiry("Expires at", message.expires())</td>
+        @if(ofAllPorts)
+          <td class="tight" data-label="Port"><bdi class="clip">${Format.or(message.port(), "Unknown")}</bdi></td>
+        @endif
         <td class="tight" data-label="From"><bdi class="clip">${Format.or(message.origin(), "Unknown")}</bdi></td>
         <td class="tight quiet extra"><span class="clip">${message.queue()}</span></td>
         <td class="number quiet">${Format.size(message.length())}</td>

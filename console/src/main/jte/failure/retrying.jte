@@ -22,7 +22,7 @@
             <th scope="row" class="tight">@template.port.retryingLink(match.port(), match.message().messageId())</th>
             <td class="tight" data-label="Port"><a href="${Link.port(port).href()}#retrying">${port}</a></td>
             <td class="tight" data-label="First failure">@template.part.time(match.message().since())</td>
-            <td class="fill"><bdi class="wrap">${Format.unqualified(Format.withoutFrames(cause))}</bdi></td>
+            <td class="fill"><bdi class="wrap">${Format.cause(cause)}</bdi></td>
           </tr>
         @endfor
         </tbody>

@@ -33,7 +33,7 @@
               <dt>${PortStory.capital(name).replace("Id", " id")}</dt><dd>${criteria.get(name)}</dd>
             @endif
           @endfor
-          @if(page.verb().equals("resend"))@template.job.targets(page.plan().targets())@endif
+          @if(page.verb().equals("resend"))@template.job.targets(page.plan().targets(), page.targetNames())@endif
         </dl>
         @template.job.options(page.verb(), page.plan(), page.visit().requester().anyQueue(), page.undoPeriod())
         <output hidden></output>

@@ -52,7 +52,7 @@
             <dt>${job.ports().size() == 1 ? "Port" : "Ports"}</dt>
             <dd id="ports">@for(String port : job.ports())<a href="${Link.port(port).href()}">${port}</a> @endfor</dd>
           @endif
-          @template.job.targets(status.targets())
+          @template.job.targets(status.targets(), job.targetNames())
           <dt>Started</dt><dd>@template.part.time(status.started()) by <bdi>${status.operator()}</bdi></dd>
           @if(status.ended().isPresent())<dt>Ended</dt><dd>@template.part.time(status.ended().get())</dd>@endif
           <dt>Server</dt><dd id="server">${status.server()}</dd>

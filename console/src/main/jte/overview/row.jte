@@ -11,7 +11,8 @@
 @param Servers servers
 !{Link failures = Link.to("failures").with("port", row.name());}
 <tr class="${row.tone()}${row.needsAttention() ? " attention" : ""}" data-key="${row.name()}" data-port="${row.name()}"
-    data-state="${row.state()}" data-status="${row.name()}: ${row.state()}">
+    data-state="${row.state()}" data-status="${row.name()}: ${row.state()}"
+    data-ordered="${row.fleet().keepsOrder() ? "yes" : null}">
   @if(visit.operator())
     <td class="select"><input type="checkbox" value="${row.name()}" aria-label="Select ${row.name()}"></td>
   @endif

@@ -1,9 +1,12 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.member.FleetServer
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.Servers
+@import io.github.backstop.fleet.internal.member.Diagnoses
+@import io.github.backstop.fleet.internal.member.FleetServer
+@import java.util.List
 @param Servers servers
 !{long gone = servers.count(FleetServer.Presence.GONE);}
+!{List<String> silent = FleetServer.gone(servers.all()).stream().map(FleetServer::name).toList();}
 !{long left = servers.count(FleetServer.Presence.LEFT);}
 @if(!servers.problem().isEmpty())
   <p id="alone" class="notice warn" data-key="alone"><b>Only the server <bdi>${servers.self()}</bdi> is shown.</b>
@@ -18,9 +21,6 @@
         <span class="quiet">${server.releases().text()}${server.answers() ? "" : ";"}</span>
         @if(!server.answers())<span class="quiet">last seen @template.part.time(server.lastSeen())</span>@endif</p>
     @endfor
-    @if(gone > 0)
-      <p>Start a crashed server again, so that it finishes its transactions. A server that has gone may also only have
-        lost the database, and still be consuming.</p>
-    @endif
+    @if(!silent.isEmpty())<p><bdi>${Diagnoses.ofGone(silent).text()}</bdi></p>@endif
   </details>
 @endif

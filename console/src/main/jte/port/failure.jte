@@ -1,6 +1,5 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Link
-@import io.github.backstop.console.pages.port.FailureLines
 @import io.github.backstop.console.pages.port.PortRow
 @import io.github.backstop.fleet.internal.ports.PortView
 @param PortRow row
@@ -13,4 +12,3 @@
   @endif
   <span class="quiet">delivery ${port.lastFailedDeliveryCount()}, @template.part.time(port.lastFailureTime())</span>
 </p>
-<pre tabindex="0">${FailureLines.of(port.lastFailure())}</pre>

@@ -7,7 +7,8 @@
 !{String port = Link.port(visit.get("name")).with("tab", page.place()).href();}
 @template.layout.page(visit = visit, title = "Message", section = "ports", content = @`
   <p class="crumbs"><a href="../">Ports</a> / <a href="../${port}">${visit.get("name")}</a></p>
-  <div class="heading" data-port="${visit.get("name")}" data-next="${port}">
+  <div class="heading" data-port="${visit.get("name")}" data-next="${port}"
+       data-ordered="${page.ordered() ? "yes" : null}">
     <h1>Message</h1>
     <code class="quiet wrap">${visit.get("id")}</code>
     <a href="${Link.to("../history").with("messageId", visit.get("id")).href()}">History</a>

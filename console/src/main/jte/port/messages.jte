@@ -4,7 +4,8 @@
 @import io.github.backstop.console.pages.port.QueueHead
 @param QueueHead queue
 !{Visit visit = queue.visit();}
-<div id="list" class="card" data-part="${visit.link().href()}" data-port="${visit.get("name")}">
+<div id="list" class="card" data-part="${visit.link().href()}" data-port="${visit.get("name")}"
+     data-ordered="${queue.ordered() ? "yes" : null}">
   @for(String warning : queue.warnings())<p class="notice warn"><bdi>${warning}</bdi></p>@endfor
   @if(queue.rows().isEmpty())
     <p class="empty">No messages. Messages being delivered are not shown.</p>
@@ -27,7 +28,7 @@
               · <span class="toned bad">rolled back ${Format.count(row.backoutCount(), "time")}</span>
             @endif
           </td>
-          <td>@template.port.actions(visit, row.id(), queue.place())</td>
+          <td>@if(!queue.inOutage())@template.port.actions(visit, row.id(), queue.place())@endif</td>
         </tr>
       @endfor
       </tbody>

@@ -1,28 +1,33 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.console.pages.port.FailureLines
 @import io.github.backstop.console.pages.port.PortRow
-@import io.github.backstop.fleet.internal.ports.PortStory
+@import io.github.backstop.fleet.internal.member.Diagnosis
+@import io.github.backstop.fleet.internal.member.KnownPort
 @import io.github.backstop.fleet.internal.ports.PortView
 @param Visit visit
 @param PortRow row
 @param boolean withActions = true
 !{PortView port = row.port();}
+!{Diagnosis diagnosis = row.diagnoses().get(0);}
+!{String details = row.details(diagnosis);}
 <div class="stack">
-  @if(port.isPaused())
-    @template.port.pause(visit, port)
-  @elseif(row.handled().isEmpty())
-    @if(!row.reason().isEmpty())<p>@template.part.sentence(row.reason())</p>@endif
-    @if(row.isBlocked())@template.port.failure(row)@endif
-    @if(!PortStory.next(port).isEmpty())<p><b>Next:</b> @template.part.sentence(PortStory.next(port))</p>@endif
-    @template.part.details(row.fullReason())
-    @if(row.isBlocked() && row.signals().backout().isEmpty() && row.signals().deadLetter().isPresent())
+  @if(row.isHandled())<p>@template.part.sentence(Diagnosis.sentence(row.handled()))</p>@endif
+  @template.part.advice(diagnosis)
+  @if(row.isExplained() && port.isPaused())@template.port.pause(visit, port)@endif
+  @if(row.isBlocked())
+    @template.port.failure(row)
+    @if(row.signals().backout().isEmpty() && row.signals().deadLetter().isPresent())
       <p>No backout queue is known. Without one, a move goes to the dead-letter queue
         <bdi>${row.signals().deadLetter().get().queue()}</bdi>.</p>
     @endif
-    @if(row.isBlocked() && withActions)@template.port.actions(visit, port.lastFailedMessageId(), "INPUT")@endif
-  @else
-    <p>@template.part.sentence(PortStory.capital(row.handled())).</p>
-    <p><b>Next:</b> Start the port.</p>
+    @if(withActions)@template.port.actions(visit, port.lastFailedMessageId(), "INPUT")@endif
   @endif
-  @template.port.everywhere(visit, port)
+  @if(row.fleet().isMissing() && row.fleet().known().flatMap(KnownPort::lastRan).isPresent())
+    <p>It was last seen running at about @template.part.time(row.fleet().known().flatMap(KnownPort::lastRan).get())</p>
+  @endif
+  @if(!details.isEmpty())
+    <details><summary>Details</summary><pre tabindex="0">${FailureLines.of(details)}</pre></details>
+  @endif
+  @if(row.isExplained())@template.port.everywhere(visit, port)@endif
 </div>

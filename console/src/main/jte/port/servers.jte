@@ -1,9 +1,10 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.member.ServerPort
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
 @import io.github.backstop.console.pages.port.Servers
-@import io.github.backstop.fleet.internal.ports.PortStory
+@import io.github.backstop.fleet.internal.member.Diagnoses
+@import io.github.backstop.fleet.internal.member.Diagnosis
+@import io.github.backstop.fleet.internal.member.ServerPort
 @param PortPage page
 <div class="card" data-key="on-servers">
   <table aria-label="Servers">
@@ -25,13 +26,18 @@
           <td class="number" data-label="Sessions">
             ${port.figures().activeSessions()} of ${port.figures().maximumSessions()}</td>
           <td class="fill">
-            @if(!port.condition().summary().isEmpty())${PortStory.capital(port.condition().summary())}.@endif
-            @if(!port.stall().isEmpty())${port.stall()}.@endif
+            @if(!port.condition().kind().isHealthy())
+              !{Diagnosis diagnosis = Diagnoses.of(port);}
+              @template.part.sentence(Diagnosis.sentence(diagnosis.problem()))
+              @if(page.row().diagnoses().stream().map(Diagnosis::cause).noneMatch(diagnosis.cause()::equals))
+                <bdi class="quiet">${page.row().brief(Format.unqualified(diagnosis.cause()))}</bdi>
+              @endif
+            @endif
             @if(port.figures().retrying() > 0)
               <a href="${page.visit().link().at("port").with("server", port.server().id()).href()}#retrying"
                  >${Format.number(port.figures().retrying())} waiting for a retry</a>
             @endif
-            <bdi class="quiet">@template.part.sentence(page.brief(port.reason()))</bdi></td>
+          </td>
           @if(page.visit().operator())
             <td><p class="buttons">
               <button data-action="start" data-server="${port.server().id()}" data-server-name="${name}"

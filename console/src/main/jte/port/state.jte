@@ -1,10 +1,11 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.member.FleetStop
-@import io.github.backstop.fleet.internal.member.PortFigures
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.pages.port.FailureLines
 @import io.github.backstop.console.pages.port.PortPage
 @import io.github.backstop.console.pages.port.PortRow
+@import io.github.backstop.fleet.internal.member.FleetStop
+@import io.github.backstop.fleet.internal.member.PortFigures
 @import io.github.backstop.fleet.internal.ports.PortView
 @import io.github.backstop.fleet.internal.ports.QueueSignal
 @import io.github.backstop.port.management.OpenForecast
@@ -18,7 +19,7 @@
 !{Link self = Link.port(port.name());}
 !{Link failures = Link.to("failures").with("port", port.name());}
 <div id="live" data-part="${page.visit().link().at("port/state").href()}" data-title="${page.title()}"
-     data-port="${port.name()}">
+     data-port="${port.name()}" data-ordered="${row.fleet().keepsOrder() ? "yes" : null}">
   <div class="heading" data-status="${port.name()}: ${row.state()}">
     <h1>${port.name()}</h1>
     <span class="badge ${row.tone()}">${row.state()}</span>
@@ -45,12 +46,6 @@
   @if(row.isStandby())
     <p id="standby" class="notice idle" data-key="standby"><b>Another consumer has the queue to itself.</b>
       A standby takes over when the queue is free.</p>
-  @endif
-  @if(!row.headline().isEmpty() && row.isExplained() && !row.awaitsRestart())
-    <section class="notice stack ${row.tone()}">
-      <h2 class="toned">${page.brief(row.headline())}</h2>
-      @template.port.remedy(page.visit(), row, !page.waiting().lists(port.lastFailedMessageId()))
-    </section>
   @endif
   @if(!page.settings().dropped().isEmpty())
     <p id="dropped" class="notice warn" data-key="dropped"><bdi>${page.settings().dropped()}</bdi></p>
@@ -85,6 +80,7 @@
     <dl class="card padded facts">
       <dt>Bean</dt><dd>${Format.or(port.application(), "Unknown")}</dd>
       <dt>Destination</dt><dd>${Format.or(port.destination(), "None")}</dd>
+      @if(page.subscription().isPresent())<dt>Subscription</dt><dd>${page.subscription().get()}</dd>@endif
       @if(row.source() != PortRow.Source.NONE)
       <dt>Capacity</dt><dd>${row.signals().input().map(QueueSignal::capacity).filter(most -> most >= 0)
           .map(most -> Format.count(most, "message")).orElse("Unknown")}</dd>
@@ -99,11 +95,14 @@
   @template.port.waiting(page)
   @if(!page.onServers().isEmpty())@template.port.servers(page)@endif
   @if(!row.signals().members().isEmpty())@template.port.members(row.signals())@endif
-  @if(row.headline().isEmpty() && !page.servers().areSeveral())@template.port.everywhere(page.visit(), port)@endif
+  @if(row.diagnoses().isEmpty() && !page.servers().areSeveral())@template.port.everywhere(page.visit(), port)@endif
   @if(port.hasFailure() && !row.isBlocked())
     <details class="card padded">
       <summary>Last failure</summary>
-      <div class="stack">@template.port.failure(row)</div>
+      <div class="stack">
+        @template.port.failure(row)
+        <pre tabindex="0">${FailureLines.of(port.lastFailure())}</pre>
+      </div>
     </details>
   @endif
   @if(!row.fleet().isMissing())

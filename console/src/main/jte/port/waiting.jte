@@ -9,6 +9,10 @@
 !{WaitingSection section = page.waiting();}
 !{WaitingList list = section.list();}
 !{long total = list.counts().total();}
+!{boolean oneCause = page.bannerHasOnlyCause();}
+!{boolean causesDiffer = section.causesDiffer();}
+<%-- No single message is at fault in a pause. Its own page still has the actions. --%>
+!{boolean withActions = page.visit().operator() && !list.paused();}
 @if(!section.problem().isEmpty())
   <p class="problem" data-key="retrying-problem">The messages that wait for a retry cannot be listed:
     <bdi>${section.problem()}</bdi></p>
@@ -18,13 +22,14 @@
       <h2>${Format.count(total, "message")} ${total == 1 ? "waits" : "wait"} for a retry</h2>
       @if(section.server().isPresent())<span class="quiet">on <bdi>${section.server().get().name()}</bdi></span>@endif
       @if(list.stopped())<span class="quiet">The port retries and moves nothing until it is started.</span>@endif
+      @if(oneCause && (total > 1 || !withActions))@template.port.groupActions(page, list.groups().get(0))@endif
     </div>
-    @template.port.retryingGroups(page)
+    @if(!oneCause)@template.port.retryingGroups(page)@endif
     !{String cause = page.visit().get("cause");}
     !{long chosen = cause.isEmpty() ? total
         : list.group(cause).map(WaitingGroup::count).orElse(list.counts().causes().getOrDefault(cause, 0L));}
     !{String label = list.group(cause).map(WaitingGroup::label).orElse(cause);}
-    <p class="heading quiet">
+    <p class="heading quiet" hidden="${cause.isEmpty() && (total == 1 || oneCause) && total == list.first().size()}">
       <span>${chosen > list.first().size() ? "The first " + list.first().size() + " of " : ""}
         ${Format.count(chosen, "message")}@if(!cause.isEmpty()) with the cause <bdi class="wrap">${label}</bdi>@endif${
         list.clocksRun() ? ", by earliest move" : ""}</span>
@@ -37,8 +42,8 @@
       <thead>
         <tr><th>Message</th><th class="number">Failures</th><th class="tight">First failure</th>
           <th class="tight">Next retry</th>@if(list.clocksRun())<th class="tight">Earliest move</th>@endif
-          <th>Cause</th>
-          @if(page.visit().operator())<th><span class="hidden">Actions</span></th>@endif</tr>
+          @if(causesDiffer)<th>Cause</th>@endif
+          @if(withActions)<th><span class="hidden">Actions</span></th>@endif</tr>
       </thead>
       <tbody>
       @for(WaitingMessage message : list.first())
@@ -52,10 +57,10 @@
           @if(list.clocksRun())
             <td class="tight" data-label="Earliest move">@template.part.time(message.movesAt())</td>
           @endif
-          <td class="fill">
-            <bdi class="clip" title="${message.cause()}"
-                 >${Format.unqualified(Format.withoutFrames(message.cause()))}</bdi></td>
-          @if(page.visit().operator())
+          @if(causesDiffer)
+            <td class="fill"><bdi class="clip" title="${message.cause()}">${Format.cause(message.cause())}</bdi></td>
+          @endif
+          @if(withActions)
             <td class="actions"><p class="buttons">
               <button data-action="retry-waiting" data-message="${id}" data-server="${section.serverId()}"
                       aria-label="Retry now ${id}" disabled="${list.stopped()}">Retry now</button>

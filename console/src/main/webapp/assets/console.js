@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { dismissToast, toast } from "./dialogs.js";
 import { jobActions } from "./job-actions.js";
-import { portActions } from "./port-actions.js?v=3";
+import { portActions } from "./port-actions.js?v=4";
 import { loadList, poll, startRegions } from "./regions.js";
 import { selectAll, showSelection } from "./selection.js";
 import { localizeTimeFields, localizeTimes } from "./times.js";
@@ -11,8 +11,8 @@ const pending = new Set();
 
 // While a confirmation is open, a refresh may give the button another message or remove it.
 function snapshot(button) {
-  const { port, next } = button.closest("[data-port]")?.dataset ?? {};
-  return { ...button.dataset, port, next, form: button.form };
+  const { port, next, ordered } = button.closest("[data-port]")?.dataset ?? {};
+  return { ...button.dataset, port, next, ordered, form: button.form };
 }
 
 document.addEventListener("click", async ({ target }) => {

@@ -6,6 +6,7 @@ import { answerIn, confirmed, count } from "./dialogs.js";
 import { selectAll, selected } from "./selection.js";
 
 const STOP_EFFECT = "Deliveries in progress finish. Other messages wait on the queue until the next start.";
+const ORDER_EFFECT = "This changes the order: later messages are processed first.";
 
 const pathOf = (button) => `ports/${button.port.split("/").map(encodeURIComponent).join("/")}`;
 // GlassFish refuses a path that has a colon.
@@ -45,7 +46,8 @@ async function moveGroup({ ...group }) {
   return await confirmed({
     title: `Move ${count(group.count, "message")}?`,
     text: [
-      group.paused && `${group.port} is paused by an outage, so this is likely to move good messages.`,
+      group.outage && `${group.port} seems to be in an outage, so this is likely to move good messages.`,
+      group.ordered && ORDER_EFFECT,
       `Messages with the cause ${group.name} get no further retry.`,
       "They go to the backout queue, or else to the dead-letter queue.",
       group.everywhere && "The count is that of one server. The others move their messages with this cause too.",
@@ -53,6 +55,9 @@ async function moveGroup({ ...group }) {
     yes: "Move all",
   }) && onGroup("move", group);
 }
+
+const mayReorder = ({ ordered }, verb, effect) =>
+  !ordered || confirmed({ title: `${verb} this message?`, text: `${ORDER_EFFECT} ${effect}`, yes: verb });
 
 // A direct move needs no session and reports its result. Where only the port can get the message, as on a topic, the
 // port is asked instead.
@@ -117,8 +122,11 @@ export const portActions = {
   "retry-waiting": onWaiting,
   "retry-group": (button) => onGroup("retry", button),
   "move-group": moveGroup,
-  move,
-  skip: onMessage,
+  move: async (button) =>
+    await mayReorder(button, "Move", "The message goes to the backout queue, or else to the dead-letter queue.")
+    && move(button),
+  skip: async (button) => await mayReorder(button, "Skip", "The message goes to the end of its queue.")
+    && onMessage(button),
   resend: onMessage,
   delete: async (button) => await confirmed({
     title: "Delete this message?",

@@ -8,6 +8,8 @@ import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.OperatorAction;
+import io.github.backstop.fleet.internal.member.Diagnoses;
+import io.github.backstop.fleet.internal.member.Diagnosis;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetServer;
@@ -30,6 +32,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -81,7 +84,10 @@ public class FleetResource {
             @Schema(description = "The state as the overview names it, such as Stalled, Not flowing or Missing.")
             String condition,
             @Schema(description = "Why its messages do not flow, why a server refused it, or how many keep failing.")
-            String problem) { }
+                    String problem,
+            @Schema(description = "As in a port, for its worst server.") String diagnosis,
+            @Schema(description = "As in a port.") String action,
+            @Schema(description = "As in a port.") String shortCause) { }
 
     public record FleetPorts(@Schema(description = PROBLEM) String problem, List<PortSummary> ports) { }
 
@@ -121,7 +127,7 @@ public class FleetResource {
 
     static FleetPorts ports(FleetView view, boolean missing, Caller caller) {
         return new FleetPorts(view.problem(), (missing ? view.allPorts() : view.ports()).stream()
-                .sorted(Comparator.comparing(port -> port.worst().condition(), PortCondition.WORST_FIRST))
+                .sorted(Comparator.comparing(port -> port.rank(false)))
                 .filter(port -> caller.sees(port.name())).map(FleetResource::summary).toList());
     }
 
@@ -159,10 +165,14 @@ public class FleetResource {
     private static PortSummary summary(FleetPort port) {
         PortCondition worst = port.worst().condition();
         PortFigures figures = port.figures();
+        Optional<Diagnosis> diagnosis = Diagnoses.of(port).stream().findFirst();
         return new PortSummary(port.name(), worst.state(), worst.stoppedBy(), port.servers(), port.started(),
                 figures.delivered(), figures.committed(), figures.rolledBack(), figures.activeSessions(),
                 port.stoppedEverywhere().map(FleetStop::operator).orElse(""), port.expectedServers(), worst.label(),
                 Stream.of(port.stall(), port.refusal(), figures.failing().text()).filter(text -> !text.isEmpty())
-                        .findFirst().orElse(""));
+                        .findFirst().orElse(""),
+                diagnosis.map(Diagnosis::problem).map(Diagnosis::sentence).orElse(""),
+                diagnosis.map(Diagnosis::action).map(Diagnosis::sentence).orElse(""),
+                diagnosis.map(Diagnosis::cause).orElse(""));
     }
 }

@@ -4,6 +4,8 @@ package io.github.backstop.console.api;
 import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
+import io.github.backstop.fleet.internal.member.Diagnoses;
+import io.github.backstop.fleet.internal.member.Diagnosis;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetView;
@@ -36,7 +38,7 @@ final class MissingPorts {
         return fleet.view().missing().stream().filter(port -> port.name().equals(absent.getMessage())).findFirst()
                 .map(port -> new NoSuchPortException(port.name() + ". The port is missing: no server runs it, and "
                         + "nobody has retired it. " + (port.refusal().isEmpty()
-                                ? "Start its server, or look in the server's log for why its bean was not deployed."
+                                ? Diagnosis.sentence(Diagnoses.of(port, port.worst()).action())
                                 : port.refusal())))
                 .orElse(absent);
     }

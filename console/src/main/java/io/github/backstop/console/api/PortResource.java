@@ -11,8 +11,8 @@ import io.github.backstop.console.api.model.Port;
 import io.github.backstop.console.api.model.Setting;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetView;
-import io.github.backstop.fleet.internal.member.PortCondition;
 import io.github.backstop.fleet.internal.ports.PortConfiguration;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.Ports;
@@ -87,16 +87,16 @@ public class PortResource {
         }
         Caller caller = Caller.of(request);
         List<PortSignals> deployed = ports.withQueues();
-        Map<String, String> stalls = new HashMap<>(); // read once, as they may change during the sort
-        deployed.forEach(port -> stalls.put(port.view().name(), fleet.flow().stall(port.view())));
+        FleetView view = fleet.recentView(deployed.stream().map(PortSignals::view).toList());
+        Map<String, FleetPort> here = new HashMap<>(); // read once, as they may change during the sort
+        deployed.forEach(port -> here.put(port.view().name(), onThisServer(port, view)));
         List<Port> own = deployed.stream().filter(port -> caller.sees(port.view().name()))
-                .sorted(Comparator.comparing(port -> PortCondition.of(port.view(), stalls.get(port.view().name())),
-                        PortCondition.WORST_FIRST))
-                .map(port -> Port.of(port, stalls.get(port.view().name()))).toList();
+                .sorted(Comparator.comparing(port -> here.get(port.view().name())
+                        .rank(port.backout().filter(queue -> queue.depth() > 0).isPresent())))
+                .map(port -> Port.of(port, here.get(port.view().name()))).toList();
         JsonObject list = RecordJson.object(Map.of("ports",
                 own.stream().map(port -> only(fields, RecordJson.object(port))).toList()));
         Response.ResponseBuilder answer = Response.ok(list);
-        FleetView view = fleet.recentView(deployed.stream().map(PortSignals::view).toList());
         Stream.of(ScopeNotice.of(fleet, "fleet"), MissingPorts.notice(view, caller)).filter(Objects::nonNull)
                 .forEach(notice -> answer.header(ProgressHeaders.NOTICE, notice));
         return answer.build();
@@ -129,7 +129,12 @@ public class PortResource {
     }
 
     private Port state(PortSignals port) {
-        return Port.of(port, fleet.flow().stall(port.view()));
+        return Port.of(port, onThisServer(port, fleet.recentView(List.of(port.view()))));
+    }
+
+    private FleetPort onThisServer(PortSignals port, FleetView view) {
+        return FleetPort.onOneServer(port.view(), fleet.flow().stall(port.view()), view.ports().stream()
+                .filter(one -> one.name().equals(port.view().name())).flatMap(one -> one.gone().stream()).toList());
     }
 
     private static JsonObject only(String fields, JsonObject port) {

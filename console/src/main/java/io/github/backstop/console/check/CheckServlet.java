@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
+import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
@@ -24,6 +25,12 @@ public class CheckServlet extends ViewServlet {
 
         public List<FixGroup> groups() {
             return FixGroup.of(report.findings());
+        }
+
+        /** Returns the address of the port's page, or null for any other subject. */
+        public String href(String subject) {
+            return report.ports().stream().filter(port -> subject.equals("port " + port)).findFirst()
+                    .map(port -> Link.port(port).href()).orElse(null);
         }
 
         public String tone(CheckReport.CheckFinding finding) {

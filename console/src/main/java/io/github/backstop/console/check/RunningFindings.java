@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
+import io.github.backstop.fleet.internal.member.Diagnoses;
+import io.github.backstop.fleet.internal.member.Diagnosis;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetServer;
@@ -13,7 +15,6 @@ import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.PortStatus.Stopper;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** What the console knows by itself: which ports should run, and whether they do. */
 final class RunningFindings {
@@ -27,19 +28,9 @@ final class RunningFindings {
         String subject = "port " + port;
         PortCondition condition = here.condition();
         List<Finding> found = new ArrayList<>();
-        String state = "its condition is " + condition.label();
-        String why = Stream.of(here.stall(), here.reason(), condition.summary()).filter(text -> !text.isEmpty())
-                .findFirst().map(text -> ": " + text).orElse("");
-        String remedy = "backstop show " + port + " says what to do";
-        Condition kind = condition.kind();
-        if (kind == Condition.PAUSED || kind == Condition.RETRYING) {
-            found.add(Rule.PAUSED.of(subject, state + ", and it resumes by itself if the failure passes" + why,
-                    remedy));
-        } else if (kind == Condition.FAILING) {
-            found.add(Rule.MESSAGES_FAIL.of(subject, state + ": " + here.figures().failing().text(), remedy));
-        } else if (!kind.isHealthy()) {
-            Rule rule = condition.status().stoppedBy() == Stopper.CONFIGURATION ? Rule.REFUSED : Rule.NOT_DELIVERING;
-            found.add(rule.of(subject, state + ", so messages may wait" + why, remedy));
+        if (!condition.kind().isHealthy()) {
+            found.add(finding(rule(condition), subject, "its condition is " + condition.label() + ": ",
+                    Diagnoses.of(here)));
         }
         long readers = servers.stream().filter(server -> server.condition().kind() != Condition.STANDBY).count();
         if (readers > 1) {
@@ -47,6 +38,19 @@ final class RunningFindings {
                     + "other", "if the order matters, give it one session and its queue DEFSOPT(EXCL)"));
         }
         return found;
+    }
+
+    private static Rule rule(PortCondition condition) {
+        return switch (condition.kind()) {
+            case PAUSED, RETRYING -> Rule.PAUSED;
+            case FAILING -> Rule.MESSAGES_FAIL;
+            default -> condition.status().stoppedBy() == Stopper.CONFIGURATION ? Rule.REFUSED : Rule.NOT_DELIVERING;
+        };
+    }
+
+    private static Finding finding(Rule rule, String subject, String start, Diagnosis diagnosis) {
+        return rule.of(subject, start + diagnosis.problem() + "; " + diagnosis.outlook()
+                + (diagnosis.cause().isEmpty() ? "" : "; cause: " + diagnosis.cause()), diagnosis.action());
     }
 
     static List<Finding> ofFleet(Fleet fleet, FleetView view, boolean wholeFleet) {
@@ -57,10 +61,11 @@ final class RunningFindings {
             if (!port.refusal().isEmpty() && (wholeFleet || refusedHere.contains(port.name()))) {
                 found.add(Rule.REFUSED.of(subject, port.refusal(), "correct that, and deploy the application again"));
             } else if (port.isMissing()) {
-                found.add(Rule.NOT_DELIVERING.of(subject, "no server runs it any more, so its messages wait",
-                        "deploy its application, or run backstop retire " + port.name()));
+                found.add(finding(Rule.NOT_DELIVERING, subject, "", Diagnoses.of(port, port.worst())));
             }
         }
+        FleetServer.gone(view.servers()).forEach(server -> found.add(
+                finding(Rule.SERVER_GONE, FLEET, "", Diagnoses.ofGone(List.of(server.name())))));
         String journal = fleet.journalProblem();
         if (!journal.isEmpty()) {
             found.add(Rule.JOURNAL_UNAVAILABLE.of("journal", "the causes and origins of failed messages are not "
@@ -87,8 +92,8 @@ final class RunningFindings {
             return List.of(Rule.NO_ANSWER.of(FLEET, "the other servers were not checked: " + view.problem(),
                     "restore the journal's database, or check each server at its own address"));
         }
-        return view.servers().stream().filter(server -> server.presence() == FleetServer.Presence.GONE)
+        return FleetServer.gone(view.servers()).stream()
                 .map(server -> Finding.unchecked("server " + server.name(), "everything, because it has been silent "
-                        + "since " + server.lastSeen(), "make sure that it has ended")).toList();
+                        + "since " + server.lastSeen(), Diagnoses.ofGone(List.of(server.name())).action())).toList();
     }
 }

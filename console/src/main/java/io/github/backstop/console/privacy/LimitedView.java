@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class LimitedView {
     /** Fields that start with an exception's class. */
-    private static final Set<String> EXCEPTIONS = Set.of("lastFailure", "cause", "pauseCause", "trace");
+    private static final Set<String> EXCEPTIONS = Set.of("lastFailure", "cause", "pauseCause", "shortCause", "trace");
     /** Fields that may be an exception's message alone. */
     private static final Set<String> MESSAGES = Set.of("detail", "example", "pattern");
     /** The user's own request. */

@@ -17,7 +17,8 @@ public final class PlainText {
     private static final int WIDEST = 100;
     /** An id is of no use in part, and a cause comes at the end of its text. */
     private static final Set<String> NEVER_CUT = Set.of("id", "messageId", "text", "cause", "message", "reason",
-            "pauseCause", "problem");
+            "pauseCause", "problem", "diagnosis", "action",
+                    "shortCause");
 
     private final StringBuilder text = new StringBuilder();
 

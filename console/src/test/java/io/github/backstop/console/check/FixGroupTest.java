@@ -5,18 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.check.CheckReport.CheckFinding;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class FixGroupTest {
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "set a profile, with BOTHRESH(0) | set a profile in place of x | set a profile",
-        "if the order matters, do a | if the order matters, do b"
-            + " | if the order matters, do a (for port A; the others are above)"})
-    void theSharedFixSaysWhatToDo(String first, String second, String shown) {
-        assertThat(FixGroup.of(List.of(finding("port A", first), finding("port B", second))))
-                .flatExtracting(FixGroup::heading, FixGroup::fix).containsExactly("port A and 1 more", shown);
+    @Test
+    void eachFixHeadsTheFindingsThatItMends() {
+        assertThat(FixGroup.of(List.of(finding("port A", "do a, b"), finding("port B", "do a, c"),
+                finding("port C", "do a, b")))).flatExtracting(FixGroup::fix, group -> group.findings().size())
+                .containsExactly("do a, b", 2, "do a, c", 1);
+    }
+
+    @Test
+    void manyFixesOfOneRuleAreOneGroup() {
+        assertThat(FixGroup.of(Stream.of("A", "B", "C", "D").map(name -> finding("port " + name, "alter " + name))
+                .toList())).extracting(FixGroup::fix)
+                .containsExactly("alter A (for port A; the others have theirs below)");
     }
 
     private static CheckFinding finding(String subject, String remedy) {

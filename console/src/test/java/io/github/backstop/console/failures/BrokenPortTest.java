@@ -155,7 +155,7 @@ class BrokenPortTest extends Incident {
 
         overviewWith("1 port, not flowing", "badge warn\">Not flowing", "1 delivery running for", "3 messages wait");
         assertThat(console.page("LP.ORDERS")).contains("1 delivery running for", "will not end them",
-                "gives it new sessions");
+                "stop and start the port");
         assertThat(console.send("GET /fleet/ports")).contains("\"condition\":\"Not flowing\"");
         assertThat(List.of(console.send("GET /ports"), console.send("GET /ports/LP.ORDERS")))
                 .allSatisfy(answer -> assertThat(answer).contains("\"problem\":\"1 delivery running for"));
@@ -177,7 +177,7 @@ class BrokenPortTest extends Incident {
         overviewWith("badge idle\">Stopped");
         sender.put("ORDERS", Sender.text("order"));
 
-        overviewWith("badge warn\">Stopped", "1 message waits", "stopped by an operator");
+        overviewWith("badge warn\">Stopped", "1 message waits", "Stopped by an operator");
         awaitEvents("stopped firing LP.ORDERS", "stalled firing LP.ORDERS");
     }
 
@@ -258,8 +258,8 @@ class BrokenPortTest extends Incident {
 
         awaitEvents("stopped firing LP.ORDERS");
         JsonObject body = chat.accepted.get(0);
-        assertThat(body.getString("text")).isEqualTo("Port LP.ORDERS was stopped by a poison message. "
-                + "https://console.example/backstop/port?name=LP.ORDERS");
+        assertThat(body.getString("text")).startsWith("Port LP.ORDERS: stopped by a message at maximumRetries.")
+                    .endsWith("https://console.example/backstop/port?name=LP.ORDERS");
         assertThat(body.getString("reason")).contains("cannot book ****************");
         assertThat(Files.readString(Path.of("../docs/reference/signals.md")))
                 .contains(body.keySet().stream().map(field -> "\"" + field + "\":").toList());

@@ -155,7 +155,7 @@ class ConditionsTest extends WatchedOrders {
             String check = console.send("GET /check");
             assertThat(check.contains("its condition is " + label)).as(check).isEqualTo(!condition.isHealthy());
         } else {
-            assertThat(console.send("GET /check")).containsAnyOf("no server runs it", "Refused on");
+            assertThat(console.send("GET /check")).containsAnyOf("no server runs this port", "Refused on");
         }
     }
 

@@ -109,7 +109,7 @@ class FailingMessagesTest extends WatchedOrders {
         deploy(FLOW, "outage", "outage", "outage", "outage", "outage");
         awaitCondition(Condition.PAUSED);
         pass(120);
-        assertThat(console.page(PORT)).as("the warning of Move all").contains("data-paused=\"yes\"");
+        assertThat(console.page(PORT)).as("the warning of Move all").contains("data-outage=\"yes\"");
         fixed = true;
         passUntil(() -> port.getCommitted() == 5);
         pass(60);

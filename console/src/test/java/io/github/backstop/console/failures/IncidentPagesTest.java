@@ -78,7 +78,7 @@ class IncidentPagesTest extends WatchedOrders {
         start(FLOW, Condition.PAUSED);
 
         assertThat(console.page(PORT)).doesNotContainIgnoringCase("earliest move")
-                .contains("Nothing is moved while the port is paused", "Retry now", "\"skip\"", "\"delete\"");
+                .contains("Nothing is moved while the port is paused", "Retry all", "Move all");
         assertThat(port.getFirstMove()).isEmpty();
         assertThat(command("waiting", PORT)).contains("\nclocksRun: false\n");
         assertThat(port.explain().getSteps()).noneMatch(step -> step.contains("ID:"));

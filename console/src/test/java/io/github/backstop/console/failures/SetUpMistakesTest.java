@@ -48,7 +48,7 @@ class SetUpMistakesTest extends Incident {
 
         await().untilAsserted(() -> assertThat(withoutAClick(console.overview()))
                 .containsIgnoringCase("4 ports, all " + state).contains("nothing answers at", "has no channel NO.SUCH",
-                        "is not QM2; correct queueManager", "queue ODRERS does not exist; define it")
+                        "is not QM2; correct queueManager", "queue ODRERS does not exist; define the queue")
                 .doesNotContain("MQRC_", "unreachable"));
         assertThat(withoutAClick(console.page("LP.ODRERS"))).contains("does not exist").doesNotContain("MQRC_");
         assertThat(console.page("LP.ODRERS")).contains("MQRC_UNKNOWN_OBJECT_NAME");

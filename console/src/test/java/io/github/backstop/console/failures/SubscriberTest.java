@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.console.pages.failure.MessagePages;
+import io.github.backstop.console.pages.failure.TargetNames;
 import io.github.backstop.console.pages.port.PortRow;
 import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.console.testing.Http;
@@ -15,6 +17,8 @@ import io.github.backstop.qmgr.record.Verb;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -235,6 +239,19 @@ class SubscriberTest extends WatchedOrders {
 
         await().untilAsserted(() -> assertThat(console.tab(PORT, "events")).contains("BSTP0012W"));
         assertThat(console.tab(PORT, "events")).doesNotContain("stays on the queue", "data-action=\"move\"", "or move")
-                .contains("no exchange rate", "Publications are lost");
+                .contains("no exchange rate", "publications are lost");
+    }
+
+    @Test
+    void pagesNameTheSubscriptionAndThePortOfEachMessage() throws Exception {
+        start(DURABLE + "maximumRetries=5 subscriptionName=prices");
+        publish("bad");
+        awaitBackedOut(1);
+
+        assertThat(console.page(PORT)).contains("<dt>Subscription</dt><dd>prices<");
+        assertThat(TargetNames.of(Set.of(inputQueue(), "ORDERS"), console.fleet))
+                .isEqualTo(Map.of(inputQueue(), "Subscription prices of " + PORT));
+        await().untilAsserted(() -> assertThat(MessagePages.of(console, Http.get("/messages", null).as(Http.OPERATOR)))
+                .containsPattern("data-label=\"Port\">.*" + PORT));
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQException;
 import com.sun.net.httpserver.HttpServer;
-import io.github.backstop.cli.BackstopCommand;
+import io.github.backstop.cli.CommandTree;
 import io.github.backstop.console.signals.Scrapes;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.member.TestServer;
@@ -39,6 +39,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -94,7 +95,7 @@ abstract class WatchedOrders {
         adapter.setPort(String.valueOf(network.port()));
         adapter.setStateDirectory(Files.createDirectory(directory.resolve("state")).toString());
         adapter.start(server);
-        console = new TestServer(MBEANS, Journal.inDirectory(directory, MBEANS), directory);
+        console = new TestServer(MBEANS, openJournal(MBEANS), directory);
         watch = console.watch(new WatchSettings(Duration.ofSeconds(45), chat.settings(0).webhook(),
                 Duration.ofSeconds(30), ""));
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -135,9 +136,22 @@ abstract class WatchedOrders {
             hangs = true;
             release.join();
         } else if (!fixed && !body.equals("good")) {
-            throw new UncheckedIOException(body.equals("outage") ? new ConnectException("Connection refused")
-                    : new IOException("no exchange rate"));
+            throw failure(body);
         }
+    }
+
+    RuntimeException failure(String body) {
+        return new UncheckedIOException(body.equals("outage") ? new ConnectException("Connection refused")
+                : new IOException("no exchange rate"));
+    }
+
+    Journal openJournal(MBeanServer jmx) {
+        return Journal.inDirectory(directory, jmx);
+    }
+
+    /** Nothing listens at the queue manager's address any more. */
+    void closeListener() {
+        network.close();
     }
 
     /** @param settings as in {@code retryFor=900 maximumSessions=5} */
@@ -203,11 +217,17 @@ abstract class WatchedOrders {
     }
 
     String command(String... words) throws Exception {
+        return commandOf("backstop-cli", words);
+    }
+
+    /** @param program {@code backstop} fits the console's text to a terminal */
+    String commandOf(String program, String... words) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Path password = Files.writeString(directory.resolve("password"), "right");
-        assertThat(BackstopCommand.run(Stream.concat(Stream.of(words), Stream.of("--url", "http://" + address() + "/",
-                "--user", "alice", "--password-file", password.toString())).toArray(String[]::new),
-                new PrintStream(out, true, StandardCharsets.UTF_8), System.err)).isZero();
+        String[] line = Stream.concat(Stream.of(words), Stream.of("--url", "http://" + address() + "/",
+                "--user", "alice", "--password-file", password.toString())).toArray(String[]::new);
+        assertThat(new CommandTree(program, System.in, Map.of(), null)
+                .execute(new PrintStream(out, true, StandardCharsets.UTF_8), System.err, line)).isZero();
         return out.toString(StandardCharsets.UTF_8);
     }
 

@@ -333,7 +333,7 @@ class AdminConsoleIT {
         browser.awaitTrue("two lines, with room for 60 characters of the cause", """
                 const row = document.querySelector("[data-port='LP.ORDERS']");
                 const cause = row.querySelector('.below bdi');
-                cause.textContent = cause.textContent.padEnd(60, 'x');
+                cause.textContent = cause.textContent.padEnd(60, 'x').slice(0, 60);
                 return row.offsetHeight <= 50 && cause.scrollWidth <= cause.clientWidth;""");
         browser.resize(1440, 900);
         browser.photograph(TARGET.resolve("backstop-stopped.png"));

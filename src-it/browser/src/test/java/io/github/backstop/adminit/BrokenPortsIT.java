@@ -156,7 +156,7 @@ class BrokenPortsIT {
         open("one", "");
         browser.awaitText("[data-port='LP.VOUCHERS']", "2 waiting for a retry");
         browser.visit(console + "port?name=LP.VOUCHERS");
-        browser.awaitText("#retrying", "2 messages wait for a retry", "unknown currency XTS");
+        browser.awaitText("main", "2 messages wait for a retry", "unknown currency XTS");
         browser.photographForms("port-waiting");
         browser.click("[data-action=move-group]");
         browser.awaitText("#confirm", "Move 2 messages?", "IllegalArgumentException");

@@ -124,7 +124,7 @@ class IncidentIT {
 
         browser.click(By.linkText("3,000"));
         browser.awaitText(".groups .count", "1,500\n1,000\n500");
-        browser.awaitText(".groups", "; caused by connection pool exhausted");
+        browser.awaitText(".groups", "connection pool exhausted");
         browser.click(ofGroup("NoSuchElementException", "Resend"));
         browser.awaitText("main", "Resend 500 messages", "PAYMENTS");
         browser.click(START_JOB);
@@ -267,7 +267,7 @@ class IncidentIT {
             Incident.send(context, "SHIPPING", "SHIP-2", "none");
         }
         String first = ROWS + ":first-child";
-        browser.awaitText(first, "LP.SHIPPING", "Stopped by a poison message", "<b>Привет \\u202eabc");
+        browser.awaitText(first, "LP.SHIPPING", "Stopped by a message at maximumRetries", "<b>Привет \\u202eabc");
         assertThat(browser.title()).startsWith("1 stopped");
         assertThat(browser.texts(ROWS + ":has(:checked) th")).containsExactly("LP.SHIPPING", "LP.REFUNDS");
 

@@ -93,7 +93,7 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
         } else if (verb == Verb.PORTS && !json) {
             query.add("fields=name,state,stoppedBy,stateSince,destination,delivered,rolledBack,lastFailedMessageId,"
                     + "inputDepth,backoutDepth,problem,pausedSince,nextAttempt,pauseCause,reason,waitingCount,standby,"
-                    + "condition,failingCount,firstMove");
+                    + "condition,failingCount,firstMove,cause,diagnosis,action,shortCause");
         }
         query.merge(query(verb.options(), parsed, verb.place()));
         String work = verb == Verb.QUEUE_WORK ? operands.get(1) : "";

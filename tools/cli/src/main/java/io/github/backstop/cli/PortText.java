@@ -44,14 +44,17 @@ final class PortText {
             if (!ports.get(i).getOrDefault("state", EMPTY).equalsIgnoreCase(ports.get(i).get("condition"))) {
                 addDetail(lines, "condition", ports.get(i).get("condition")); // its column has to stay the last
             }
+            addDetail(lines, "diagnosis", ports.get(i).get("diagnosis"));
+            addDetail(lines, "action", ports.get(i).get("action"));
             addDetail(lines, "stopped by", ports.get(i).get("stoppedBy"));
-            if (ports.get(i).getOrDefault("pausedSince", EMPTY).equals(EMPTY)) { // a pause has lines of its own
-                addDetail(lines, "reason", ports.get(i).get("reason"));
+            String pausedSince = ports.get(i).getOrDefault("pausedSince", EMPTY);
+            // A pause has lines of its own, and any other reason has the cause in it.
+            String reason = pausedSince.equals(EMPTY) ? ports.get(i).getOrDefault("reason", EMPTY) : EMPTY;
+            addDetail(lines, "reason", reason);
+            addDetail(lines, "waiting since", toSeconds(pausedSince));
+            if (reason.equals(EMPTY) && !cause(ports.get(i)).equals(ports.get(i).get("problem"))) {
+                addDetail(lines, "cause", cause(ports.get(i)));
             }
-            addDetail(lines, isRetrying(ports.get(i))
-                    ? "waiting at a failed message since" : "paused by an outage since",
-                    toSeconds(ports.get(i).getOrDefault("pausedSince", EMPTY)));
-            addDetail(lines, "cause", ports.get(i).get("pauseCause"));
             addDetail(lines, "next attempt", toSeconds(ports.get(i).getOrDefault("nextAttempt", EMPTY)));
             if ("true".equals(ports.get(i).get("standby"))) {
                 addDetail(lines, "standby", "another consumer has the queue to itself");
@@ -66,9 +69,9 @@ final class PortText {
         return String.join("\n", lines);
     }
 
-    private static boolean isRetrying(Map<String, String> port) {
-        return port.containsKey("condition") ? port.get("condition").equals("Retrying")
-                : EarlierWording.isRetrying(port.getOrDefault("reason", EMPTY));
+    /** A console up to 0.8.0 gives no short cause. */
+    private static String cause(Map<String, String> port) {
+        return port.getOrDefault("shortCause", port.getOrDefault("cause", port.getOrDefault("pauseCause", EMPTY)));
     }
 
     private static void addDetail(List<String> lines, String label, String value) {

@@ -42,7 +42,7 @@ public class AnswerWriter implements ContainerResponseFilter {
 
     static byte[] bytes(Object whole, HttpServletRequest request) {
         Object answer = LimitedView.of(whole, Caller.of(request).operator());
-        return (ApiAnswer.wantsText(request) ? PlainText.of(RecordJson.object(TextViews.of(answer)))
+        return (ApiAnswer.wantsText(request) ? PlainText.of(PortTextView.of(RecordJson.object(TextViews.of(answer))))
                 : SafeText.line(RecordJson.object(answer))).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
+import io.github.backstop.fleet.internal.member.Diagnoses;
+import io.github.backstop.fleet.internal.member.Diagnosis;
+import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.ports.MoverView;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.fleet.internal.ports.QueueSignal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A listener port. The names are those of its MXBean's attributes. */
@@ -69,10 +73,16 @@ public record Port(
         @Schema(description = "Why a depth is unknown; usually empty.") String unknownDepths,
         @Schema(description = "FLEET after Stop everywhere, SERVER for any other stop, or NONE.") String scope,
         @Schema(description = "What it waits for, such as START or OUTAGE, separated by commas.") String waitsFor,
-        @Schema(description = "The exception behind its condition; may be empty.") String cause) {
+        @Schema(description = "The exception behind its condition; may be empty.") String cause,
+        @Schema(description = "What is wrong, in a sentence; empty if it is healthy.") String diagnosis,
+        @Schema(description = "What it will do; empty if it is healthy.") String outlook,
+        @Schema(description = "What an operator should do; empty if it is healthy.") String action,
+        @Schema(description = "The cause of that diagnosis in one line; may be empty.") String shortCause) {
 
-    /** @param stall why its messages do not flow, which the port itself may not know; usually empty */
-    public static Port of(PortSignals signals, String stall) {
+    /** @param here adds what the port itself cannot know */
+    public static Port of(PortSignals signals, FleetPort here) {
+        String stall = here.stall();
+        Optional<Diagnosis> diagnosis = Diagnoses.of(here).stream().findFirst();
         PortView port = signals.view();
         String problem = port.problem().isEmpty() && port.isStarted() ? stall : port.problem();
         MoverView mover = port.mover();
@@ -88,6 +98,10 @@ public record Port(
                 signals.members().stream().map(member -> PortMember.of(member, signals)).toList(),
                 port.waiting().total(), port.waiting().causes(), port.standby(), port.conditionWith(stall).label(),
                 port.failing().count(), port.failing().firstMoveTime(), port.unknownDepths(),
-                port.status().scope().name(), port.status().waitNames(), port.status().cause());
+                port.status().scope().name(), port.status().waitNames(), port.status().cause(),
+                diagnosis.map(Diagnosis::problem).map(Diagnosis::sentence).orElse(""),
+                diagnosis.map(Diagnosis::outlook).map(Diagnosis::sentence).orElse(""),
+                diagnosis.map(Diagnosis::action).map(Diagnosis::sentence).orElse(""),
+                diagnosis.map(Diagnosis::cause).orElse(""));
     }
 }

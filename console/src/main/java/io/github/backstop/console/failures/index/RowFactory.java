@@ -10,6 +10,7 @@ import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.ScannedMessage;
 import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.port.internal.cause.CauseLine;
 import io.github.backstop.port.internal.cause.Variants;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +50,7 @@ final class RowFactory {
                 queue.queueManager(), queue.name(), deadLetterQueue && (message.deadLetter() != null || !backoutQueue),
                 origin.port(), origin.queue(), origin.resendTarget(), Instant.ofEpochMilli(time), message.length(),
                 message.format(), cause(message, entry.flatMap(JournalEntry::failure)),
-                cut(entry.map(JournalEntry::text).orElse(message.detail())),
+                detail(entry.map(JournalEntry::text).orElse(message.detail())),
                 Instant.ofEpochMilli(failures.map(known -> known.since().toEpochMilli()).orElse(time)),
                 Optional.of(message.expiresAt()).filter(millis -> millis > 0).map(Instant::ofEpochMilli));
     }
@@ -61,5 +62,12 @@ final class RowFactory {
         ScannedMessage.DeadLetterInfo dead = message.deadLetter();
         return variants.bounded(dead == null ? thrown : new Cause(thrown.exceptionClass(), thrown.frame(),
                 dead.reasonCode(), dead.reason(), dead.advice(), thrown.variant()));
+    }
+
+    /** A long chain has its telling exception near the end, where the cut would lose it. */
+    private static String detail(String chain) {
+        String start = cut(chain);
+        return start.equals(chain) || !CauseLine.isChain(chain) ? start
+                : start + "; caused by " + CauseLine.exception(chain);
     }
 }

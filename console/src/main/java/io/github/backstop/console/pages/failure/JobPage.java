@@ -8,25 +8,28 @@ import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.security.PortRoles;
+import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.ports.PortStory;
 import io.github.backstop.fleet.internal.queues.Action;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A bulk job in words.
  *
  * @param newFailures messages of any port that have failed since a resend started; 0 for other jobs and in the list
  */
-public record JobPage(Visit visit, JobStatus status, long newFailures) {
+public record JobPage(Visit visit, JobStatus status, long newFailures, Map<String, String> targetNames) {
 
     private static final Duration WATCH_AFTER_RESEND = Duration.ofMinutes(5);
 
-    static JobPage withNewFailures(Visit visit, JobStatus status, FailedMessages messages) {
+    static JobPage withNewFailures(Visit visit, JobStatus status, FailedMessages messages, Fleet fleet) {
         return new JobPage(visit, status, isResend(status) && visit.caller().sees(port(visit, status))
-                ? messages.page(failedSince(visit, status).query(), "", 1, visit.requester()).total() : 0);
+                ? messages.page(failedSince(visit, status).query(), "", 1, visit.requester()).total() : 0,
+                TargetNames.of(status.targets().keySet(), fleet));
     }
 
     public String title() {

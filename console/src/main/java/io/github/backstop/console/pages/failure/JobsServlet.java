@@ -13,11 +13,13 @@ import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.queues.Action;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Bulk jobs: the question before one starts, its progress, and the list of recent ones. */
@@ -28,6 +30,8 @@ public class JobsServlet extends ViewServlet {
 
     @Inject transient BulkJobs jobs;
     @Inject transient FailedMessages messages;
+    @Inject
+    transient Fleet fleet;
 
     /**
      * What an action would do.
@@ -36,7 +40,7 @@ public class JobsServlet extends ViewServlet {
      * @param warnings  why the plan may leave messages out
      */
     public record Confirmation(Visit visit, String verb, Criteria criteria, Optional<FailureGroup> group, JobPlan plan,
-            Link selection, Optional<Duration> undoPeriod, List<String> warnings) { }
+            Link selection, Optional<Duration> undoPeriod, List<String> warnings, Map<String, String> targetNames) { }
 
     /**
      * Newest first.
@@ -49,14 +53,15 @@ public class JobsServlet extends ViewServlet {
     protected View view(Visit visit) {
         return switch (visit.link().path()) {
             case "confirm" -> new View("job/confirm", confirmation(visit));
-            case "job" -> new View("job/page", JobPage.withNewFailures(visit, jobs.status(visit.get("id")), messages));
+            case "job" -> new View("job/page",
+                    JobPage.withNewFailures(visit, jobs.status(visit.get("id")), messages, fleet));
             default -> new View("job/list", recent(visit));
         };
     }
 
     private Recent recent(Visit visit) {
         RecentJobs recent = PortGuard.visibleJobs(jobs, visit.caller());
-        return new Recent(visit, recent.jobs().stream().map(job -> new JobPage(visit, job, 0)).toList(),
+        return new Recent(visit, recent.jobs().stream().map(job -> new JobPage(visit, job, 0, Map.of())).toList(),
                 recent.problem());
     }
 
@@ -78,6 +83,7 @@ public class JobsServlet extends ViewServlet {
                 ? criteria.confirmation().with("asOf", plan.asOf().toString()).with("scope", "fleet")
                 : Link.to("confirm").with("id", ids),
                 verb.equals("delete") ? jobs.undoPeriod() : Optional.empty(),
-                matching ? criteria.groups(messages, false).freshness().warnings() : List.of());
+                matching ? criteria.groups(messages, false).freshness().warnings() : List.of(),
+                TargetNames.of(plan.targets().keySet(), fleet));
     }
 }

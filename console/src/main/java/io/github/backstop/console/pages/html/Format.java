@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.html;
 
+import io.github.backstop.port.internal.cause.CauseLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -10,9 +11,6 @@ import java.util.regex.Pattern;
 public final class Format {
 
     private static final Pattern PACKAGE = Pattern.compile("(?:^|(?<=\\) after ))(?:[a-z]\\w*+\\.)++(?=[A-Z])");
-
-    private static final Pattern CLASS_NAMES = Pattern.compile("(?:^|(?<=; caused by ))(?:[\\w$]++\\.)++[\\w$]++: ");
-    private static final Pattern FRAME = Pattern.compile(" at [\\w$.<>]++\\([^()]*+\\)(?=$|; wrapped in )");
 
     private Format() { }
 
@@ -44,14 +42,16 @@ public final class Format {
         return PACKAGE.matcher(text).replaceFirst("");
     }
 
-    /** Returns only the messages of an exception chain, for a row that already names the class. */
-    public static String withoutClasses(String chain) {
-        return CLASS_NAMES.matcher(chain).replaceAll("");
+    /** Returns the telling part of an exception chain, for a row that already names a class and the frame. */
+    public static String besideClass(String named, String chain) {
+        String exception = CauseLine.exception(chain);
+        String[] andMessage = exception.split(": ", 2);
+        return !named.endsWith(andMessage[0]) ? unqualified(exception) : andMessage.length == 2 ? andMessage[1] : "";
     }
 
-    /** Removes the frame that threw, which is usually a library's. */
-    public static String withoutFrames(String exception) {
-        return FRAME.matcher(exception).replaceAll("");
+    /** Returns an exception chain in one short line. */
+    public static String cause(String chain) {
+        return unqualified(CauseLine.of(chain));
     }
 
     /** The ids of one queue manager differ only at their end. */

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public record SentencePart(String text, String time) {
 
     private static final Pattern TIME = Pattern.compile(
-            "(?<=\\b(?:at|by|since|until) )\\d{4}-\\d\\d-\\d\\d(?:T[\\d:.]{5,18}Z| \\d\\d:\\d\\d UTC)");
+            "(?<=\\b(?:at|by|since|until) )\\d{4}-\\d\\d-\\d\\d(?:T[\\d:.]{5,18}Z| [\\d:]{5,8} UTC)");
     private static final Pattern CAUSE = Pattern.compile("[Cc]ause: |cause was: |(?:Exception|Error): ");
 
     /** An exception's text stays as the application wrote it. */

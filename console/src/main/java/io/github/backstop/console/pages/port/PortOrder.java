@@ -3,8 +3,6 @@ package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
-import io.github.backstop.fleet.internal.member.PortCondition;
-import io.github.backstop.port.internal.status.Condition;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.function.ToLongFunction;
@@ -35,16 +33,10 @@ public record PortOrder(String column, boolean reversed) {
             case "backedOut" -> largestFirst(row -> row.backedOut().value());
             case "deadLettered" -> largestFirst(row -> row.deadLettered().value());
             case "oldest" -> Comparator.comparing(row -> row.oldest().orElse(Instant.MAX));
-            default -> Comparator.comparing(PortOrder::isQuiet)
-                    .thenComparing(row -> row.fleet().worst().condition(), PortCondition.WORST_FIRST)
+            default -> Comparator.comparing((PortRow row) -> row.fleet().rank(row.needsAttention()))
                     .thenComparing(largestFirst(PortOrder::affected));
         };
         return (reversed ? order.reversed() : order).thenComparing(PortRow::name);
-    }
-
-    /** Ports that were stopped on purpose must not push a running one with failed messages out of sight. */
-    private static boolean isQuiet(PortRow row) {
-        return !row.needsAttention() && (row.condition().isHealthy() || row.condition() == Condition.STOPPED);
     }
 
     /** The backlog of a running port does not count, or healthy rows would change places at each refresh. */

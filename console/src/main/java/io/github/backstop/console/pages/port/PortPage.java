@@ -3,23 +3,23 @@ package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
-import io.github.backstop.fleet.internal.member.FleetServer;
 import io.github.backstop.fleet.internal.member.ServerPort;
-import io.github.backstop.fleet.internal.ports.MemberView;
 import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.internal.ports.WaitingGroup;
+import io.github.backstop.port.internal.cause.CauseLine;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A port's page.
  *
  * @param tab       INPUT, BACKOUT, DEAD_LETTER, events or settings; empty for a port that nobody runs
  * @param onServers empty with a single server
+ * @param subscription the name of a durable one
  */
 public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> events, SettingsSection settings,
-        Servers servers, List<ServerPort> onServers, WaitingSection waiting) {
+        Servers servers, List<ServerPort> onServers, WaitingSection waiting, Optional<String> subscription) {
 
     static PortPage of(Visit visit, PortRow row, Ports ports, Servers servers, List<ServerPort> onServers,
             WaitingSection waiting, SettingsSection settings) {
@@ -27,26 +27,19 @@ public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> eve
                 : visit.choice("tab", "INPUT", "BACKOUT", "DEAD_LETTER", "events", "settings");
         return new PortPage(visit, row, tab,
                 tab.equals("events") ? Arrays.stream(ports.history(row.name())).map(PortEvent::of).toList() : List.of(),
-                settings, servers, onServers, waiting);
+                settings, servers, onServers, waiting,
+                row.port().isSubscriber() ? ports.subscriptionName(row.name()) : Optional.empty());
     }
 
     public String title() {
         return (row.isDown() ? row.state() + ": " : "") + row.name();
     }
 
-    /** Names the port's servers that fell silent without shutting down. */
-    public String goneServers() {
-        return onServers.stream().map(ServerPort::server).filter(one -> one.presence() == FleetServer.Presence.GONE)
-                .map(FleetServer::name).distinct().collect(Collectors.joining(", "));
-    }
-
-    /** Leaves out the errors that stand in the table of members. */
-    public String brief(String text) {
-        String brief = text;
-        for (MemberView member : row.signals().members()) {
-            brief = member.error().isEmpty() ? brief : brief.replace(": " + member.error(), "");
-        }
-        return brief;
+    /** Returns whether the banner has the one cause of all retrying messages, so that no table need repeat it. */
+    public boolean bannerHasOnlyCause() {
+        List<WaitingGroup> groups = waiting.list().groups();
+        return groups.size() == 1 && !groups.get(0).example().isEmpty() && row.diagnoses().stream()
+                .anyMatch(diagnosis -> diagnosis.cause().equals(CauseLine.of(groups.get(0).example())));
     }
 
     /** Returns where the messages of the tab are loaded from. */

@@ -2,9 +2,11 @@
 package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.failures.FailureOverview;
-import io.github.backstop.console.pages.html.Format;
+import io.github.backstop.fleet.internal.member.Diagnoses;
+import io.github.backstop.fleet.internal.member.Diagnosis;
 import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.PortCondition;
+import io.github.backstop.fleet.internal.ports.MemberView;
 import io.github.backstop.fleet.internal.ports.MessageCount;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.PortStory;
@@ -12,7 +14,6 @@ import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.fleet.internal.ports.QueueFigures;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.PortStatus.Stopper;
-import io.github.backstop.port.internal.status.Reason;
 import io.github.backstop.port.settings.SavedSettings;
 import java.time.Instant;
 import java.util.List;
@@ -89,8 +90,8 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
         return fleet.figures().failing().count();
     }
 
-    public boolean isPausedSomewhere() {
-        return fleet.conditions().stream().anyMatch(share -> share.condition().kind() == Condition.PAUSED);
+    public boolean suspectsOutage() {
+        return fleet.conditions().stream().anyMatch(share -> share.condition().suspectsOutage());
     }
 
     public long failed() {
@@ -128,7 +129,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
 
     /** A running port with failed messages or a warning, or one that a server has refused, is not green. */
     public String tone() {
-        return worst().kind().isHealthy() && (failed() > 0 || retrying() > 0 || !fleet.refusal().isEmpty()
+        return worst().kind().isHealthy() && (failed() > 0 || fleet.warns()
                 || !queueWarnings().isEmpty() || savedProblem().isPresent()) ? "warn" : worst().tone();
     }
 
@@ -141,53 +142,33 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
         return isDown() || tone().equals("warn") || failed() > 0;
     }
 
-    /** Returns what the state alone does not tell: that the port is missing, refused, stuck or failing. */
-    public String trouble() {
-        if (fleet.isMissing()) {
-            return Format.or(fleet.refusal(), "No server runs this port");
-        }
-        if (worst().kind() == Condition.FAILING) {
-            return Format.or(fleet.refusal(), fleet.figures().failing().exactText());
-        }
-        boolean stateSaysWhy = isDown() && !worst().status().isStarted();
-        if (stateSaysWhy || fleet.stall().isEmpty()) {
-            return stateSaysWhy ? "" : fleet.refusal();
-        }
-        return fleet.stall() + (worst().summary().isEmpty() ? "" : "; " + worst().summary());
+    /** Returns the most urgent first; none for a healthy port. */
+    public List<Diagnosis> diagnoses() {
+        List<Diagnosis> all = Diagnoses.of(fleet);
+        return !isHandled() ? all : Stream.concat(Stream.of(Diagnoses.readyToStart()), all.stream().skip(1)).toList();
     }
 
-    /** Returns why the port is not simply running, or an empty string. */
-    public String headline() {
-        if (!isExplained()) {
-            return worst().kind().isHealthy() ? "" : PortStory.capital(Format.or(worst().summary(), state()))
-                    + ", on " + fleet.worst().other()
-                    + (fleet.worst().servers() == 1 ? "" : " and " + (fleet.worst().servers() - 1) + " more");
-        }
-        if (!handled.isEmpty()) {
-            return "Ready to start";
-        }
-        if (port().isPaused()) {
-            return port().waitsAtMessage() ? "Waiting at a failed message" : "Paused by an outage";
-        }
-        String stop = port().isStarting() ? "" : PortStory.stoppedBy(port());
-        String text = Format.or(stop, port().isStarted() ? port().problem() : fullReason().line());
-        return text.isEmpty() ? "" : PortStory.capital(text);
+    public boolean isHandled() {
+        return isExplained() && !handled.isEmpty();
     }
 
-    /** Returns what neither the headline nor the last failure says. */
-    public String reason() {
-        String reason = fullReason().line();
-        if (isBlocked() && port().status().stoppedBy() == Stopper.POISON && port().problem().isEmpty()) {
-            String cause = port().status().cause();
-            return cause.isEmpty() ? reason : reason.replace("; cause: " + cause, "");
-        }
-        return port().isStarted() || reason.equalsIgnoreCase(headline()) ? "" : reason;
+    /** Returns what is wrong, and where if that is on another server. */
+    public String headline(Diagnosis first) {
+        FleetPort.Share share = fleet.worst();
+        boolean elsewhere = !isExplained() && !condition().isHealthy() && !share.other().isEmpty();
+        return PortStory.capital(first.problem()) + (!elsewhere ? "" : ", on " + share.other()
+                + (share.servers() == 1 ? "" : " and " + (share.servers() - 1) + " more"));
     }
 
-    /** An application's exception is never taken apart, whatever its text. */
-    public Reason fullReason() {
-        Reason own = cannotStart() ? Reason.parse(port().reason()) : new Reason(port().reason(), "");
-        return new Reason(PortStory.reason(port()).replace(own.text(), own.line()), own.details());
+    /** Returns the port's whole reason and exception chain, or an empty string if the diagnosis has it all. */
+    public String details(Diagnosis first) {
+        String reason = fleet.worst().reason();
+        String cause = worst().status().cause();
+        String whole = reason.contains(cause) ? reason : (reason + "\n" + cause).strip();
+        if (isBlocked() && !cause.isEmpty()) {
+            whole = whole.replace(cause, port().lastFailure()); // which has more frames
+        }
+        return whole.equals(first.cause()) ? "" : whole;
     }
 
     /** Returns whether a setting or the connection is at fault, so that the reason has the remedy. */
@@ -203,7 +184,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
                 .map(queue -> "Queue " + queue.label() + " " + queue.fill().text()), advice().stream()).toList();
     }
 
-    /** Returns what a running port lacks. For any other, {@link PortStory#next} has the advice. */
+    /** Returns what a running port lacks. For any other, the diagnosis has the advice. */
     public Optional<String> advice() {
         return Optional.of(port().advice()).filter(text -> port().isStarted() && !text.isEmpty())
                 .map(PortStory::capital);
@@ -227,5 +208,14 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
     /** The provider's client does not report the messages that it moves. */
     public boolean countsMoves() {
         return port().mover().engine().equals("BACKSTOP");
+    }
+
+    /** Leaves out the errors that stand in the table of members. */
+    public String brief(String text) {
+        String brief = text;
+        for (MemberView member : signals.members()) {
+            brief = member.error().isEmpty() ? brief : brief.replace(": " + member.error(), "");
+        }
+        return brief;
     }
 }

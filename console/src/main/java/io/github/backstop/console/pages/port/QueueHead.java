@@ -2,14 +2,21 @@
 package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.ports.MemberView;
 import io.github.backstop.fleet.internal.ports.Ports;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import javax.management.openmbean.CompositeData;
 
-/** The first messages of one of a port's queues. */
-public record QueueHead(Visit visit, String place, List<Row> rows, List<String> warnings) {
+/**
+ * The first messages of one of a port's queues.
+ *
+ * @param inOutage whether they wait for an outage to end, so that the list invites no action
+ */
+public record QueueHead(Visit visit, String place, List<Row> rows, List<String> warnings, boolean ordered,
+        boolean inOutage) {
 
     public static final int SIZE = 50;
 
@@ -26,6 +33,9 @@ public record QueueHead(Visit visit, String place, List<Row> rows, List<String> 
 
     static QueueHead of(Visit visit, String place, Ports ports) {
         List<Row> rows = Arrays.stream(ports.messages(visit.get("name"), place, SIZE)).map(Row::of).toList();
-        return new QueueHead(visit, place, rows, MemberView.notListedInBrief(ports.members(visit.get("name"))));
+        Optional<FleetPort> port = ports.find(visit.get("name")).map(FleetPort::alone);
+        return new QueueHead(visit, place, rows, MemberView.notListedInBrief(ports.members(visit.get("name"))),
+                port.filter(FleetPort::keepsOrder).isPresent(),
+                place.equals("INPUT") && port.filter(one -> one.worst().condition().suspectsOutage()).isPresent());
     }
 }

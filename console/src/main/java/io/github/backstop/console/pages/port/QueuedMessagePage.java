@@ -5,6 +5,7 @@ import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.pages.body.BodyView;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import io.github.backstop.fleet.internal.text.ShortText;
@@ -22,7 +23,7 @@ import javax.management.openmbean.TabularData;
  * @param refusal why only its failure can be shown; usually empty
  */
 public record QueuedMessagePage(Visit visit, String place, List<MessageContent.Header> headers, BodyView body,
-        boolean complete, Optional<LastFailure> failure, Optional<String> refusal) {
+        boolean complete, Optional<LastFailure> failure, Optional<String> refusal, boolean ordered) {
 
     /** What the port remembers of the message's failed deliveries. */
     public record LastFailure(int deliveryCount, String cause, List<String> times) {
@@ -41,7 +42,7 @@ public record QueuedMessagePage(Visit visit, String place, List<MessageContent.H
         } catch (PortRefusedException refused) {
             LastFailure failure = ports.failure(port, id).map(LastFailure::of).orElseThrow(() -> refused);
             return new QueuedMessagePage(visit, place, List.of(), BodyView.of("", ""), false, Optional.of(failure),
-                    Optional.of(refused.getMessage()));
+                    Optional.of(refused.getMessage()), false);
         }
     }
 
@@ -58,7 +59,8 @@ public record QueuedMessagePage(Visit visit, String place, List<MessageContent.H
                 .map(row -> new MessageContent.Header((String) row.get("key"), Objects.toString(row.get("value"), "")))
                 .toList();
         return new QueuedMessagePage(visit, place, headers, body(visit, message), (Boolean) message.get("whole"),
-                ports.failure(port, id).map(LastFailure::of), Optional.empty());
+                ports.failure(port, id).map(LastFailure::of), Optional.empty(),
+                ports.find(port).map(FleetPort::alone).filter(FleetPort::keepsOrder).isPresent());
     }
 
     private static BodyView body(Visit visit, CompositeData message) {

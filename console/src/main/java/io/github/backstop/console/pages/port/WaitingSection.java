@@ -9,6 +9,7 @@ import io.github.backstop.fleet.internal.member.ServerPort;
 import io.github.backstop.fleet.internal.ports.WaitingGroup;
 import io.github.backstop.fleet.internal.ports.WaitingList;
 import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.port.internal.cause.CauseLine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -37,6 +38,11 @@ public record WaitingSection(Optional<FleetServer> server, WaitingList list, Str
         } catch (PortRefusedException | NoSuchElementException silent) {
             return new WaitingSection(server, WaitingList.EMPTY, silent.getMessage());
         }
+    }
+
+    /** Returns whether a column of causes would tell the listed messages apart. */
+    public boolean causesDiffer() {
+        return list.first().stream().map(message -> CauseLine.of(message.cause())).distinct().count() > 1;
     }
 
     public boolean lists(String messageId) {

@@ -10,6 +10,7 @@ import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.testing.FakeMembers;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.ports.QueueSignal;
@@ -43,7 +44,8 @@ class MembersTest {
 
         assertThat(http.body.toString()).containsSubsequence("QM1", "Reading", ">3<", "only this member", "QM2",
                 "Unavailable", ">2,000<", "b(1414)", "&lt;b&gt;no answer");
-        assertThat(Port.of(port, "").inputDepth()).isEqualTo(2003);
-        assertThat(Port.of(port, "").members()).extracting(PortMember::inputDepth).containsExactly(3L, 2000L);
+        assertThat(Port.of(port, FleetPort.alone(port.view())).inputDepth()).isEqualTo(2003);
+        assertThat(Port.of(port, FleetPort.alone(port.view())).members())
+                .extracting(PortMember::inputDepth).containsExactly(3L, 2000L);
     }
 }

@@ -73,8 +73,9 @@ class PortsServletTest {
                 .with("LastFailedMessageId", "ID:4711").with("LastFailedDeliveryCount", 3)
                 .with("LastFailure", "java.io.IOException: disk").in(server);
 
-        assertThat(get("")).contains("<!DOCTYPE html>", "Stopped by a poison message", "after 3 failed deliveries",
-                "fails again, the port stops again", "ID:4711", "delivery 3", "java.io.IOException: disk");
+        assertThat(get("")).contains("<!DOCTYPE html>", "Stopped by a message at maximumRetries",
+                "after 3 failed deliveries", "stops again if that message fails again", "ID:4711", "delivery 3",
+                "java.io.IOException: disk");
     }
 
     @Test
@@ -85,14 +86,14 @@ class PortsServletTest {
 
         page.doGet(http.request(), http.response());
 
-        assertThat(http.body.toString()).contains("Member QM2 at b(1414) is not read<").containsOnlyOnce("no answer");
+        assertThat(http.body.toString()).contains("member QM2 at b(1414) is not read<").containsOnlyOnce("no answer");
     }
 
     @Test
     void advisesToMakeRoomOnlyWhereNoQueueTookTheMessage() throws Exception {
         new FakePort("LP.ORDERS", "STOPPED").with("StoppedBy", "CONSUMER_FAILED").with("Reason", "2035").in(server);
 
-        assertThat(get("")).contains("Stopped: cannot read from the queue", "2035", "Remove the cause")
+        assertThat(get("")).contains("Stopped, as it cannot read its queue", "2035", "Remove the cause")
                 .doesNotContain("Make room");
     }
 
@@ -143,7 +144,7 @@ class PortsServletTest {
         new FakePort("new", "STOPPED").with("Reason", "it is being started for the first time").in(server);
 
         assertThat(get("/ports")).contains("badge changing", "data-state=\"Starting\"",
-                "It is being started for the first time", "aria-label=\"Start new\" disabled",
+                "it is being started for the first time", "aria-label=\"Start new\" disabled",
                 "aria-label=\"Stop new\">");
     }
 
@@ -270,7 +271,7 @@ class PortsServletTest {
                 .with("Advice", "deploy the application again: asadmin disable shop; asadmin enable shop").in(server);
 
         assertThat(get("/ports"))
-                .contains("<b>Next:</b> Deploy the application again: asadmin disable shop; asadmin enable shop");
+                .contains("<b>Next:</b> <bdi>Deploy the application again: asadmin disable shop; asadmin enable shop");
     }
 
     @Test
@@ -335,5 +336,24 @@ class PortsServletTest {
         }
         page.doGet(http.request(), http.response());
         return http.body.toString();
+    }
+
+    @Test
+    void aDeliveryThatWaitsForRecoveryDoesNotBlameTheBean() throws Exception {
+        new FakePort("a", "STARTED").with("Stalled", true).with("StalledBy", "BEAN").with("ActiveSessions", 1)
+                .with("Problem", "recovery after a crash is waiting for database shop").in(server);
+
+        assertThat(List.of(get("/ports"), get("/port/state", "name", "a"))).allSatisfy(html -> assertThat(html)
+                .contains("Waiting for transaction recovery", "database shop").doesNotContain("thread dump", " bean"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/ports", "/port/state", "/port/messages", "/port/message"})
+    void moveAndSkipKnowThatThePortKeepsTheOrder(String path) throws Exception {
+        FakePort port = FakePort.full("orders").in(server);
+        assertThat(part(path, "INPUT")).contains("data-action=\"skip\"").doesNotContain("data-ordered");
+
+        port.with("Settings", Map.of("keepOrder", "true"));
+        assertThat(part(path, "INPUT")).contains("data-ordered");
     }
 }

@@ -62,7 +62,7 @@ class FleetTest {
 
         await().untilAsserted(() -> assertThat(one.overview()).containsOnlyOnce("data-port=\"lp/orders\"")
                 .contains("2 servers.", "data-state=\"Stopped\"", ">1 of 2<", "42 commits", "<title>1 stopped",
-                        "Stopped by a poison message, on two", "data-action=\"stop-everywhere\"")
+                        "Stopped by a message at maximumRetries, on two", "data-action=\"stop-everywhere\"")
                 .doesNotContain("data-action=\"stop\""));
         await().untilAsserted(() -> assertThat(one.page("lp/orders"))
                 .contains("<dd>42</dd>", "Stop on one", "Start on two", "after &lt;3&gt; failed deliveries"));

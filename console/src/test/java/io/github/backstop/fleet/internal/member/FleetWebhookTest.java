@@ -177,7 +177,7 @@ class FleetWebhookTest {
         awaitEvents(firing, firing, firing, "failing resolved orders");
         assertThat(chat.accepted).extracting(body -> body.getInt("messages")).containsExactly(2, 30, 20, 0);
         assertThat(chat.accepted.get(1).getString("text"))
-                .startsWith("Port orders: 30 messages keep failing; the earliest move is at 2026-01-02 03:19 UTC.");
+                .startsWith("Port orders: 30 messages keep failing; the earliest move is at 2026-01-02 03:19:02 UTC.");
     }
 
     @Test
@@ -248,16 +248,43 @@ class FleetWebhookTest {
         awaitWhileLooking(() -> assertThat(two.fleet.view().problem()).isNotEmpty());
         POSTGRES.sql("update backstop_server set seen_at = seen_at - interval '1 minute' where name = 'two'");
 
-        awaitEvents("missing firing invoices");
+        awaitEvents("missing firing invoices", "server_gone firing two");
         assertThat(one.overview()).containsSubsequence("<tbody>", "invoices", "Missing", ">0 of 1<", "orders",
                 ">1 of 2<");
         assertThat(one.page("invoices")).contains("No server runs this port", ">Gone<");
-        assertThat(one.page("orders")).containsSubsequence("Start <bdi>two</bdi> again", "Retire it on the others");
+        assertThat(one.page("orders")).containsSubsequence("Start two again", "Retire it on the others");
         assertThat(one.overview(new Caller("paula", new PortRoles(List.of(), List.of("invoices")))).rows())
                 .extracting(PortRow::state).containsExactly("Missing");
 
         cut("two", false);
-        awaitEvents("missing firing invoices", "missing resolved invoices");
+        awaitEvents("missing firing invoices", "server_gone firing two", "missing resolved invoices",
+                "server_gone resolved two");
+    }
+
+    @Test
+    void aServersSilenceCountsOnlyWhileTheJournalAnswersAndEndsWhenItIsForgotten() {
+        watches.remove(1).close();
+        Stream.of("one", "two").forEach(server -> cut(server, true));
+        await().until(() -> Stream.of(one, two).noneMatch(server -> server.fleet.view().problem().isEmpty()));
+        POSTGRES.sql("update backstop_server set seen_at = seen_at - interval '1 hour'");
+        IntStream.range(0, 10).forEach(more -> look());
+        POSTGRES.cut("one", false);
+        await().until(() -> one.fleet.view().problem().isEmpty());
+        IntStream.range(0, 6).forEach(more -> look());
+        assertThat(chat.events()).noneMatch(event -> event.startsWith("server_gone"));
+
+        awaitWhileLooking(() -> assertThat(chat.events()).contains("server_gone firing two"));
+        POSTGRES.sql("update backstop_server set seen_at = seen_at - interval '1 day' where name = 'two'");
+        awaitWhileLooking(() -> assertThat(chat.events()).contains("server_gone resolved two"));
+    }
+
+    @Test
+    void aServerThatStopsInOrderIsNotGone() {
+        watches.remove(1).close();
+        two.fleet.close();
+        connected = false;
+
+        awaitEvents("missing firing invoices");
     }
 
     @Test

@@ -4,6 +4,8 @@ package io.github.backstop.fleet.internal.member;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.api.http.ProgressHeaders;
+import io.github.backstop.console.check.Check;
+import io.github.backstop.console.check.CheckServlet;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
@@ -34,6 +36,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -137,6 +140,11 @@ public final class TestServer implements AutoCloseable {
 
     public String page(String port) throws IOException {
         return html(new View("port/page", rows.page(visit(Link.port(port)))));
+    }
+
+    public String checkPage() throws IOException {
+        return html(new View("check",
+                new CheckServlet.Page(visit(Link.to("check")), Check.run(fleet, fleet.isShared(), Set.of()))));
     }
 
     public String tab(String port, String tab) throws IOException {

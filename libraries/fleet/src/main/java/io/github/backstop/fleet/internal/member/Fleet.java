@@ -166,17 +166,20 @@ public final class Fleet implements OtherPorts, AutoCloseable {
                 others.stream().flatMap(read -> read.ports().stream()))
                 .collect(Collectors.groupingBy(PortReport::port, TreeMap::new, Collectors.toList()));
         Map<String, FleetStop> stops = others.map(FleetMember.Others::stops).orElse(Map.of());
+        Map<String, List<String>> gone = others.map(FleetMember.Others::gone).orElse(Map.of());
         Map<String, KnownPort> remembered = known.all();
         boolean complete = others.isPresent() || member.isEmpty();
         // Without the database, another server may well run what this one lacks.
         List<FleetPort> missing = remembered.values().stream().filter(port -> !reports.containsKey(port.name())
                 && (complete || known.refusedHere().contains(port.name())))
-                .map(port -> FleetPort.missing(port, Optional.ofNullable(stops.get(port.name())))).toList();
+                .map(port -> FleetPort.missing(port, Optional.ofNullable(stops.get(port.name())),
+                        gone.getOrDefault(port.name(), List.of()))).toList();
         return new FleetView(database.serverName(),
                 others.map(FleetMember.Others::servers).orElseGet(() -> List.of(self())),
                 reports.entrySet().stream().map(port -> FleetPort.of(port.getValue(),
                         Optional.ofNullable(stops.get(port.getKey())),
-                        Optional.ofNullable(remembered.get(port.getKey())).filter(any -> complete))).toList(),
+                        Optional.ofNullable(remembered.get(port.getKey())).filter(any -> complete),
+                        gone.getOrDefault(port.getKey(), List.of()))).toList(),
                 missing, complete ? "" : problem());
     }
 

@@ -40,9 +40,12 @@ final class FleetMember implements AutoCloseable {
     /** A pass that takes longer counts as an outage of the database. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** @param read by {@link System#nanoTime} */
-    record Others(List<FleetServer> servers, List<PortReport> ports, Map<String, FleetStop> stops, long read) {
-    }
+    /**
+     * @param gone the names of each port's servers that fell silent
+     * @param read by {@link System#nanoTime}
+     */
+    record Others(List<FleetServer> servers, List<PortReport> ports, Map<String, List<String>> gone,
+            Map<String, FleetStop> stops, long read) { }
 
     private final String id;
     private final Ports ports;
@@ -177,8 +180,7 @@ final class FleetMember implements AutoCloseable {
             exchange();
             if (passBegan - watchedUntil < 0 || !joined
                     || others.filter(known -> !hasPassed(known.read(), UNWATCHED_AGE)).isEmpty()) {
-                others = Optional.of(database.transaction(connection -> new Others(FleetRows.servers(connection),
-                        FleetRows.ofOthers(connection, id), stops, System.nanoTime())));
+                others = Optional.of(database.transaction(this::readOthers));
             }
             queues.ask(others.map(Others::ports).orElse(List.of()));
             if (!joined) {
@@ -196,6 +198,12 @@ final class FleetMember implements AutoCloseable {
         } finally {
             pass.countDown();
         }
+    }
+
+    private Others readOthers(Connection connection) throws SQLException {
+        List<FleetServer> all = FleetRows.servers(connection);
+        return new Others(all, FleetRows.ofOthers(connection, id),
+                FleetRows.byPort(connection, FleetServer.gone(all)), stops, System.nanoTime());
     }
 
     private void exchange() {

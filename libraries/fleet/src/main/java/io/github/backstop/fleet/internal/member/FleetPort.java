@@ -4,6 +4,7 @@ package io.github.backstop.fleet.internal.member;
 import io.github.backstop.fleet.internal.ports.PortActivity;
 import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.port.internal.status.StatusDetails.Trait;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,11 @@ import java.util.stream.Collectors;
  * @param stall      why its messages do not flow; usually empty
  * @param known      what is remembered of it; empty until it has been recorded
  * @param mostRetrying how many messages wait for a retry, if each server that retries has failed on different ones
+ * @param gone       the names of the servers that fell silent while they had it
  */
 public record FleetPort(String name, String application, String destination, int servers, List<Share> conditions,
         PortFigures figures, Optional<FleetStop> stoppedEverywhere, String stall, Optional<KnownPort> known,
-        long mostRetrying) {
+        long mostRetrying, List<String> gone) {
 
     /**
      * How many servers have the port in one condition.
@@ -39,10 +41,16 @@ public record FleetPort(String name, String application, String destination, int
 
     /** Returns a port that only this server has. */
     public static FleetPort alone(PortView port) {
-        return of(List.of(PortReport.of(port, "")), Optional.empty(), Optional.empty());
+        return onOneServer(port, "", List.of());
     }
 
-    static FleetPort of(List<PortReport> reports, Optional<FleetStop> stop, Optional<KnownPort> known) {
+    /** Returns what a view of one server shows. A crash of another can lock this one's messages too. */
+    public static FleetPort onOneServer(PortView port, String stall, List<String> gone) {
+        return of(List.of(PortReport.of(port, stall)), Optional.empty(), Optional.empty(), gone);
+    }
+
+    static FleetPort of(List<PortReport> reports, Optional<FleetStop> stop, Optional<KnownPort> known,
+            List<String> gone) {
         Map<PortCondition, Share> shares = reports.stream()
                 .sorted(Comparator.comparingLong(report -> -report.figures().failing().count()))
                 .collect(Collectors.toMap(report -> report.condition().withoutDetails(),
@@ -51,16 +59,16 @@ public record FleetPort(String name, String application, String destination, int
         PortReport first = reports.get(0);
         return new FleetPort(first.port(), first.application(), first.destination(),
                 reports.stream().mapToInt(PortReport::servers).sum(),
-                shares.keySet().stream().sorted(PortCondition.WORST_FIRST.thenComparing(PortCondition::summary))
+                shares.keySet().stream().sorted(Comparator.comparing(Rank::of).thenComparing(PortCondition::summary))
                         .map(shares::get).toList(),
                 reports.stream().map(PortReport::figures).reduce(PortFigures.NONE, PortFigures::plus), stop,
-                Flow.ofAll(reports), known, mostRetrying(reports));
+                Flow.ofAll(reports), known, mostRetrying(reports), gone);
     }
 
-    static FleetPort missing(KnownPort port, Optional<FleetStop> stop) {
+    static FleetPort missing(KnownPort port, Optional<FleetStop> stop, List<String> gone) {
         return new FleetPort(port.name(), port.application(), port.destination(), 0,
                 List.of(new Share(PortCondition.missing(!port.refusals().isEmpty()), 0, "", port.refusal())),
-                PortFigures.NONE, stop, "", Optional.of(port), 0);
+                PortFigures.NONE, stop, "", Optional.of(port), 0, gone);
     }
 
     public boolean isMissing() {
@@ -90,19 +98,24 @@ public record FleetPort(String name, String application, String destination, int
         return conditions.get(0);
     }
 
-    /** Returns the reason of a server whose messages keep failing, which names their cause; or an empty string. */
-    public String failingReason() {
-        return failing().map(Share::reason).orElse("");
-    }
-
-    /** Returns only the exception in {@link #failingReason}. */
-    public String failingCause() {
-        return failing().map(share -> share.condition().status().cause()).orElse("");
-    }
-
-    private Optional<Share> failing() {
+    /** Returns the servers whose messages keep failing, or the worst if none names a cause. */
+    public Share failing() {
         return conditions.stream().filter(share -> share.condition().status().isStarted()
-                && !share.condition().status().cause().isEmpty()).findFirst();
+                && !share.condition().status().cause().isEmpty()).findFirst().orElse(worst());
+    }
+
+    /** Returns whether something needs attention, whatever the condition is. */
+    public boolean warns() {
+        return !stall.isEmpty() || figures.retrying() > 0 || !refusal().isEmpty() || !gone.isEmpty();
+    }
+
+    /** @param queuesWarn whether the caller knows of failed messages, or of another warning */
+    public Rank rank(boolean queuesWarn) {
+        return new Rank(worst().condition().status(), queuesWarn || warns());
+    }
+
+    public boolean keepsOrder() {
+        return count(condition -> condition.details().has(Trait.ORDERED) || condition.kind() == Condition.RETRYING) > 0;
     }
 
     public int started() {

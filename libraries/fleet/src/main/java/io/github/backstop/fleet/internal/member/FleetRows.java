@@ -5,10 +5,12 @@ import io.github.backstop.fleet.internal.journal.Sql;
 import io.github.backstop.fleet.internal.ports.EarlierWording;
 import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.internal.status.PortStatus;
+import io.github.backstop.port.internal.status.StatusDetails;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +27,8 @@ final class FleetRows {
 
     private static final Duration FORGOTTEN = Duration.ofDays(1);
     private static final String CONDITION =
-            "state, stopped_by, label, tone, summary, may_start, may_stop, stop_scope, waits_for";
+            "state, stopped_by, label, tone, summary, may_start, may_stop, stop_scope, waits_for, traits, fault, "
+            + "remedy";
     private static final List<String> FIGURES =
             List.of("delivered", "committed", "rolled_back", "moved", "active_sessions", "maximum_sessions");
 
@@ -71,7 +74,7 @@ final class FleetRows {
                 outdated.stream().map(port -> new Object[] {server, port}).toList());
         Sql.batch(connection, "insert into backstop_port (server, port, application, destination, reason, stall, "
                 + CONDITION + ", " + String.join(", ", FIGURES) + ", retrying, failing, first_move, cause) values ("
-                + Sql.placeholders(25) + ")",
+                + Sql.placeholders(28) + ")",
                 changed.stream().map(report -> columns(server, report)).toList());
     }
 
@@ -81,7 +84,8 @@ final class FleetRows {
         return new Object[] {server, report.port(), report.application(), report.destination(), report.reason(),
             report.stall(), condition.state(), condition.stoppedBy(), condition.label(), condition.tone(),
             condition.summary(), condition.mayStart(), condition.mayStop(), condition.status().scope().name(),
-            condition.status().waitNames(), figures.delivered(), figures.committed(),
+            condition.status().waitNames(), condition.details().traitNames(), condition.details().fault().problem(),
+            condition.details().fault().remedy(), figures.delivered(), figures.committed(),
             figures.rolledBack(), figures.moved(), figures.activeSessions(), figures.maximumSessions(),
             figures.retrying(), figures.failing().count(), figures.failing().firstMoveTime(),
             condition.status().cause()};
@@ -115,6 +119,17 @@ final class FleetRows {
                         figures(row)), port);
     }
 
+    /** Returns the names of these servers by their ports, apart from those that were retired there. */
+    static Map<String, List<String>> byPort(Connection connection, List<FleetServer> servers) throws SQLException {
+        Map<String, List<String>> names = new HashMap<>();
+        for (FleetServer server : servers) {
+            Sql.query(connection, "select port from backstop_port where server = ? and port in (select port from "
+                    + "backstop_known_port where server = ?)", row -> row.getString(1), server.id(), server.name())
+                    .forEach(port -> names.computeIfAbsent(port, any -> new ArrayList<>()).add(server.name()));
+        }
+        return names;
+    }
+
     static FleetServer server(ResultSet row) throws SQLException {
         FleetServer.Presence absence = row.getBoolean("has_left") ? FleetServer.Presence.LEFT
                 : FleetServer.Presence.GONE;
@@ -134,7 +149,9 @@ final class FleetRows {
         }
         PortStatus status = PortStatus.read(fields);
         return new PortCondition(isEarlierRelease ? EarlierWording.status(status, row.getString("reason")) : status,
-                row.getString("tone"), row.getString("summary"), row.getBoolean("may_start"),
+                StatusDetails.read(Map.of("traits", row.getString("traits"), "fault", row.getString("fault"),
+                        "remedy", row.getString("remedy"))),
+                row.getString("tone"), row.getBoolean("may_start"),
                 row.getBoolean("may_stop"));
     }
 

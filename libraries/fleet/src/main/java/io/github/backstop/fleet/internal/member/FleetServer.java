@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.internal.member;
 
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A server of the fleet.
@@ -21,5 +22,11 @@ public record FleetServer(String id, String name, Presence presence, Instant las
 
     public boolean answers() {
         return presence == Presence.PRESENT;
+    }
+
+    /** Returns those that fell silent, and whose names have not been seen since. */
+    public static List<FleetServer> gone(List<FleetServer> all) {
+        return all.stream().filter(one -> one.presence == Presence.GONE && all.stream()
+                .noneMatch(later -> later.name.equals(one.name) && later.lastSeen.isAfter(one.lastSeen))).toList();
     }
 }

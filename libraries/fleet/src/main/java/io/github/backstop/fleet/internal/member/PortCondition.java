@@ -9,55 +9,53 @@ import io.github.backstop.port.internal.status.PortStatus.Scope;
 import io.github.backstop.port.internal.status.PortStatus.State;
 import io.github.backstop.port.internal.status.PortStatus.Stopper;
 import io.github.backstop.port.internal.status.PortStatus.Wait;
-import java.util.Comparator;
+import io.github.backstop.port.internal.status.StatusDetails;
+import io.github.backstop.port.internal.status.StatusDetails.Trait;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
  * A port's status on a server, with how a console shows it.
  *
- * @param tone    chooses the colour
- * @param summary who stopped it, or empty
+ * @param tone chooses the colour
  */
-public record PortCondition(PortStatus status, String tone, String summary, boolean mayStart, boolean mayStop) {
-
-    private static final List<String> TONES_WORST_FIRST = List.of("stopped", "changing", "warn", "idle", "started");
-    /** The one ranking, of ports and of a port's servers. */
-    public static final Comparator<PortCondition> WORST_FIRST = Comparator
-            .comparing((PortCondition condition) -> TONES_WORST_FIRST.indexOf(condition.tone))
-            .thenComparing(PortCondition::kind);
+public record PortCondition(PortStatus status, StatusDetails details, String tone, boolean mayStart, boolean mayStop) {
 
     /** @param stall why its messages do not flow; usually empty */
     public static PortCondition of(PortView port, String stall) {
         Condition kind = port.conditionWith(stall);
         boolean warns = port.condition().delivers() ? !kind.isHealthy()
                 : kind == Condition.STOPPED && port.status().stoppedBy().isWanted() && !stall.isEmpty();
-        return new PortCondition(port.status().with(kind), warns ? "warn" : PortStory.look(port),
-                port.isStarting() ? "" : PortStory.stoppedBy(port), port.mayStart(), port.mayStop());
+        return new PortCondition(port.status().with(kind), port.details(), warns ? "warn" : PortStory.look(port),
+                port.mayStart(), port.mayStop());
     }
 
     /** Returns the condition of a port that no server has. */
     static PortCondition missing(boolean refused) {
         return new PortCondition(new PortStatus(refused ? Condition.REFUSED : Condition.MISSING, State.MISSING,
-                Stopper.NOBODY, Scope.NONE, Set.of(), ""), "stopped", "", false, false);
+                Stopper.NOBODY, Scope.NONE, Set.of(), ""), StatusDetails.NONE, "stopped", false, false);
     }
 
     /** Leaves out what may differ between servers that are counted together. */
     public PortCondition withoutDetails() {
-        return with(Scope.NONE, Set.of(), "");
+        return with(Scope.NONE, Set.of(), "", StatusDetails.NONE);
     }
 
     /** Adds what another of those servers waits for. */
     PortCondition plus(PortCondition other) {
         Set<Wait> waits = new HashSet<>(status.waitsFor());
         waits.addAll(other.status.waitsFor());
-        return with(status.scope(), waits, status.cause());
+        return with(status.scope(), waits, status.cause(), details);
     }
 
-    private PortCondition with(Scope scope, Set<Wait> waits, String cause) {
-        return new PortCondition(new PortStatus(kind(), status.state(), status.stoppedBy(), scope, waits, cause), tone,
-                summary, mayStart, mayStop);
+    private PortCondition with(Scope scope, Set<Wait> waits, String cause, StatusDetails kept) {
+        return new PortCondition(new PortStatus(kind(), status.state(), status.stoppedBy(), scope, waits, cause), kept,
+                tone, mayStart, mayStop);
+    }
+
+    /** Returns who stopped it, or an empty string. */
+    public String summary() {
+        return kind() == Condition.STARTING ? "" : PortStory.stoppedBy(status.stoppedBy());
     }
 
     public Condition kind() {
@@ -85,5 +83,10 @@ public record PortCondition(PortStatus status, String tone, String summary, bool
             case STOPPED -> !status.stoppedBy().isWanted();
             default -> kind().awaitsAttempt();
         };
+    }
+
+    /** Returns whether its failed messages are probably good ones. */
+    public boolean suspectsOutage() {
+        return kind() == Condition.PAUSED || details.has(Trait.OUTAGE_CAUSE);
     }
 }

@@ -79,7 +79,7 @@ final class QueueExchange {
         // All who ask choose the same server, and one on which the port runs can reach its queue manager.
         SortedMap<String, String> servers = new TreeMap<>();
         others.stream().filter(report -> wanted.containsKey(report.port()))
-                .sorted(Comparator.comparing(PortReport::condition, PortCondition.WORST_FIRST.reversed())
+                .sorted(Comparator.comparing((PortReport report) -> Rank.of(report.condition())).reversed()
                         .thenComparing(PortReport::server))
                 .forEach(report -> servers.putIfAbsent(report.port(), report.server()));
         Map<String, QueueReport> read = new HashMap<>();

@@ -22,9 +22,12 @@ public final class EarlierWording {
     /** For an adapter without the attribute {@code Status}. */
     static PortStatus status(PortAttributes port) {
         Condition condition = Condition.named(port.text("Condition")).orElseGet(() -> condition(port));
+        boolean restarts = condition == Condition.STOPPED && !port.text("NextAttempt").isEmpty();
+        String cause = port.text("StoppedBy").equals(Stopper.POISON.name()) ? "LastFailure" : "FailingCause";
         Map<String, String> fields = Map.of("condition", condition.name(), "state", port.text("State"),
-                "stoppedBy", port.text("StoppedBy"), "waitsFor", port.text("StalledBy"),
-                "cause", port.text(port.flag("Paused") ? "PauseCause" : "FailingCause"));
+                "stoppedBy", port.text("StoppedBy"),
+                "waitsFor", restarts ? Wait.RESTART.name() : port.text("StalledBy"),
+                "cause", port.text(port.flag("Paused") ? "PauseCause" : cause));
         PortStatus known = PortStatus.read(fields);
         return completed(known, port.text("Reason"), port.text("Problem"), known.cause());
     }

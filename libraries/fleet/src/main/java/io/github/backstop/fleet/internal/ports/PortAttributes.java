@@ -4,10 +4,14 @@ package io.github.backstop.fleet.internal.ports;
 import io.github.backstop.fleet.internal.text.ShortText;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
+import io.github.backstop.port.internal.status.Fault;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.PortStatus.State;
+import io.github.backstop.port.internal.status.StatusDetails;
+import io.github.backstop.port.internal.status.StatusDetails.Trait;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,7 +44,7 @@ final class PortAttributes {
     }
 
     PortView view() {
-        return new PortView(whole("Name"), status(), text("StateSince"), text("Reason"),
+        return new PortView(whole("Name"), status(), details(), text("StateSince"), text("Reason"),
                 text("Advice"), text("Application"), text("Destination"), number("Delivered"), number("Committed"),
                 number("RolledBack"), number("MaximumRetries"), number("MaximumSessions"), number("ActiveSessions"),
                 text("LastFailedMessageId"), number("LastFailedDeliveryCount"), text("LastFailure"),
@@ -58,6 +62,21 @@ final class PortAttributes {
     private PortStatus status() {
         Map<String, String> fields = texts("Status");
         return fields.isEmpty() ? EarlierWording.status(this) : PortStatus.read(fields);
+    }
+
+    /** Adds what other attributes say, which earlier adapters have too. */
+    private StatusDetails details() {
+        StatusDetails given = StatusDetails.read(texts("Status"));
+        PortStatus status = status();
+        Set<Trait> traits = new HashSet<>(given.traits());
+        if (text("Subscription").equals("NON_DURABLE")) {
+            traits.add(Trait.NON_DURABLE);
+        }
+        if (status.condition() == Condition.RETRYING || "true".equals(texts("Settings").get("keepOrder"))) {
+            traits.add(Trait.ORDERED);
+        }
+        boolean advises = !status.isStarted() && !text("Advice").isEmpty();
+        return new StatusDetails(traits, advises ? new Fault("", text("Advice")) : given.fault());
     }
 
     WaitingList waitingList() {

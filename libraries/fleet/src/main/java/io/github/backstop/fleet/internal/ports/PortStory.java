@@ -3,7 +3,7 @@ package io.github.backstop.fleet.internal.ports;
 
 import io.github.backstop.port.internal.status.PortStatus.Stopper;
 
-/** A port's state in an operator's words: what it is, who did it, what happens on the next click. */
+/** A port's state in an operator's words: what it is, and who did it. */
 public final class PortStory {
 
     private PortStory() {
@@ -18,19 +18,19 @@ public final class PortStory {
         };
     }
 
-    public static String stoppedBy(PortView port) {
-        return switch (port.status().stoppedBy()) {
+    public static String stoppedBy(Stopper by) {
+        return switch (by) {
             case NOBODY -> "";
             case OPERATOR -> "stopped by an operator";
-            case POISON -> "stopped by a poison message";
-            case SEQUENTIAL_FAILURES -> "stopped: too many deliveries in a row failed";
-            case RECOVERY_EXHAUSTED -> "stopped: gave up connecting";
+            case POISON -> "stopped by a message at maximumRetries";
+            case SEQUENTIAL_FAILURES -> "stopped by too many failures in a row";
+            case RECOVERY_EXHAUSTED -> "stopped after it gave up connecting";
             case INITIAL_STATE -> "not started yet (initial state)";
-            case NO_PLACE_FOR_MESSAGE -> "stopped: no queue accepted the failing message";
-            case CONSUMER_FAILED -> "stopped: cannot read from the queue";
+            case NO_PLACE_FOR_MESSAGE -> "stopped, as no queue takes a failed message";
+            case CONSUMER_FAILED -> "stopped, as it cannot read its queue";
             case BEAN -> "stopped by its own bean";
             case MEMBER -> "stopped with its cluster, by another server";
-            case CONFIGURATION -> "stopped: a setting is invalid";
+            case CONFIGURATION -> "stopped by an invalid setting";
             case CLOSED -> "stopped with its application";
             case ADAPTER_STOPPED -> "stopped with its adapter";
             case UNKNOWN -> "stopped";
@@ -41,30 +41,6 @@ public final class PortStory {
     public static String reason(PortView port) {
         String reason = port.status().stoppedBy() == Stopper.OPERATOR ? "" : port.reason();
         return reason + (reason.isEmpty() || port.problem().isEmpty() ? "" : "; ") + port.problem();
-    }
-
-    public static String next(PortView port) {
-        if (!port.advice().isEmpty() && !port.isStarted()) {
-            return capital(port.advice());
-        }
-        String then = port.restartsByItself() ? ". The port then resumes by itself." : ", then start the port.";
-        Stopper by = port.status().stoppedBy();
-        if (port.isNonDurable() && by != Stopper.NOBODY) {
-            return (by.isWanted() ? "Start the port." : "Fix the cause" + then) + " Publications are lost "
-                    + "until then, as are those that failed or waited, because the subscription is not durable.";
-        }
-        return switch (by) {
-            case POISON -> "Fix the cause, or move, skip or delete the message. Then start the port. If the message "
-                    + "fails again, the port stops again.";
-            case OPERATOR, INITIAL_STATE -> "Messages wait on the queue until the port is started.";
-            case RECOVERY_EXHAUSTED -> "Remove the cause, then start the port. Messages wait meanwhile.";
-            case NO_PLACE_FOR_MESSAGE -> "Make room on the backout or dead-letter queue" + then;
-            case CONSUMER_FAILED -> "Remove the cause that the reason code names" + then;
-            case MEMBER -> "Fix the cause on the server that stopped first. Then start the port here, or everywhere.";
-            case CONFIGURATION -> "Correct the setting, then start the port.";
-            case SEQUENTIAL_FAILURES -> "Fix what makes every message fail, then start the port.";
-            default -> "";
-        };
     }
 
     public static String capital(String text) {

@@ -6,6 +6,7 @@ import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.PortStatus.State;
 import io.github.backstop.port.internal.status.PortStatus.Stopper;
+import io.github.backstop.port.internal.status.StatusDetails;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.Set;
 public record PortView(
         String name,
         PortStatus status,
+        StatusDetails details,
         String stateSince,
         String reason,
         String advice,
@@ -66,11 +68,6 @@ public record PortView(
     /** It waits for an outage to end. Attributes are read one by one, so the state has to agree. */
     public boolean isPaused() {
         return pause.paused() && status.state() == State.RECOVERING;
-    }
-
-    /** It is paused because no message may pass one that waits for a retry. That need not be an outage. */
-    public boolean waitsAtMessage() {
-        return condition() == Condition.RETRYING;
     }
 
     /** Whether other servers stop with it. */

@@ -111,11 +111,19 @@ public final class Ports {
 
     /** Returns whether the port takes only some of its queue's messages. */
     public boolean hasSelector(String portName) {
+        return setting(portName, "messageSelector").isPresent();
+    }
+
+    public Optional<String> subscriptionName(String portName) {
+        return setting(portName, "subscriptionName");
+    }
+
+    private Optional<String> setting(String portName, String name) {
         try {
-            return Stream.of(settings(portName)).anyMatch(setting -> "messageSelector".equals(setting.get("name"))
-                    && !String.valueOf(setting.get("value")).isBlank());
+            return Stream.of(settings(portName)).filter(setting -> name.equals(setting.get("name")))
+                    .map(setting -> String.valueOf(setting.get("value"))).filter(value -> !value.isBlank()).findFirst();
         } catch (NoSuchPortException | PortRefusedException undeployedOrOlderAdapter) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -143,6 +151,12 @@ public final class Ports {
     public PortView view(String portName) {
         return list().stream().filter(port -> port.name().equals(portName)).findFirst()
                 .orElseThrow(() -> new NoSuchPortException(portName));
+    }
+
+    /** As {@link #view}, but it also reaches a port that only other servers have. */
+    public Optional<PortView> find(String portName) {
+        return read(Set.of(name("name=" + ObjectName.quote(portName))), PortAttributes::view, Function.identity())
+                .stream().findFirst();
     }
 
     public void start(String portName, String operator) {

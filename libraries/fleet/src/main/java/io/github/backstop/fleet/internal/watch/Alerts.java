@@ -30,6 +30,8 @@ final class Alerts {
     private static final Duration RECOUNT = Duration.ofMinutes(3);
     /** For so many times afterSeconds, a trouble that returns continues the last. That outlasts a retry's delay. */
     private static final int GAP_FACTOR = 4;
+    /** It counts only while the journal answers, so that the others have time to reconnect after its restart. */
+    private static final Duration SERVER_SILENCE = Duration.ofMinutes(1);
 
     /** This server has seen the change since then, and ignores its absence until the second time. */
     private record Observation(Change change, Instant since, Instant heldUntil) {
@@ -56,7 +58,7 @@ final class Alerts {
     void check(Instant now) {
         FleetView view = fleet.recentView();
         boolean shared = view.problem().isEmpty() && readRecord();
-        List<Trouble> steady = steady(view, now);
+        List<Trouble> steady = steady(view, shared, now);
         if (shared) {
             record(steady, now);
             return;
@@ -84,7 +86,7 @@ final class Alerts {
     }
 
     /** Returns the troubles that have differed from their record in the same way for long enough. */
-    private List<Trouble> steady(FleetView view, Instant now) {
+    private List<Trouble> steady(FleetView view, boolean shared, Instant now) {
         Set<String> names = view.allPorts().stream().map(FleetPort::name).collect(Collectors.toSet());
         boolean knowsAll = view.problem().isEmpty() && fleet.known().areCurrent();
         Stream<Trouble> retired = recorded.keySet().stream().filter(key -> knowsAll
@@ -92,7 +94,8 @@ final class Alerts {
         Stream<Trouble> recovery = Troubles.ofRecovery(view, ports.awaitedByRecovery(),
                 Stream.concat(recorded.keySet().stream(), unrecorded.keySet().stream()));
         Map<Trouble.Key, Trouble> troubles = new LinkedHashMap<>();
-        Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), queuesOfMissing(view), recovery, retired)
+        Stream.of(view.allPorts().stream().flatMap(Troubles::of), queues(), queuesOfMissing(view), recovery, retired,
+                        shared ? Troubles.ofServers(view, recorded.keySet()) : Stream.<Trouble>empty())
                 .flatMap(some -> some).forEach(trouble -> troubles.putIfAbsent(trouble.key(), trouble));
         observed.entrySet().removeIf(seen -> !troubles.containsKey(seen.getKey())
                 && !now.isBefore(seen.getValue().heldUntil()));
@@ -102,8 +105,12 @@ final class Alerts {
     }
 
     private Duration mustLast(Trouble trouble) {
-        boolean mayReturn = trouble.key().kind() == Trouble.Kind.FAILING && !trouble.present();
-        return mayReturn && RECOUNT.compareTo(settings.after()) > 0 ? RECOUNT : settings.after();
+        Duration least = switch (trouble.key().kind()) {
+            case FAILING -> trouble.present() ? Duration.ZERO : RECOUNT;
+            case SERVER_GONE -> trouble.present() ? SERVER_SILENCE : Duration.ZERO;
+            default -> Duration.ZERO;
+        };
+        return least.compareTo(settings.after()) > 0 ? least : settings.after();
     }
 
     private Observation observe(Trouble trouble, Instant now) {

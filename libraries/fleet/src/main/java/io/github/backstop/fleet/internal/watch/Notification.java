@@ -19,7 +19,7 @@ final class Notification {
 
     static String json(Trouble trouble, String server, String console, Instant now) {
         String link = console.isEmpty() ? "" : console + switch (trouble.key().kind()) {
-            case TEST -> "";
+            case TEST, SERVER_GONE -> "";
             case RECOVERY_WAITING -> "check";
             case BACKED_OUT -> "failures";
             default -> "port?name=" + URLEncoder.encode(trouble.port(), StandardCharsets.UTF_8);

@@ -16,14 +16,14 @@ record Trouble(Key key, boolean present, String port, String text, String reason
         Optional<Condition> condition) {
     /** The webhook's field {@code event}, in lower case. */
     enum Kind {
-        STOPPED, PAUSED, STALLED, FAILING, MISSING, BACKED_OUT, FILLING, RECOVERY_WAITING, TEST;
+        STOPPED, PAUSED, STALLED, FAILING, MISSING, BACKED_OUT, FILLING, RECOVERY_WAITING, SERVER_GONE, TEST;
 
         boolean isOfPort() {
-            return this != BACKED_OUT && this != FILLING && this != RECOVERY_WAITING;
+            return this != BACKED_OUT && this != FILLING && this != RECOVERY_WAITING && this != SERVER_GONE;
         }
     }
 
-    /** @param subject a port, a queue with its queue manager, or an awaited resource with the server that waits */
+    /** @param subject a port, a server, a queue with its queue manager, or an awaited resource with its server */
     record Key(Kind kind, String subject) {
     }
 

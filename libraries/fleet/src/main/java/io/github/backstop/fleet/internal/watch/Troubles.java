@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.watch;
 
+import io.github.backstop.fleet.internal.member.Diagnoses;
 import io.github.backstop.fleet.internal.member.FleetPort;
+import io.github.backstop.fleet.internal.member.FleetServer;
 import io.github.backstop.fleet.internal.member.FleetView;
 import io.github.backstop.fleet.internal.member.PortFigures;
 import io.github.backstop.fleet.internal.member.QueueReport;
@@ -34,8 +36,7 @@ final class Troubles {
     static Stream<Trouble> of(FleetPort port) {
         if (port.isMissing()) {
             // Its other troubles have not ended, but cannot be seen any more.
-            return Stream.of(present(Kind.MISSING, port, port.worst(), "No server runs port " + port.name() + "."
-                    + (port.refusal().isEmpty() ? "" : " Its bean was refused.")));
+            return Stream.of(present(Kind.MISSING, port, port.worst()));
         }
         Optional<FleetPort.Share> stopped = share(port, status -> RETRIED_STOPS.contains(status.stoppedBy())
                 || (status.condition() == Condition.STOPPED && status.stoppedBy() != Stopper.INITIAL_STATE));
@@ -45,7 +46,7 @@ final class Troubles {
                 .add(stopped.map(share -> stop(port, share))
                         .orElse(absent(Kind.STOPPED, port, "is no longer stopped")));
         if (paused.isPresent()) {
-            troubles.add(pause(port, paused.get()));
+            troubles.add(present(Kind.PAUSED, port, paused.get()));
         } else if (!awaitsFirstCommit(port)) {
             troubles.add(absent(Kind.PAUSED, port, "no longer waits"));
         }
@@ -69,40 +70,25 @@ final class Troubles {
     }
 
     private static Trouble stop(FleetPort port, FleetPort.Share share) {
-        String summary = share.condition().summary();
-        return new Trouble(new Trouble.Key(Kind.STOPPED, port.name()), true, port.name(),
-                "Port " + port.name() + " was " + (summary.isEmpty() ? "stopped" : summary) + where(port, share) + ".",
+        return new Trouble(new Trouble.Key(Kind.STOPPED, port.name()), true, port.name(), text(port, share),
                 share.reason(), 0, Optional.of(Condition.STOPPED));
-    }
-
-    private static Trouble pause(FleetPort port, FleetPort.Share share) {
-        String where = where(port, share);
-        return present(Kind.PAUSED, port, share, "Port " + port.name() + switch (share.condition().kind()) {
-            case PAUSED -> " is paused by an outage" + where;
-            case RETRYING -> " is retrying: it waits at a failed message" + where
-                    + port.figures().failing().moveClause();
-            default -> (share.condition().status().awaits(Wait.OUTAGE_CHECK)
-                    ? " is checking whether its failures are an outage"
-                    : " is recovering: it cannot read its queue") + where;
-        } + ".");
     }
 
     private static Trouble stall(FleetPort port) {
         FleetPort.Share share = share(port, status -> status.condition() == Condition.STALLED
                 || status.condition() == Condition.NOT_FLOWING).orElse(port.worst());
-        return present(Kind.STALLED, port, share, "Port " + port.name() + " is " + share.condition().kind().inSentence()
-                + ": " + (port.stall().isEmpty() ? "it is started but cannot deliver" : port.stall()) + ".");
+        return present(Kind.STALLED, port, share);
     }
 
     private static Trouble failing(FleetPort port) {
         FailingMessages failing = port.figures().failing();
         return new Trouble(new Trouble.Key(Kind.FAILING, port.name()), true, port.name(),
-                "Port " + port.name() + ": " + failing.text() + ".", port.failingReason(), failing.count(),
+                Diagnoses.ofFailing(port).text("Port " + port.name()), port.failing().reason(), failing.count(),
                 Optional.of(port.worst().condition().kind()));
     }
 
-    private static Trouble present(Kind kind, FleetPort port, FleetPort.Share share, String text) {
-        return new Trouble(new Trouble.Key(kind, port.name()), true, port.name(), text, share.reason(), 0,
+    private static Trouble present(Kind kind, FleetPort port, FleetPort.Share share) {
+        return new Trouble(new Trouble.Key(kind, port.name()), true, port.name(), text(port, share), share.reason(), 0,
                 Optional.of(share.condition().kind()));
     }
 
@@ -115,6 +101,18 @@ final class Troubles {
 
     static Trouble retired(Trouble.Key key) {
         return new Trouble(key, false, key.subject(), "Port " + key.subject() + " was retired.", "", 0);
+    }
+
+    /** Only for a complete view, because without the journal every other server is silent. */
+    static Stream<Trouble> ofServers(FleetView view, Set<Trouble.Key> reported) {
+        List<String> gone = FleetServer.gone(view.servers()).stream().map(FleetServer::name).toList();
+        List<String> known = view.servers().stream().map(FleetServer::name).toList();
+        return Stream.concat(gone.stream().map(name -> new Trouble(new Trouble.Key(Kind.SERVER_GONE, name), true, "",
+                        Diagnoses.ofGone(List.of(name)).text(), "", 0)),
+                reported.stream().filter(key -> key.kind() == Kind.SERVER_GONE && !gone.contains(key.subject()))
+                        .map(key -> new Trouble(key, false, "", "Server " + key.subject()
+                                + (known.contains(key.subject()) ? " has returned."
+                                : " has not returned, and is no longer listed."), "", 0)));
     }
 
     /** Each server reports its own recovery, because it may have no port through which others could see that. */
@@ -171,7 +169,8 @@ final class Troubles {
         return port.conditions().stream().filter(share -> test.test(share.condition().status())).findFirst();
     }
 
-    private static String where(FleetPort port, FleetPort.Share share) {
-        return port.servers() == 1 ? "" : ", on " + share.servers() + " of " + port.servers() + " servers";
+    private static String text(FleetPort port, FleetPort.Share share) {
+        String where = port.servers() < 2 ? "" : ", on " + share.servers() + " of " + port.servers() + " servers";
+        return Diagnoses.of(port, share).text("Port " + port.name() + where);
     }
 }

@@ -41,6 +41,10 @@ create table if not exists backstop_port (
     stop_scope       varchar,
     waits_for        varchar,
     cause            varchar,
+    -- empty from a console up to 0.8.0
+    traits           varchar not null default '',
+    fault            varchar not null default '',
+    remedy           varchar not null default '',
     primary key (server, port)
 );
 

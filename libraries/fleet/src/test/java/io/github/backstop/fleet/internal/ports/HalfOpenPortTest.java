@@ -3,6 +3,8 @@ package io.github.backstop.fleet.internal.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.fleet.internal.member.Diagnoses;
+import io.github.backstop.fleet.internal.member.FleetPort;
 import javax.management.Attribute;
 import javax.management.AttributeList;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class HalfOpenPortTest {
         PortView port = port("STOPPED", "SEQUENTIAL_FAILURES");
 
         assertThat(PortStory.look(port)).isEqualTo("stopped");
-        assertThat(PortStory.stoppedBy(port)).contains("in a row");
-        assertThat(PortStory.next(port)).contains("then start the port");
+        assertThat(PortStory.stoppedBy(port.status().stoppedBy())).contains("in a row");
+        assertThat(Diagnoses.of(FleetPort.alone(port)).get(0).action()).contains("then start the port");
     }
 }

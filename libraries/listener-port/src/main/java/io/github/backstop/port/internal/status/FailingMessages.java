@@ -24,6 +24,8 @@ public record FailingMessages(long count, Optional<Instant> firstMove) {
     /** How a notification writes a time. */
     public static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter SECOND =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** @param firstMove ISO-8601, or empty */
     public static FailingMessages of(long count, String firstMove) {
@@ -55,25 +57,12 @@ public record FailingMessages(long count, Optional<Instant> firstMove) {
 
     /** Says how many there are and when the first is moved; empty if there are none. */
     public String text() {
-        return text(MINUTE);
-    }
-
-    private String text(DateTimeFormatter format) {
         return count == 0 ? "" : String.format(Locale.ENGLISH, "%,d %s failing%s", count,
-                count == 1 ? "message keeps" : "messages keep", moveClause(format));
-    }
-
-    /** As {@link #text()}, with the time in ISO-8601. */
-    public String exactText() {
-        return text(DateTimeFormatter.ISO_INSTANT);
+                count == 1 ? "message keeps" : "messages keep", moveClause());
     }
 
     /** Returns the end of a sentence, or an empty string. */
     public String moveClause() {
-        return moveClause(MINUTE);
-    }
-
-    private String moveClause(DateTimeFormatter format) {
-        return firstMove.map(time -> "; the earliest move is at " + format.format(time)).orElse("");
+        return firstMove.map(time -> "; the earliest move is at " + SECOND.format(time)).orElse("");
     }
 }
