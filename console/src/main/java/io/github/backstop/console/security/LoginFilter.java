@@ -6,6 +6,7 @@ import io.github.backstop.console.security.oidc.ProviderUnavailableException;
 import io.github.backstop.console.web.ApiAnswer;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.port.internal.environment.ServerProperties;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -40,12 +41,14 @@ public class LoginFilter extends HttpFilter {
         start(ServerProperties.ofThisServer());
     }
 
-    /** Does not throw, because a filter that fails to start takes liveness with it. */
+    /** Does not throw, because a filter that fails to start takes liveness with it, or Payara leaves it out. */
     void start(ServerProperties settings) {
         settings.unknownVariables().forEach(LoginMessage.UNKNOWN_VARIABLE::log);
         try {
-            logins = new Logins(settings.all(), journal, InstantSource.system());
-        } catch (IllegalArgumentException invalid) {
+            // After an EAR has failed to start, Payara injects nothing into its filters until the server restarts.
+            Journal known = journal != null ? journal : CDI.current().select(Journal.class).get();
+            logins = new Logins(settings.all(), known, InstantSource.system());
+        } catch (RuntimeException invalid) {
             LoginMessage.CONSOLE_CLOSED.log(invalid.getMessage());
         }
     }

@@ -53,6 +53,14 @@ class LivenessTest {
     }
 
     @Test
+    void aFilterThatGetsNoJournalStillClosesTheConsole() throws Exception {
+        filter.init();
+
+        assertThat(status("/health/live")).isEqualTo(200);
+        assertThat(status("/api")).isEqualTo(503);
+    }
+
+    @Test
     void anInvalidCauseForReadinessFailsReadinessAlone() throws Exception {
         start("BACKSTOP_LOGIN_METHODS", "password");
         System.setProperty("backstop.health.down", "VENOM");
