@@ -17,8 +17,7 @@ class PackageDirectionsTest {
     @ArchTest
     static final ArchRule theDomainIsPlainJava = classes().should().onlyDependOnClassesThat()
             .resideInAnyPackage("io.github.backstop.port..", "java..", "javax.management..", "javax.naming",
-                    "javax.security.auth", "javax.sql",
-                "javax.transaction.xa", "io.github.backstop.formats.text");
+                    "javax.security.auth", "javax.sql", "javax.transaction.xa", "io.github.backstop.formats.text");
 
     @ArchTest
     static final ArchRule packagesDependOnEachOtherInOneDirection = slices()
