@@ -17,7 +17,7 @@ export MQ_TRUST_STORE="$PWD/trust.p12"
 export MQ_STORE_PASSWORD='store-secret'
 
 # With false, other messages pass one that fails. With true, or unset with one session, each poison message
-# holds up all others for 15 minutes.
+# holds up all others for 15 minutes. A port from Payara's admin console has keepOrder in its form instead.
 # export MQ_KEEP_ORDER=false
 
 # Where the console posts its notifications, and its own address for their links.

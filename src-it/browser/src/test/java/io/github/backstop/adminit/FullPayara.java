@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class FullPayara {
     private static final Path HOME = Path.of(System.getProperty("it.target"), "server", "payara6");
     private static final int PATIENCE_SECONDS = 300;
+    private static final String JAVA_OPTIONS = JvmOptions.QUICK_START + " -Dh2.bindAddress=127.0.0.1";
     /** Without these elements Payara phones home, and its built-in broker listens on every address. */
     private static final String LOCAL = """
             <phone-home-runtime-configuration enabled="false"/>
@@ -72,6 +73,18 @@ final class FullPayara {
         return ports.get("4848");
     }
 
+    String domainXml() throws IOException {
+        return Files.readString(domains.resolve("domain1/config/domain.xml"));
+    }
+
+    /** Returns the variables with which a shell's asadmin reaches this domain. */
+    Map<String, String> shellVariables() {
+        assertThat(HOME.resolve("bin/asadmin").toFile().setExecutable(true)).isTrue();
+        return Map.of("PATH", HOME.resolve("bin") + ":" + System.getenv("PATH"),
+                "AS_ADMIN_PORT", String.valueOf(adminPort()),
+                "AS_JAVA", System.getProperty("java.home"), "JAVA_TOOL_OPTIONS", JAVA_OPTIONS);
+    }
+
     String log() throws IOException {
         return Files.readString(domains.resolve("domain1/logs/server.log"), StandardCharsets.ISO_8859_1);
     }
@@ -85,7 +98,7 @@ final class FullPayara {
         command.add(0, "sh");
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("AS_JAVA", System.getProperty("java.home"));
-        builder.environment().put("JAVA_TOOL_OPTIONS", JvmOptions.QUICK_START + " -Dh2.bindAddress=127.0.0.1");
+        builder.environment().put("JAVA_TOOL_OPTIONS", JAVA_OPTIONS);
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as(String.join(" ", words)).isTrue();

@@ -78,9 +78,13 @@ final class Installation implements AutoCloseable {
         server.asadmin("--passwordfile", file, "create-file-user", "--groups", group, name);
     }
 
-    /** Payara reports its start before it has loaded the applications. */
     void restart() throws Exception {
         server.restart();
+        awaitConsole();
+    }
+
+    /** Payara reports its start before it has loaded the applications. */
+    void awaitConsole() {
         await("the console").pollInterval(Duration.ofMillis(500)).ignoreExceptions()
                 .untilAsserted(() -> URI.create(url("login")).toURL().openStream().close());
     }

@@ -49,7 +49,7 @@ final class PaymentTraffic implements AutoCloseable {
                 DEFINE QLOCAL(REPLIES) MAXDEPTH(100000)
                 SET AUTHREC PROFILE('REPLIES') OBJTYPE(QUEUE) PRINCIPAL('orders') AUTHADD(PUT,INQ)""");
         shop.change("setup/production/settings.sh", "=" + shop.database().port(), "=" + toShop.port());
-        shop.change("setup/production/payara.asadmin", "maximumSessions=1", "maximumSessions=8:recoveryInterval=1");
+        shop.change("setup/production/payara.asadmin", "maximumSessions=1", "maximumSessions=8");
         Path pools = shop.file("setup/production/postgresql.asadmin");
         Files.writeString(pools, ChaosSetup.withAudit(Files.readString(pools), toAudit.port()));
         new Archive().classes("", Payments.class, PaymentBean.class, PaymentTimer.class)

@@ -179,15 +179,15 @@ class ProductionPageIT {
     private String deliverAndPassTheCheck(int port) throws IOException {
         environment.put("BACKSTOP_URL", "http://127.0.0.1:" + port + "/backstop");
         run("bin/backstop put ORDERS hello");
-        String show = page("export ") + "\nbin/backstop show LP.ORDERS --json";
+        String show = "bin/backstop show LP.ORDERS --json --user operator";
         await().ignoreExceptions().untilAsserted(() -> assertThat(run(show)).contains("\"committed\":1"));
-        run(page("export ") + "\nbin/backstop test-webhook");
+        run("bin/backstop test-webhook --user operator");
         assertThat(posted).containsOnly(HOOK);
         return passTheCheck();
     }
 
     private String passTheCheck() throws IOException {
-        String check = page("export ", "bin/backstop check");
+        String check = page("bin/backstop check");
         String report = await().ignoreExceptions().until(() -> run(check),
                 text -> text.contains("Passed: 0 errors and 0 warnings for 1 port"));
         assertThat(report).doesNotContainPattern(", data source \\S*shop");

@@ -10,6 +10,7 @@ import jakarta.jms.MessageListener;
 
 @MessageDriven(activationConfig = {
     @ActivationConfigProperty(propertyName = "listenerPortJndi", propertyValue = "lp/orders"),
+    @ActivationConfigProperty(propertyName = "recoveryInterval", propertyValue = "1"),
     @ActivationConfigProperty(propertyName = "resourceAdapter", propertyValue = "backstop")})
 public class PaymentBean implements MessageListener {
     @Override
