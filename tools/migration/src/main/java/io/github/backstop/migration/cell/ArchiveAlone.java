@@ -45,7 +45,8 @@ final class ArchiveAlone {
         if (!server.resources.isEmpty()) {
             server.note(server.source, "was given without its cell, so its resources are derived from its bindings and "
                     + "code, and its ports have WebSphere's defaults: without the production profile, they stop at "
-                    + "the first failure. Fill in secrets.env, and set retries, sessions and TLS as the cell had them");
+                    + "the first failure (maximumRetries=0 or maxSequentialDeliveryFailures=0). Fill in secrets.env, "
+                    + "and set retries, sessions and TLS as the cell had them");
         }
         RuntimeSettings runtime = new RuntimeSettings();
         runtime.timeout("", "", WebSphereRuntime.DEFAULT_TIMEOUT, "WebSphere's default, as the cell was not given",

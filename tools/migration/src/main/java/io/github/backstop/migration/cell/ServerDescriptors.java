@@ -73,8 +73,10 @@ final class ServerDescriptors {
             boolean listens = bean.name().equals("message-driven") || bean.descendants("activation-config").findAny()
                     .isPresent();
             if (listens && !beans.contains(name) && !otherListeners.contains(name)) {
-                changes.add(new Change(bean.source().file(), "configures bean " + name + ", which neither an "
-                        + "annotation nor ejb-jar.xml declares; declare it there, or remove the entry").whenCalled());
+                changes.add(new Change(bean.source().file(), name.equals("*")
+                        ? "configures all beans with *, which is not carried over; name each bean, and migrate again"
+                        : "configures bean " + name + ", which neither an annotation nor ejb-jar.xml declares; "
+                                + "declare it there, or remove the entry").whenCalled());
             }
             if (beans.contains(name) || (declares && listens && !otherListeners.contains(name) && !name.equals("*"))) {
                 own.computeIfAbsent(name, key -> new BeanActivation(bean.source())).read(bean);

@@ -115,6 +115,9 @@ public final class ArchiveContents {
             apis.add(file, entry, bytes);
             signOn.add(entry, bytes);
             strings.add(file, entry, bytes);
+            if (prefix.isEmpty() && entry.endsWith(".xml")) {
+                unread.addPossibleAlternative(entry, bytes);
+            }
             if (entry.endsWith(".class")) {
                 libraries.add(file, prefix, bytes);
             } else if (bytes.length <= LARGEST_REPAIRED) {
@@ -185,6 +188,7 @@ public final class ArchiveContents {
             if (moduleOf(prefix).equals(prefix)) { // no server reads a descriptor in a library of a WAR
                 declared.add(prefix, file, root);
                 defined.add(file, root);
+                unread.addAlternatives(file, root);
             }
             descriptors.add(new Descriptor(prefix, path, file, root, new ArrayList<>(DescriptorRepair.apply(root))));
             DescriptorRepair.invalidUrlPatterns(root).forEach(pattern -> changes.add(new Change(

@@ -131,7 +131,7 @@ public final class ClassFile {
                 activation.put(text(property, "propertyName"), text(property, "propertyValue")));
         if (activation.values().stream().anyMatch(value -> value.contains("${"))) {
             changes.add(new Change(TargetServer.WILDFLY.others(), shown, "has an expression in an activation property, "
-                    + "which is written for WildFly; remove the property, since the port has its value"));
+                    + "which is written for WildFly; write its value, or remove the property if the port has that"));
         }
         Optional<AnnotationEntry> bean = find(type.getAnnotationEntries(),
                 "ejb/(MessageDriven|Stateless|Stateful|Singleton)");

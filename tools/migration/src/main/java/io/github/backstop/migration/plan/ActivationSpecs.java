@@ -79,9 +79,13 @@ final class ActivationSpecs {
         if (durability.matches("(?i)Durable.*") && activation.getOrDefault("destinationType", "").endsWith("Topic")) {
             boolean named = !resources.origin.isIbmAdapter()
                     && activation.putIfAbsent("subscriptionName", TopicPlan.defaultName(bean)) == null;
+            boolean unknownId = resources.origin.type() == Origin.Type.ARCHIVE
+                    && (from.peek("clientId") + from.peek("clientID")).isEmpty();
             from.report(Kind.DURABLE_SUBSCRIPTION, "has a durable subscription"
-                    + (named ? ", which gets subscriptionName=" + TopicPlan.defaultName(bean) : "") + "; check with "
-                    + "DISPLAY SUB that the port has resumed it, and otherwise drain and delete the old one");
+                    + (named ? ", which gets subscriptionName=" + TopicPlan.defaultName(bean) : "")
+                    + (unknownId ? "; give it the clientId of its old factory or specification, if that had one" : "")
+                    + "; check with DISPLAY SUB that the port has resumed it, and otherwise drain and delete "
+                    + "the old one");
         }
     }
 

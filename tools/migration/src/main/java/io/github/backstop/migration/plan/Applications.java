@@ -52,8 +52,8 @@ final class Applications {
                 .sorted().toList();
         if (!own.isEmpty() && !(references.isEmpty() && module.beans().isEmpty())) {
             findings.add(Kind.APPLICATION, module.source(), subject + " already has " + own + ". The new descriptors "
-                    + "replace or hide them, and a replaced one stays in the copy as *.original; merge what you still "
-                    + "need beyond the ports and references that report.txt lists");
+                    + "replace or hide them, and a replaced one stays in the copy as *.original. The ports and "
+                    + "references that report.txt lists are carried over; merge only other settings, such as roles");
         }
         return new ModulePlan(module, references);
     }

@@ -195,8 +195,8 @@ public final class Planner {
                     .forEach(bound -> texts.addAll(List.of(bound.reference().name(), bound.jndiName())));
         }
         texts.stream().filter(cell.origin()::isUnresolved).forEach(text -> findings.add(Kind.EXPRESSION,
-                server.source(), text + " is not resolved by a WebSphere variable. It is written with $_{ so that the "
-                        + "new server does not expand it; define the variable or change the text"));
+                server.source(), text + " has a variable that the input does not resolve. It is written with $_{ so "
+                        + "that the new server does not expand it; define the variable or write its value"));
     }
 
     private void members() {

@@ -3,15 +3,20 @@ package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.migration.cell.ModuleConfig;
+import io.github.backstop.migration.cell.Reference;
+import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.internal.AdapterRules;
 import io.github.backstop.migration.internal.Change;
 import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.internal.ModuleMessaging.Use;
 import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.internal.UnreadFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds what an application says about messaging and the plan does not account for. */
 final class UnsettledMessaging {
@@ -25,11 +30,11 @@ final class UnsettledMessaging {
     }
 
     /** Call it when the ports are planned. */
-    static List<Change> of(ServerResources resources, Application application) {
-        return new UnsettledMessaging(resources, application).find();
+    static List<Change> of(ServerResources resources, Application application, Map<BeanBinding, PortPlan> ports) {
+        return new UnsettledMessaging(resources, application).find(ports);
     }
 
-    private List<Change> find() {
+    private List<Change> find(Map<BeanBinding, PortPlan> ports) {
         List<Use> uses = application.jmsUses();
         changes.addAll(new DefaultFactory(resources).changes(uses));
         uses.forEach(this::name);
@@ -38,11 +43,54 @@ final class UnsettledMessaging {
         application.resources().stream().filter(resource -> !resource.isDataSource()).forEach(resource -> changes.add(
                 new Change(resource.source().file(), "defines " + resource.jndiName() + " for itself, which is not "
                         + "carried over; define it for the server, and migrate again")));
-        if (resources.origin.type() == Origin.Type.ARCHIVE) { // a known server read none of them
-            changes.addAll(application.contents().unread().naming(application.modules().stream()
-                    .flatMap(module -> module.beans().stream()).map(BeanBinding::bean).toList()));
+        changes.addAll(application.contents().unread().alternatives(application.modules().stream()
+                .filter(module -> !module.beans().isEmpty() || jmsReferences(module).findAny().isPresent())
+                .map(ModuleConfig::path).toList()));
+        List<BeanBinding> beans = application.modules().stream().flatMap(module -> module.beans().stream()).toList();
+        beans.stream().filter(ports::containsKey).forEach(bean -> expressions(bean, ports.get(bean)));
+        if (resources.origin.type() == Origin.Type.ARCHIVE) {
+            // a known server has a resource of that very name, or the lack of it is reported
+            uses.forEach(use -> expression(use.name(), use.file()));
+            beans.forEach(bean -> expression(bean.destination(), bean.source().file()));
+            otherServersFiles(beans);
         }
         return changes.stream().map(Change::whenCalled).toList();
+    }
+
+    /** A known server read none of these files. */
+    private void otherServersFiles(List<BeanBinding> beans) {
+        UnreadFiles unread = application.contents().unread();
+        List<Reference> references = application.modules().stream().flatMap(UnsettledMessaging::jmsReferences).toList();
+        changes.addAll(unread.naming(beans.stream().map(BeanBinding::bean).toList()));
+        changes.addAll(unread.mapping(references.stream().filter(reference -> !isIbmBinding(reference.source()))
+                .map(reference -> JndiNames.inEnvironment(reference.name())).toList()));
+        if (Stream.concat(beans.stream().map(BeanBinding::source), references.stream().map(Reference::source))
+                .noneMatch(UnsettledMessaging::isIbmBinding)) {
+            changes.addAll(unread.ofOtherServers());
+        }
+    }
+
+    private static Stream<Reference> jmsReferences(ModuleConfig module) {
+        return module.references().stream()
+                .filter(reference -> module.components().types().getOrDefault(reference.jndiName(), "")
+                        .contains(".jms."));
+    }
+
+    private static boolean isIbmBinding(Source source) {
+        return source.file().toString().matches(".*-bnd\\.xm[il]");
+    }
+
+    /** The port's name is only a label. The bean's destinationType counts, because the port's is derived from it. */
+    private void expressions(BeanBinding bean, PortPlan port) {
+        Stream.concat(port.activation().values().stream(), Stream.ofNullable(bean.properties().get("destinationType")))
+                .filter(value -> !value.equals(port.name())).forEach(value -> expression(value, bean.source().file()));
+    }
+
+    private void expression(String text, Path file) {
+        if (resources.origin.isUnresolved(text)) {
+            changes.add(new Change(file, "uses " + text + ", which the new server would get as literal text; write "
+                    + "the variable's value, and migrate again"));
+        }
     }
 
     /** {@link Verdicts} checks the names of the server. */

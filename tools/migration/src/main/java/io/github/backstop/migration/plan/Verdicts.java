@@ -65,7 +65,7 @@ final class Verdicts {
         Set<Change> changes = new LinkedHashSet<>(application.contents().changes(namespace, resources.origin.others()));
         changes.addAll(application.contents().missingLibraries(resources.origin.others()));
         modules.stream().flatMap(module -> module.module().components().changes().stream()).forEach(changes::add);
-        changes.addAll(UnsettledMessaging.of(resources, application));
+        changes.addAll(UnsettledMessaging.of(resources, application, ports));
         changes.addAll(strings(application));
         changes.forEach(change -> report(application, change));
         if (application.archive().isEmpty()) {

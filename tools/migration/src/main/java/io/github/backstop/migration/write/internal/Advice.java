@@ -80,7 +80,7 @@ public final class Advice {
             lines.add("BSTP2400I " + application + " runs on " + servers + " as far as was checked: nothing found");
         } else if (changes.stream().noneMatch(Change::blocksStart)) {
             // Scripts take this id for any application that needs changes.
-            lines.add("BSTP2401W " + application + " needs these changes on " + servers + ":");
+            lines.add("BSTP2401W " + application + " needs these changes on " + servers + ": see BSTP2410W below");
         }
         for (boolean blocksStart : List.of(true, false)) {
             List<Change> own = changes.stream().filter(change -> change.blocksStart() == blocksStart).toList();
