@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Puts a publication on the queues of its subscribers, each with a descriptor of its own. */
 final class Copying {
@@ -27,11 +28,13 @@ final class Copying {
     private final ObjectCatalog catalog;
     private final Clock clock;
     private final DeadLetters deadLetters;
+    private final Supplier<byte[]> messageIds;
     Function<NamedDestination, NamedDestination.Route> resolver = named -> {
         throw MqiException.because(ReasonCode.UNKNOWN_OBJECT_NAME, "queue " + named.queue());
     };
 
-    Copying(String queueManager, ObjectCatalog catalog, Clock clock) {
+    Copying(String queueManager, ObjectCatalog catalog, Clock clock, Supplier<byte[]> messageIds) {
+        this.messageIds = messageIds;
         this.queueManager = queueManager;
         this.catalog = catalog;
         this.clock = clock;
@@ -129,6 +132,7 @@ final class Copying {
         SubscribeRequest terms = subscription.terms();
         boolean ownContext = terms.has(SubscribeRequest.SET_IDENTITY_CONTEXT);
         MessageDescriptorBuilder copy = published.toBuilder()
+                .messageId(messageIds.get())
                 .userIdentifier(subscription.user())
                 .accountingToken(ownContext ? terms.accountingToken() : NO_TOKEN)
                 .applIdentityData(ownContext ? terms.applIdentityData() : "")

@@ -44,7 +44,7 @@ public final class PublishSubscribe {
     private final QueuedPublishSubscribe queued;
 
     /**
-     * @param identifiers makes ids of subscriptions, 24 bytes
+     * @param identifiers makes ids of subscriptions and of their copies, 24 bytes
      * @param definitions where durable subscriptions and retained publications are kept
      */
     public PublishSubscribe(String queueManager, ObjectCatalog catalog, TopicCatalog topics, Clock clock,
@@ -54,7 +54,7 @@ public final class PublishSubscribe {
         this.clock = clock;
         this.identifiers = identifiers;
         this.queues = new ManagedQueues(catalog, clock.millis() << 16);
-        this.copying = new Copying(queueManager, catalog, clock);
+        this.copying = new Copying(queueManager, catalog, clock, identifiers);
         this.queued = new QueuedPublishSubscribe(lock, this, table, retained, definitions, clock);
     }
 

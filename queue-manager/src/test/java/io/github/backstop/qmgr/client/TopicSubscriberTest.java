@@ -37,7 +37,9 @@ class TopicSubscriberTest {
             assertThat(JmsClient.text(copy)).isEqualTo("hello");
             assertThat(copy.getJMSDestination()).hasToString("topic://" + topics.root() + "/news");
             assertThat(copy.getIntProperty("JMS_IBM_PutApplType")).as("MQAT_QMGR_PUBLISH").isEqualTo(26);
-            assertThat(JmsClient.text(two.receive(PATIENCE))).isEqualTo("hello");
+            Message other = two.receive(PATIENCE);
+            assertThat(JmsClient.text(other)).isEqualTo("hello");
+            assertThat(other.getJMSMessageID()).isNotEqualTo(copy.getJMSMessageID());
             assertThat(two.receiveNoWait()).isNull();
         }
     }
