@@ -75,10 +75,21 @@ class AcceptanceSuiteTest {
     }
 
     @Test
-    void failsOnAQueueManagerThatIgnoresTheBackoutCountInASelector() throws Exception {
-        assertThat(runThrough(frame -> frame.replace("BackoutCount = 0", "BackoutCount < 9"))).as(output()).isOne();
+    void failsOnAQueueManagerThatIgnoresTheBackoutCountInASelectorOrChangesAHeader() throws Exception {
+        assertThat(runThrough(frame -> {
+            frame.replace("BackoutCount = 0", "BackoutCount < 9");
+            frame.replace("<tenant>acme<", "<tenant>ACME<");
+        })).as(output()).isOne();
 
-        assertThat(report()).contains("FAIL    direct receive", "FAIL    backout count selector", "PASS    recovery");
+        assertThat(report()).contains("FAIL    direct receive", "FAIL    backout count selector", "PASS    recovery",
+                "FAIL    MQRFH2 in a move", "route.tenant=acme");
+    }
+
+    @Test
+    void passesWithAnotherLayoutOfTheHeader() throws Exception {
+        assertThat(runThrough(frame -> frame.replace("<region>north</region><amount dt='i4'>12</amount>",
+                "<amount dt=\"i4\">12</amount><region>north</region>"))).as(output()).isZero();
+        assertThat(report()).contains("keep every value, in another layout");
     }
 
     @Test
@@ -97,7 +108,8 @@ class AcceptanceSuiteTest {
 
         assertThat(run()).as(output()).isOne();
 
-        assertThat(report()).contains("FAIL    resend to a subscription", "2035", "not passed: 1,");
+        assertThat(report()).contains("FAIL    resend to a subscription", "FAIL    put to a subscription's queue",
+                "PASS    get beside a subscriber", "2035", "not passed: 2,");
         await().untilAsserted(() -> assertThat(mq.contents()).isEqualTo(before));
     }
 

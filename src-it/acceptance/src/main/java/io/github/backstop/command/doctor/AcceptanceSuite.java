@@ -75,8 +75,9 @@ public final class AcceptanceSuite {
             probes.run();
             report.require(on("EXCLUSIVE", scratch).play("standby", StandbyScenario::play,
                     "run a port that must keep the order on one server only"));
-            report.require(onTopic(scratch).play("resend to a subscription", SubscriptionScenario::play,
-                    "apply acceptance.mqsc and try again, or " + ProbedFeature.TOPICS.avoidance()));
+            subscriptions(onTopic(scratch));
+            report.require(scratch.play("MQRFH2 in a move", HeaderScenario::play,
+                    "check PROPCTL of the queues, and any exit that changes messages"));
             deadLetters(on("NO.BOQ", scratch), deadLetterQueue);
             if (adapter.isPresent()) {
                 behind(adapter.get(), scratch);
@@ -110,6 +111,14 @@ public final class AcceptanceSuite {
             }
         }
         return probes;
+    }
+
+    private void subscriptions(Scratch topic) throws MQException, InterruptedException {
+        String avoidance = "apply acceptance.mqsc and try again, or " + ProbedFeature.TOPICS.avoidance();
+        report.require(topic.play("name of a subscription's queue", ManagedQueueScenarios::name, avoidance));
+        report.require(topic.play("put to a subscription's queue", ManagedQueueScenarios::put, avoidance));
+        report.require(topic.play("get beside a subscriber", ManagedQueueScenarios::get, avoidance));
+        report.require(topic.play("resend to a subscription", SubscriptionScenario::play, avoidance));
     }
 
     /** A queue manager has only one DEADQ, and outside the prefix a handler or an alert may watch it. */

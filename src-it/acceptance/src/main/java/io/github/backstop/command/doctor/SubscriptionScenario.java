@@ -70,7 +70,7 @@ final class SubscriptionScenario {
                     && QueueAttributes.read(scratch.manager(), scratch.backout()).depth() > 0
                     && !port.browseMessages("BACKOUT", 1).isEmpty());
             fixed.set(true);
-            port.handleMessage("resend", "BACKOUT", port.getLastFailedMessageId(), NAME);
+            port.handleMessage("resend", "BACKOUT", port.browseMessages("BACKOUT", 1).get(0).getMessageId(), NAME);
             await(scratch, port, "was resent, but not delivered", () -> port.getCommitted() == 1);
         } catch (ResourceException | JMException failure) {
             throw new IllegalStateException(failure);

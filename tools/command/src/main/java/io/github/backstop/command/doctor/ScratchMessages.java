@@ -111,7 +111,7 @@ final class ScratchMessages {
         return options;
     }
 
-    private static MQMessage tagged() {
+    static MQMessage tagged() {
         MQMessage message = new MQMessage();
         message.correlationId = TAG.getBytes(StandardCharsets.US_ASCII);
         return message;

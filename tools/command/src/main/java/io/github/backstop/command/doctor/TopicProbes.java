@@ -102,14 +102,18 @@ final class TopicProbes {
     /** Nothing is published before this has passed: another backout queue might be one that people watch. */
     static int threshold(Scratch scratch, MessageConsumer subscriber)
             throws JMSException, MQException, ProbeFailure {
-        String name = ((JmsPropertyContext) subscriber).getStringProperty(WMQConstants.XMSC_SUBSCRIBER_Q_NAME);
-        ProbeFailure.unless(name != null && !name.isBlank(), "IBM's client does not name the subscription's queue");
-        QueueAttributes queue = QueueAttributes.read(scratch.manager(), name.strip());
+        QueueAttributes queue = QueueAttributes.read(scratch.manager(), queueOf(subscriber));
         ProbeFailure.unless(queue.backoutQueue().equals(scratch.backout()) && queue.threshold() >= 2
                 && queue.threshold() <= ScratchQueues.MAX_THRESHOLD, "the subscription's queue has BOTHRESH("
                 + queue.threshold() + ") BOQNAME(" + queue.backoutQueue() + "), but the topic's model queues must give "
                 + "it BOTHRESH 2 to " + ScratchQueues.MAX_THRESHOLD + " and BOQNAME " + scratch.backout());
         return queue.threshold();
+    }
+
+    static String queueOf(MessageConsumer subscriber) throws JMSException, ProbeFailure {
+        String name = ((JmsPropertyContext) subscriber).getStringProperty(WMQConstants.XMSC_SUBSCRIBER_Q_NAME);
+        ProbeFailure.unless(name != null && !name.isBlank(), "IBM's client does not name the subscription's queue");
+        return name.strip();
     }
 
     static Topic topic(Scratch scratch, Session session) throws JMSException {
