@@ -11,7 +11,7 @@ import java.util.Locale;
 public record QueueFill(long depth, long capacity) {
 
     public static final String DANGER =
-            "when it is full, senders get reason 2053 and channels dead-letter good messages";
+            "when it is full, senders get reason 2053, publishers get 2502, or good messages are dead-lettered";
     public static final String REMEDY = "raise its MAXDEPTH, or remove what holds up its messages";
 
     private static final int HIGH_PERCENT = 80;
