@@ -30,6 +30,10 @@
     <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>
   @else
     <p>Fix the cause first. A resend of more than 10 messages to a queue stops if they keep failing.</p>
+    @if(plan.assumed() > 0)
+      <p class="notice warn">No recorded failure backs the origin of ${Format.count(plan.assumed(), "message")}.
+        The target can be wrong if another application uses the same backout queue.</p>
+    @endif
     @if(plan.needsTarget() > 0 && !anyQueue)
       <p class="notice warn">The origin of ${Format.count(plan.needsTarget(), "message")} is unknown.
         Only an operator of all ports can name a target.</p>
@@ -43,7 +47,9 @@
             @for(Source origin : plan.choices())<option value="${origin.port()}">${origin.description()}</option>@endfor
           </select>
         </label>
-        @if(plan.needsTarget() > 1)<p>Of identical copies, the port gets one. The others stay for their own ports.</p>@endif
+        @if(plan.needsTarget() > 1)
+          <p>Of copies with one id, the port gets one. The copies of a publication differ in id, so select only its own.</p>
+        @endif
       @endif
       <label class="field">Target queue for messages of unknown origin
         <input id="target" name="target" list="candidates" required="${plan.choices().isEmpty()}" spellcheck="false"

@@ -48,7 +48,7 @@ public class JobResource {
     @Operation(summary = "Start resending messages to their origin. The job stops if they keep failing.")
     public JobStatus startResend(@BeanParam JobParameters parameters, @QueryParam("target") String target,
             @Parameter(description = "The port that gets the messages whose origin is unknown, in place of target. Of "
-                    + "identical copies it gets one.") @QueryParam("origin") String origin) {
+                    + "copies with one id it gets one.") @QueryParam("origin") String origin) {
         return jobs.start(parameters.request(Action.RESEND, target).withOrigin(origin), ConsoleApi.requester(request));
     }
 

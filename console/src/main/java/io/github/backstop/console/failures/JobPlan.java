@@ -11,11 +11,13 @@ import java.util.stream.Collectors;
  * What a job would do.
  *
  * @param targets     message count by target queue
+ * @param assumed     messages whose origin no recorded failure backs
  * @param needsTarget messages for which the request must name a target before the job can start
  * @param origins     where those messages may have come from
  * @param asOf        for {@link Selection.Matching}
  */
-public record JobPlan(int count, Map<String, Integer> targets, int needsTarget, List<Source> origins, Instant asOf) {
+public record JobPlan(int count, Map<String, Integer> targets, int assumed, int needsTarget, List<Source> origins,
+        Instant asOf) {
 
     /** Returns the queues to offer as a target. */
     public List<String> candidates() {
@@ -30,7 +32,8 @@ public record JobPlan(int count, Map<String, Integer> targets, int needsTarget, 
 
     /** Returns a sentence that names the origins; empty if there are none. */
     public String possibleOrigins() {
+        String end = origins.stream().anyMatch(Source::subscriber) ? ", or another subscriber." : ".";
         return origins.isEmpty() ? "" : origins.stream().map(Source::description)
-                .collect(Collectors.joining(", ", "Possible origins: ", "."));
+                .collect(Collectors.joining(", ", "Possible origins: ", end));
     }
 }

@@ -89,7 +89,7 @@ public record PortTopic(Topic topic, SubscriptionSettings subscription, SourceQu
 
     @Override
     public String toString() {
-        return "topic://" + subscription.topic()
+        return "topic://" + origin.topic()
                 + (subscription.name().isBlank() ? "" : ", subscription " + subscription.name() + ",");
     }
 }

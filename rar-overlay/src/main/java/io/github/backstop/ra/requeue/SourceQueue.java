@@ -76,7 +76,7 @@ public final class SourceQueue {
 
     /** Returns the subscription's topic string; empty for a port on a queue. */
     public String topic() {
-        return subscription.map(SubscriptionSettings::topic).orElse("");
+        return subscriptionQueues().topic();
     }
 
     /** Returns the queue of a durable subscription. Unlike the topic, it tells one server's from another's. */

@@ -4,6 +4,7 @@ package io.github.backstop.servers;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
@@ -60,6 +61,19 @@ final class ClientQueues implements AutoCloseable {
         try (Client client = new Client(factory.createContext())) {
             JMSContext context = client.context();
             context.createProducer().send(context.createTopic("topic://" + topic), text);
+        }
+    }
+
+    /** A durable subscriber without Backstop rolls its copy back until IBM's client moves it at BOTHRESH. */
+    void publishAndFail(String topic, String text) {
+        try (Client client = new Client(factory.createContext(JMSContext.SESSION_TRANSACTED))) {
+            JMSContext context = client.context();
+            JMSConsumer subscriber = context.createSharedDurableConsumer(context.createTopic(topic), "plain");
+            publish(topic, text);
+            while (subscriber.receiveNoWait() != null) {
+                context.rollback();
+            }
+            context.commit();
         }
     }
 

@@ -41,6 +41,10 @@ abstract class SubscribersContract {
             "News", "listenerPort=NEWS topicName=NEWS/# subscriptionName=news" + DURABLE,
             "First", "listenerPort=Y1 queueName=Y1" + TIMED,
             "Second", "listenerPort=Y2 queueName=Y2" + TIMED,
+            "Refunds", "listenerPort=REFUNDS queueName=REFUNDS" + TIMED,
+            "Returns", "listenerPort=RETURNS queueName=RETURNS" + TIMED,
+            "Stock", "listenerPort=STOCK topicName=STOCK/# subscriptionName=stock subscriptionDurability=Durable"
+                    + TOPIC,
             "Ticker", "listenerPort=TICKER topicName=TICKER" + TOPIC,
             "Idle", "listenerPort=IDLE queueName=IDLE"));
     private static final String MQSC = """
@@ -56,6 +60,12 @@ abstract class SubscribersContract {
             DEFINE QLOCAL(NEWS.BOQ)
             DEFINE QMODEL(NEWS.MODEL) DEFTYPE(PERMDYN) BOQNAME(NEWS.BOQ)
             DEFINE TOPIC(NEWS) TOPICSTR('NEWS') MDURMDL(NEWS.MODEL)
+            DEFINE QLOCAL(SHOP.BOQ)
+            DEFINE QLOCAL(REFUNDS) BOQNAME(SHOP.BOQ)
+            DEFINE QLOCAL(RETURNS) BOQNAME(SHOP.BOQ)
+            DEFINE QLOCAL(STOCK.BOQ)
+            DEFINE QMODEL(STOCK.MODEL) DEFTYPE(PERMDYN) BOTHRESH(3) BOQNAME(STOCK.BOQ)
+            DEFINE TOPIC(STOCK) TOPICSTR('STOCK') MDURMDL(STOCK.MODEL)
             DEFINE QLOCAL(IDLE)
             """;
 
@@ -85,7 +95,7 @@ abstract class SubscribersContract {
         Path url = site.write("http://127.0.0.1:" + webhook.getAddress().getPort() + "/", "webhook");
         int http = install(List.of("backstop.webhook.urlFile=" + url, "backstop.webhook.afterSeconds=1"));
         console = new ConsoleAccess(http, USER, site.write(PASSWORD, "password"));
-        for (String name : List.of("PAY", "RATES", "NEWS", "Y1", "Y2", "TICKER", "IDLE")) {
+        for (String name : List.of("PAY", "RATES", "NEWS", "Y1", "Y2", "STOCK", "TICKER", "IDLE")) {
             await(name).ignoreExceptions()
                     .untilAsserted(() -> assertThat(port(name).get("state")).isEqualTo("STARTED"));
         }
@@ -132,19 +142,44 @@ abstract class SubscribersContract {
     }
 
     @Test
-    void copiesWithOneIdStayUntilTheOperatorChoosesTheirOrigins() throws Exception {
+    void eachCopyOfAPublicationReturnsToItsOwnQueue() throws Exception {
         Path fix = site.directory().resolve("copies-fix");
         queues.publish("Y", "needs " + fix);
-        JSONObject copies = awaitFailed("queue=Y.BOQ", 2);
+        awaitFailed("queue=Y.BOQ", 2);
         Files.createFile(fix);
 
-        assertThat(console.attempt("resend-failed --queue Y.BOQ").toString()).contains("Y1", "Y2");
-        assertThat(queues.depth("Y.BOQ")).isEqualTo(2);
-        console.run("resend-failed " + copies.query("/messages/0/id") + " --origin Y1");
-        console.run("resend-failed " + awaitFailed("queue=Y.BOQ", 1).query("/messages/0/id") + " --origin Y2");
+        console.run("resend-failed --queue Y.BOQ");
 
         awaitCommitted("Y1", 1);
         awaitCommitted("Y2", 1);
+    }
+
+    @Test
+    void aMessageThatHasFailedOnTwoQueuesStaysUntilTheOperatorChooses() throws Exception {
+        Path fix = site.directory().resolve("return-fix");
+        queues.send("REFUNDS", List.of("needs " + fix));
+        awaitFailed("queue=SHOP.BOQ", 1);
+        console.run("queue-work REFUNDS move SHOP.BOQ RETURNS");
+        await().until(() -> port("RETURNS").getLong("moved") == 1);
+        await().until(() -> "".equals(awaitFailed("queue=SHOP.BOQ", 1).query("/messages/0/port")));
+        Files.createFile(fix);
+
+        assertThat(console.attempt("resend-failed --queue SHOP.BOQ").toString())
+                .contains("Possible origins: REFUNDS (REFUNDS), RETURNS (RETURNS).");
+        console.run("resend-failed --queue SHOP.BOQ --origin RETURNS");
+
+        awaitCommitted("RETURNS", 1);
+        awaitCommitted("REFUNDS", 0);
+    }
+
+    @Test
+    void anotherApplicationsPublicationIsNotGivenToTheOnlyKnownSubscriber() throws Exception {
+        queues.publishAndFail("STOCK/bolts", "12 left");
+        awaitCommitted("STOCK", 1);
+        await().until(() -> console.json("api/failed-messages?queue=STOCK.BOQ").getInt("total") == 1);
+
+        assertThat(console.attempt("resend-failed --queue STOCK.BOQ").toString()).contains("or another subscriber");
+        assertThat(queues.depth("STOCK.BOQ")).isOne();
     }
 
     @Test

@@ -89,10 +89,12 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
     private JobPlan planFor(JobRequest request, SelectedMessages selected, Requester requester) {
         Map<String, Integer> targets = new TreeMap<>();
         Set<Source> candidates = new TreeSet<>(Comparator.comparing(Source::description));
+        int assumed = 0;
         int needsTarget = 0;
         boolean undecided = false;
         for (Iterator<IndexedMessage> rows = selected.rows().iterator(); rows.hasNext();) {
-            JobStep step = step(request, rows.next());
+            IndexedMessage row = rows.next();
+            JobStep step = step(request, row);
             step.check();
             undecided |= step.isUndecided();
             if (step.needsTarget()) {
@@ -100,12 +102,13 @@ public final class JobRunner implements BulkJobs, AutoCloseable {
                 step.origins().limit(MAX_CANDIDATES - candidates.size()).forEach(candidates::add);
             } else if (!step.target().isEmpty()) {
                 targets.merge(step.target(), 1, Integer::sum);
+                assumed += row.originAssumed() ? 1 : 0;
             }
         }
         if (!request.origin().isEmpty() && !undecided && selected.count() > 0) {
             throw new IllegalArgumentException("origin has no effect: the origin of every message is known.");
         }
-        return new JobPlan(selected.count(), targets, needsTarget,
+        return new JobPlan(selected.count(), targets, assumed, needsTarget,
                 requester.anyQueue() ? List.copyOf(candidates) : List.of(), selected.asOf());
     }
 

@@ -77,7 +77,7 @@ public final class QueueContents implements MessageContents {
                 audit.add(row.message(), "read the body on " + row.message().queue());
             }
             return new MessageDetail(row.message(), content,
-                    new MessageKey(row.message().messageId(), row.fingerprint()));
+                    new MessageKey(row.message().messageId(), row.fingerprint()).ofCopy(row.message().correlationId()));
         }
     }
 

@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 /**
  * A row of the index. Rows are numbered in the order in which they were found, and no number is used twice.
  *
- * @param origins for a message without a resend target, those that the evidence leaves; empty if there is no evidence
+ * @param originAssumed whether neither a recorded failure nor a dead-letter header backs its resend target
+ * @param origins       without a resend target, those that the evidence leaves; empty if there is no evidence
  */
 public record IndexedMessage(int number, String queueKey, Instant indexedAt, String fingerprint,
-        FailedMessage message, List<Source> origins) {
+        FailedMessage message, boolean originAssumed, List<Source> origins) {
 
     String[] encode() {
         Cause cause = message.cause();
@@ -30,7 +31,7 @@ public record IndexedMessage(int number, String queueKey, Instant indexedAt, Str
                 message.format(), cause.exceptionClass(), cause.frame(), cause.reasonCode(), cause.reason(),
                 cause.advice(), cause.variant().sqlState(), cause.variant().errorCode(), cause.variant().pattern(),
                 message.detail(), message.firstFailure().toEpochMilli(),
-                message.expires().map(Instant::toString).orElse(""));
+                message.expires().map(Instant::toString).orElse(""), originAssumed);
         return Stream.concat(fields, origins.stream().flatMap(source ->
                 Stream.of(source.port(), source.name(), source.queue(), source.subscriber(), source.backout())))
                 .map(Object::toString).toArray(String[]::new);
@@ -43,7 +44,8 @@ public record IndexedMessage(int number, String queueKey, Instant indexedAt, Str
                 in.next(), instant(in.next()), Integer.parseInt(in.next()), in.next(),
                 new Cause(in.next(), in.next(), Integer.parseInt(in.next()), in.next(), in.next(),
                         new Variant(in.next(), in.next(), in.next())), in.next(), instant(in.next()),
-                Optional.of(in.next()).filter(time -> !time.isEmpty()).map(Instant::parse)), origins(in));
+                Optional.of(in.next()).filter(time -> !time.isEmpty()).map(Instant::parse)),
+                Boolean.parseBoolean(in.next()), origins(in));
     }
 
     private static List<Source> origins(Iterator<String> in) {

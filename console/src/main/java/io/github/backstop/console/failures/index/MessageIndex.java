@@ -52,10 +52,10 @@ public final class MessageIndex implements AutoCloseable {
 
     /** Adds or updates a row, and returns its number. */
     synchronized int put(String queueKey, String fingerprint, FailedMessage message, List<Source> origins,
-            Instant now) {
+            boolean originAssumed, Instant now) {
         Optional<IndexedMessage> old = numberOf(queueKey, message.id()).flatMap(this::get);
         IndexedMessage row = new IndexedMessage(old.map(IndexedMessage::number).orElseGet(() -> nextNumber++), queueKey,
-                old.map(IndexedMessage::indexedAt).orElse(now), fingerprint, message, origins);
+                old.map(IndexedMessage::indexedAt).orElse(now), fingerprint, message, originAssumed, origins);
         if (!old.equals(Optional.of(row))) {
             old.ifPresent(known -> remove(known.number()));
             rows.put(row.number(), row.encode());

@@ -34,7 +34,7 @@ final class ExceptionSearch {
         causes = Map.of();
         try {
             if (!incomplete) {
-                causes = journal.causes(batch.stream().map(ExceptionSearch::key).toList());
+                causes = journal.causes(batch.stream().map(ScannedMessage::journalKey).toList());
             }
         } catch (JournalUnavailableException down) {
             incomplete = true;
@@ -42,7 +42,8 @@ final class ExceptionSearch {
     }
 
     boolean matches(ScannedMessage message, FailedMessage row) {
-        Stream<String> stored = Optional.ofNullable(causes.get(key(message))).flatMap(JournalEntry::failure).stream()
+        Stream<String> stored = Optional.ofNullable(causes.get(message.journalKey()))
+                .flatMap(JournalEntry::failure).stream()
                 .flatMap(failure -> Stream.of(failure.bean(), failure.frame(),
                         limited ? ViewerLimit.classesAndFrames(failure.trace()) : failure.trace()));
         return Stream.concat(Stream.of(row.cause().title(), row.cause().frame(), limited ? "" : row.detail()), stored)
@@ -61,9 +62,5 @@ final class ExceptionSearch {
 
     private boolean isIn(String text) {
         return text.toLowerCase(Locale.ROOT).contains(wanted);
-    }
-
-    private static MessageKey key(ScannedMessage message) {
-        return new MessageKey(message.messageId(), message.fingerprint());
     }
 }

@@ -32,7 +32,7 @@ class MessageIndexTest {
                         Instant.ofEpochSecond(random.nextInt(100)), 1, "MQSTR",
                         new Cause("Problem" + random.nextInt(5), "", 0, "", ""), "x".repeat(300), Instant.EPOCH,
                         Optional.empty());
-                int number = index.put("BOQ", "", message, List.of(), Instant.EPOCH);
+                int number = index.put("BOQ", "", message, List.of(), false, Instant.EPOCH);
                 expected.put(number, message);
                 if (random.nextInt(4) == 0) {
                     index.remove(number);

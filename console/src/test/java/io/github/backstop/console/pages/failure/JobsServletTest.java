@@ -110,14 +110,15 @@ class JobsServletTest {
     @Test
     void aResendNamesEveryPossibleOriginAndOffersThoseThatHaveAQueue() throws IOException {
         JobsServlet servlet = new JobsServlet();
-        servlet.jobs = stub(BulkJobs.class, arguments -> new JobPlan(1, Map.of(), 1, List.of(
+        servlet.jobs = stub(BulkJobs.class, arguments -> new JobPlan(3, Map.of(), 2, 1, List.of(
                 new Source("LP.A", "<rates>", "SYSTEM.MANAGED.DURABLE.1", true, Source.Backout.HERE),
                 new Source("LP.B", "news", "", true, Source.Backout.UNKNOWN)), STARTED));
         Http http = Http.get("/confirm", null).parameter("verb", "resend").parameter("id", "m1").as(caller);
 
         servlet.doGet(http.request(), http.response());
 
-        assertThat(http.body.toString()).contains("LP.A (topic &lt;rates&gt;), LP.B (topic news).", "name=\"origin\"",
+        assertThat(http.body.toString()).contains("LP.A (topic &lt;rates&gt;), LP.B (topic news), or another subscriber.",
+                "No recorded failure backs the origin of 2 messages", "name=\"origin\"",
                 "<option value=\"LP.A\">").doesNotContain("<option value=\"LP.B\">", " required");
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.queues;
 
+import io.github.backstop.fleet.internal.journal.MessageKey;
 import javax.management.ConstructorParameters;
 
 /**
@@ -33,6 +34,10 @@ public record ScannedMessage(String name, String messageId, String fingerprint, 
             String frame, String detail, boolean matches) {
         this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
                 exceptionClass, frame, detail, matches, 0);
+    }
+
+    public MessageKey journalKey() {
+        return new MessageKey(messageId, fingerprint).ofCopy(correlationId);
     }
 
     public record DeadLetterInfo(int reasonCode, String reason, String advice, String queue, String queueManager) {

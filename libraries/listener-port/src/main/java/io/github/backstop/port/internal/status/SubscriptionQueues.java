@@ -13,6 +13,11 @@ public record SubscriptionQueues(String topic, String queue, String backoutQueue
     /** Of a port on a queue. */
     public static final SubscriptionQueues NONE = new SubscriptionQueues("", "", "", "");
 
+    /** Spring names a topic by its URI, but a publication carries the topic string. */
+    public SubscriptionQueues {
+        topic = topic.replaceFirst("^topic://(.+?)(\\?\\w+=.*)?$", "$1");
+    }
+
     /** Returns whether this names a queue that the queue manager keeps for a subscription. */
     public static boolean isManaged(String name) {
         return name.startsWith("SYSTEM.MANAGED.");
