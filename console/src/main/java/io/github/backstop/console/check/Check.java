@@ -9,6 +9,7 @@ import io.github.backstop.fleet.internal.member.FleetServer;
 import io.github.backstop.fleet.internal.member.FleetView;
 import io.github.backstop.fleet.internal.member.Releases;
 import io.github.backstop.fleet.internal.member.ServerPort;
+import io.github.backstop.fleet.internal.ports.PortSignals;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.port.internal.check.ChannelLimits;
 import io.github.backstop.port.internal.check.ChannelNeed;
@@ -113,6 +114,7 @@ public final class Check {
             compareNodeIds(threads, targets);
             checkChannels(threads, targets);
             compareSettings(threads, targets);
+            compareBackoutQueues(threads, targets);
         } finally {
             threads.shutdown();
         }
@@ -148,6 +150,15 @@ public final class Check {
                         .put(target.server(), settings));
         ports.forEach((port, settings) -> FleetFindings.differentSettings(port, settings)
                 .ifPresent(finding -> settings.keySet().forEach(server -> add(finding, server.name()))));
+    }
+
+    /** A port that does not answer has a finding already. */
+    private void compareBackoutQueues(ExecutorService threads, List<Target> targets) {
+        Map<Target, Optional<PortSignals>> answers = askEach(threads, targets.size() < 2 ? List.of() : targets,
+                (ports, port) -> Optional.of(ports.withQueues(port)), (target, why) -> Optional.empty());
+        List<PortSignals> all = answers.values().stream().flatMap(Optional::stream).toList();
+        answers.forEach((target, port) -> port.stream().flatMap(own -> BackoutQueueFindings.of(own, all))
+                .forEach(finding -> add(finding, target.server().name())));
     }
 
     /** Asks one port for each channel's limits, because a refusal is written to the queue manager's error log. */

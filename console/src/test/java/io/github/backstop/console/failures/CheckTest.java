@@ -147,6 +147,17 @@ class CheckTest extends Incident {
     }
 
     @Test
+    void aBackoutQueueOfTwoQueuesIsNotedOnce() throws Exception {
+        productionPort();
+        productionPort(spec -> spec.setListenerPort("LP.SECOND"));
+        stoppedPort("REFUNDS");
+        stoppedPort("RETURNS");
+
+        await().untilAsserted(() -> assertThat(check().text()).containsOnlyOnce("SHARED_BACKOUT_QUEUE")
+                .contains("NOTE SHARED_BACKOUT_QUEUE, queue SHARED on QM1", "of LP.REFUNDS, LP.RETURNS back out"));
+    }
+
+    @Test
     void twoPortsOnOneQueueAreNotedOnce() throws Exception {
         productionPort();
         productionPort(spec -> spec.setListenerPort("LP.SECOND"));

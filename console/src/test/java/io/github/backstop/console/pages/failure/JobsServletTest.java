@@ -117,8 +117,9 @@ class JobsServletTest {
 
         servlet.doGet(http.request(), http.response());
 
-        assertThat(http.body.toString()).contains("LP.A (topic &lt;rates&gt;), LP.B (topic news), or another subscriber.",
-                "No recorded failure backs the origin of 2 messages", "name=\"origin\"",
+        assertThat(http.body.toString())
+                .contains("LP.A (topic &lt;rates&gt;), LP.B (topic news), or another subscriber.")
+                .contains("No recorded failure backs the origin of 2 messages", "name=\"origin\"",
                 "<option value=\"LP.A\">").doesNotContain("<option value=\"LP.B\">", " required");
     }
 

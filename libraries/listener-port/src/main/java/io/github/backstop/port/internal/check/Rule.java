@@ -58,6 +58,7 @@ public enum Rule {
     QUEUE_FILLING(Severity.NOTE),
     SUBSCRIPTION_ACCESS(Severity.NOTE),
     ORDER_IMPLIED(Severity.NOTE),
+    SHARED_BACKOUT_QUEUE(Severity.NOTE),
     SEVERAL_READERS(Severity.NOTE),
     SETTINGS_PENDING(Severity.NOTE),
     SETTINGS_DIFFER(Severity.NOTE),
