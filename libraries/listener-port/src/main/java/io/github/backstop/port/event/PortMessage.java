@@ -27,7 +27,7 @@ public enum PortMessage {
             + "JMX %s"),
     STATE_NOT_KEPT("BSTP0029W", "its state could not be kept in %s: %s; after a restart it starts as it was kept "
             + "before, or as initialState says; let the server's user write there"),
-    STATE_NOT_READ("BSTP0030W", "how it was left could not be read from %s: %s; fix or delete the file"),
+    STATE_NOT_READ("BSTP0030W", "cannot read its saved state from %s: %s; fix or delete the file"),
     SAVED_START("BSTP0034W", "starts in spite of initialState=STOPPED, because its start at %s is saved in %s; stop "
             + "the port if it should not run"),
     STATE_KEPT("BSTP0035I", "its state in %s is up to date again"),
@@ -37,10 +37,10 @@ public enum PortMessage {
             + "removed"),
     OUTAGE_SUSPECTED("BSTP1701I", "%s"),
     OUTAGE_ENDED("BSTP1702I", "resumed on %s (outageDetection)"),
-    OUTAGE_DETECTION_LIMITED("BSTP1703W", "on a topic or behind a wrapped adapter, outageDetection can neither try "
-            + "other messages nor reset a delivery count: only known exceptions pause the port, one message that "
-            + "keeps throwing one keeps it paused, and a limit of the provider's still applies; set BOTHRESH(0) on "
-            + "the subscription's queue, or read from a queue of IBM MQ"),
+    OUTAGE_DETECTION_LIMITED("BSTP1703W", "on a topic or behind a wrapped adapter, outageDetection pauses the port "
+            + "only for known outage exceptions. A single message that keeps throwing one keeps the port paused. The "
+            + "provider's own delivery limit still counts every attempt; set BOTHRESH(0) on the subscription's queue, "
+            + "or read from a queue of IBM MQ"),
     STOPPED_BY_MEMBER("BSTP0033W", "stopped with its cluster (stopScope=CLUSTER), as %s; messages stay on the queue; "
             + "start it again from the console or JMX %s"),
     RECOVERING("BSTP0013W", "recovering: %s; attempt %s of %s to connect in %s s (recoveryRetries, recoveryInterval); "
