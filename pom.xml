@@ -64,15 +64,17 @@
     <project.build.outputTimestamp>2026-12-31T17:00:00Z</project.build.outputTimestamp>
 
     <!-- Test JVMs are short-lived: the optimizing compiler costs them more CPU time than it saves. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 ${test.memory} ${test.pool}</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 ${test.memory} ${test.pool} ${test.locale}</test.jvm>
     <!-- For tests that need that compiler: it gets only the hottest loops. -->
     <test.jvm.hot-loops>${test.memory} -XX:Tier4InvocationThreshold=200000
       -XX:Tier4MinInvocationThreshold=50000 -XX:Tier4CompileThreshold=1000000
-      -XX:Tier4BackEdgeThreshold=2000000 ${test.pool}</test.jvm.hot-loops>
+      -XX:Tier4BackEdgeThreshold=2000000 ${test.pool} ${test.locale}</test.jvm.hot-loops>
     <!-- Huge pages spare a new JVM most of its page faults. Only Linux knows that option. -->
     <test.memory>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions
       -XX:+UseTransparentHugePages</test.memory>
     <test.pool/>
+    <!-- IBM's client cannot connect under a Turkish locale. -->
+    <test.locale>-Duser.language=en</test.locale>
     <!-- JVMs for a large module's tests. Each takes seconds to warm up, so more pay only for tests that mostly wait. -->
     <test.forks>1</test.forks>
     <argLine>${test.jvm}</argLine>

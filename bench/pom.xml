@@ -18,7 +18,7 @@
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- the allocation test counts bytes after escape analysis -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <test.jvm>-XX:+UseSerialGC ${test.locale}</test.jvm>
     <!-- short, full or smoke -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->

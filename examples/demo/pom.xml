@@ -260,6 +260,7 @@
               <arguments>
                 <argument>@${project.basedir}/src/main/payara/java.options</argument>
                 <argument>-Xmx768m</argument>
+                <argument>${test.locale}</argument>
                 <!-- the server starts sooner without the optimizing compiler -->
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>

@@ -14,6 +14,7 @@ final class ChildJvm {
     static ProcessBuilder of(Class<?> main, Path home, List<String> options, String... arguments) {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.add("-Duser.language=" + System.getProperty("user.language"));
         words.addAll(options);
         words.addAll(List.of("-XX:TieredStopAtLevel=1", "-Duser.home=" + home,
                 "-Dcom.ibm.msg.client.commonservices.log.status=OFF", "-cp", System.getProperty("java.class.path"),
