@@ -38,7 +38,7 @@
   @for(QueueSignal queue : page.row().signals().queues())
     @if(queue.place().equals("INPUT") && queue.fill().isHigh())
       <section class="notice stack warn" data-key="filling ${queue.queueManagerId()}">
-        <h2 class="toned">Queue <bdi>${queue.label()}</bdi> ${queue.fill().text()}</h2>
+        <h2 class="toned">${page.subscription().map(name -> "Subscription " + name + ": queue").orElse("Queue")} <bdi>${queue.label()}</bdi> ${queue.fill().text()}</h2>
         <p>${PortStory.capital(QueueFill.DANGER)}.</p>
         <p><b>Next:</b> ${PortStory.capital(QueueFill.REMEDY)}.</p>
       </section>
