@@ -56,6 +56,19 @@
     <!-- built before this module; they are copied, not put on the class path -->
     <dependency>
       <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
       <artifactId>backstop-ear</artifactId>
       <version>${project.version}</version>
       <type>ear</type>
