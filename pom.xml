@@ -419,6 +419,10 @@
               <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
               <!-- In Git Bash, picocli colours even the help that a test captures. -->
               <picocli.ansi>false</picocli.ansi>
+              <!-- a test's key store protects nothing, and hashing its password is slow -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+              <keystore.pkcs12.certPbeIterationCount>1</keystore.pkcs12.certPbeIterationCount>
+              <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
               <!-- what the IBM client writes about itself stays below target -->
               <com.ibm.msg.client.commonservices.log.outputName>${project.build.directory}/mqjms.log</com.ibm.msg.client.commonservices.log.outputName>
               <com.ibm.msg.client.commonservices.ffst.outputName>${project.build.directory}/FFDC</com.ibm.msg.client.commonservices.ffst.outputName>

@@ -15,7 +15,7 @@
   <description>One page and a small REST API over the listener ports of this server. It reads them by JMX alone.</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
     <jte.version>3.2.5</jte.version>
   </properties>
 
