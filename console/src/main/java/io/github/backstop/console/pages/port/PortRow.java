@@ -164,9 +164,10 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
     public String details(Diagnosis first) {
         String reason = fleet.worst().reason();
         String cause = worst().status().cause();
-        String whole = reason.contains(cause) ? reason : (reason + "\n" + cause).strip();
-        if (isBlocked() && !cause.isEmpty()) {
-            whole = whole.replace(cause, port().lastFailure()); // which has more frames
+        String whole = reason;
+        if (!cause.isEmpty()) {
+            String chain = isBlocked() ? port().lastFailure() : cause; // the former has more frames
+            whole = reason.equals(cause) ? chain : (reason.replace(cause, "see below") + "\n" + chain).strip();
         }
         return whole.equals(first.cause()) ? "" : whole;
     }
