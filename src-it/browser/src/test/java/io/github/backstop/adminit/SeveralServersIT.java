@@ -195,12 +195,15 @@ class SeveralServersIT {
         browser.type("[name=perSecond]", "100"); // leaves half a minute for the kill
         browser.click("[data-action=start-job]");
         String job = patiently().until(browser::url, address -> address.contains("job?id=")).replaceAll(".*=", "");
+        // A server that dies while it renews a login takes the only valid refresh token with it.
+        browser.visit("about:blank");
         patiently().until(() -> fleet.queueManager.queue("PAYMENTS").depth() > 200);
         String victim = json(url("api/jobs/" + job)).getString("server");
         fleet.servers.get(victim).kill();
         assertThat(fleet.queueManager.queue("PAYMENTS.BOQ").depth()).as("left when its server died").isPositive();
 
         String survivor = victim.equals("one") ? "two" : "one";
+        browser.visit(url("job?id=" + job));
         browser.awaitText("#server", survivor);
         patiently().until(() -> !json(url("api/jobs/" + job)).getString("state").equals("RUNNING"));
         browser.awaitText(".heading .badge", "Done");
