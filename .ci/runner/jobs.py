@@ -2,6 +2,7 @@
 """The jobs of the gate and of each part. A job is a step of .ci/run with its arguments."""
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from scheduler import Job
 from sources import ROOT, TAGS, lookup, module_tags, test_classes, test_sources
@@ -54,7 +55,7 @@ def named(name: str) -> list[Job]:
     """The jobs of a part, or one job; empty for an unknown name."""
     part = name.partition(":")[0]
     if part in [*TAGS, *PART_STEPS]:
-        return [one for one in of_part(part) if name in (part, one.name)]
+        return [one if name == part else replace(one, part="") for one in of_part(part) if name in (part, one.name)]
     return [step(name)] if name in STEPS else []
 
 

@@ -85,6 +85,9 @@ class Queue(unittest.TestCase):
         self.assertRegex(run.summary(), r"part a: NOT PASSED, [\d.]+ minutes.*\n.*part b: passed.*\n"
                                         r".*\.ci/run build bad after$")
 
+    def test_a_single_job_does_not_speak_for_its_part(self) -> None:
+        self.assertEqual([""], [job.part for job in jobs.named("chaos:WildFlyChaosIT")])
+
     def test_a_step_fails_at_its_first_failed_command(self) -> None:
         with tempfile.TemporaryDirectory() as logs:
             run = Run(["bash", str(ROOT / ".ci/run"), "--job", "eval"], Path(logs))
