@@ -73,8 +73,11 @@ class ArchiveMigrationIT {
                     + (output("payara.sh") + step("Payara")).lines().filter(line -> line.startsWith("asadmin "))
                             .map(line -> line.substring("asadmin ".length()) + "\n")
                             .collect(Collectors.joining())
-                    + "restart-domain --domaindir " + site.directory().resolve("domains") + " domain1\n" + DEPLOYMENTS,
+                    + "restart-domain --domaindir " + site.directory().resolve("domains") + " domain1\n",
                     "install.asadmin"));
+            // Payara accepts a deployment while it is still loading the adapter, and then fails it.
+            server.awaitOutput("Loading application backstop done");
+            payara.configure(site, site.write(DEPLOYMENTS, "deploy.asadmin"));
             assertRoutes(server);
         }
     }
