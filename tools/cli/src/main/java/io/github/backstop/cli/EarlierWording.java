@@ -10,4 +10,9 @@ final class EarlierWording {
     static boolean isConsolesFailure(String answer) {
         return answer.contains("BSTP1600E") || answer.contains("The journal is unavailable");
     }
+
+    /** A console up to 0.4.0 names no condition. */
+    static boolean isRetrying(String reason) {
+        return reason.startsWith("waiting at message");
+    }
 }

@@ -51,7 +51,8 @@ final class PortText {
             // A pause has lines of its own, and any other reason has the cause in it.
             String reason = pausedSince.equals(EMPTY) ? ports.get(i).getOrDefault("reason", EMPTY) : EMPTY;
             addDetail(lines, "reason", reason);
-            addDetail(lines, "waiting since", toSeconds(pausedSince));
+            addDetail(lines, isRetrying(ports.get(i))
+                    ? "waiting at a failed message since" : "paused by an outage since", toSeconds(pausedSince));
             if (reason.equals(EMPTY) && !cause(ports.get(i)).equals(ports.get(i).get("problem"))) {
                 addDetail(lines, "cause", cause(ports.get(i)));
             }
@@ -67,6 +68,11 @@ final class PortText {
             addDetail(lines, "last failed message", ports.get(i).get("lastFailedMessageId"));
         }
         return String.join("\n", lines);
+    }
+
+    private static boolean isRetrying(Map<String, String> port) {
+        return port.containsKey("condition") ? port.get("condition").equals("Retrying")
+                : EarlierWording.isRetrying(port.getOrDefault("reason", EMPTY));
     }
 
     /** A console up to 0.8.0 gives no short cause. */

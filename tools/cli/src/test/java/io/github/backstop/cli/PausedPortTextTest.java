@@ -16,7 +16,7 @@ class PausedPortTextTest {
                 B  STARTED  -  -  -
                 """);
 
-        assertThat(text.lines().skip(2)).hasSize(4).startsWith("  waiting since: 2026-01-02T03:00:00Z",
+        assertThat(text.lines().skip(2)).hasSize(4).startsWith("  paused by an outage since: 2026-01-02T03:00:00Z",
                 "  cause: java.sql.SQLException: refused", "  next attempt: 2026-01-02T03:05:05Z");
     }
 
@@ -27,7 +27,7 @@ class PausedPortTextTest {
                 A  RECOVERING  2026-01-02T03:00:00.5Z  waiting at message ID:1, which has failed  1
                 """);
 
-        assertThat(text.lines().skip(2)).containsExactly("  waiting since: 2026-01-02T03:00:00Z",
+        assertThat(text.lines().skip(2)).containsExactly("  waiting at a failed message since: 2026-01-02T03:00:00Z",
                 "  waiting for a retry: 1");
     }
 
