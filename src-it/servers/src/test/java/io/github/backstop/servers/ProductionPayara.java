@@ -12,8 +12,6 @@ import java.time.Duration;
 
 /** A single Payara with an installation's production set-up, through any number of starts. */
 final class ProductionPayara implements AutoCloseable {
-    static final String NO_TIME_LIMIT = "-Dfish.payara.jts.RecoveryResynchTimeout=0";
-
     enum Kind {
         MICRO_6, MICRO_7, SERVER;
 

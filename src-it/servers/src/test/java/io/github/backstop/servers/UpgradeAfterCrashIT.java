@@ -11,10 +11,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The last release's set-up lacks the JVM option, so only the new adapter removes the time limit of recovery. */
+/** The set-up lacks the JVM option, like one from before 0.8.0, so only the adapter removes recovery's time limit. */
 @Tag("domains")
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class UpgradeAfterCrashIT {
+    private static final String NO_TIME_LIMIT = "-Dfish.payara.jts.RecoveryResynchTimeout=0";
+
 
     @ParameterizedTest
     @EnumSource
@@ -22,6 +24,9 @@ class UpgradeAfterCrashIT {
         try (Installation shop = new Installation("UpgradeAfterCrashIT", LastRelease.zip());
                 PaymentTraffic traffic = new PaymentTraffic(shop);
                 ProductionPayara server = new ProductionPayara(kind, shop)) {
+            shop.change("setup/production/micro.args", NO_TIME_LIMIT, "");
+            shop.change("setup/production/payara.asadmin",
+                    "create-jvm-options --target server-config -- " + NO_TIME_LIMIT, "");
             server.install();
             traffic.killAtCommit(server);
             traffic.toQueueManager.refuse(true);
@@ -36,7 +41,7 @@ class UpgradeAfterCrashIT {
             assertThat(console.run("servers")).contains(Installation.RELEASE).doesNotContain(LastRelease.VERSION);
             shop.assertNewDataSource(List.of(server.process().java()));
             ConsoleAccess.Result check = console.attempt("check");
-            assertThat(check.out()).contains(ProductionPayara.NO_TIME_LIMIT);
+            assertThat(check.out()).contains(NO_TIME_LIMIT);
             assertThat(check.exitCode()).isOne();
         }
     }

@@ -48,7 +48,6 @@ class UpgradeIT {
             leaveWorkUndone(server.httpPort());
             server.stop();
 
-            shop.change("setup/production/micro.args", "-jar ", ProductionPayara.NO_TIME_LIMIT + "\n-jar ");
             server.replaceTheFiles();
             PayaraMicro.awaitStart(server.start());
             finishTheWork(server.httpPort());
