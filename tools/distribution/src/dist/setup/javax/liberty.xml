@@ -38,8 +38,11 @@ wlp/bin/server run shop
   <resourceAdapter id="backstop" location="${BACKSTOP_HOME}/deploy/javax/backstop-javax.rar">
     <properties.backstop hostName="localhost" port="1414" queueManager="QM1"/>
   </resourceAdapter>
+  <jmsQueue jndiName="jms/orders">
+    <properties.backstop baseQueueName="ORDERS"/>
+  </jmsQueue>
   <adminObject jndiName="lp/orders">
-    <properties.backstop.BackstopListenerPort listenerPort="LP.ORDERS" queueName="ORDERS" maximumRetries="3"/>
+    <properties.backstop.BackstopListenerPort listenerPort="LP.ORDERS" destinationLookup="jms/orders" maximumRetries="3"/>
   </adminObject>
   <jmsActivationSpec id="sample/SampleBean">
     <properties.backstop/>

@@ -37,9 +37,12 @@
   <jmsConnectionFactory id="backstopFactory" jndiName="jms/backstop">
     <properties.backstop/>
   </jmsConnectionFactory>
+  <jmsQueue jndiName="jms/orders">
+    <properties.backstop baseQueueName="ORDERS"/>
+  </jmsQueue>
   <variable name="MQ_KEEP_ORDER" defaultValue=""/>
   <adminObject jndiName="lp/orders">
-    <properties.backstop.BackstopListenerPort listenerPort="LP.ORDERS" queueName="ORDERS" maximumSessions="1"
+    <properties.backstop.BackstopListenerPort listenerPort="LP.ORDERS" destinationLookup="jms/orders" maximumSessions="1"
                                               keepOrder="${MQ_KEEP_ORDER}"/>
   </adminObject>
   <application type="ear" location="${BACKSTOP_HOME}/deploy/backstop-no-rar.ear"/>
