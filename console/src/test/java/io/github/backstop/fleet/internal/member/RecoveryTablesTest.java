@@ -33,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>In those of 0.8.0, a poison message had stopped the durable subscriber LP.NEWS. On H2 it failed again after the
  * console had ended, which left the spool. On PostgreSQL an operator had stopped LP.ORDERS on all servers, and started
  * LP.REFUNDS, which had no queue.
+ *
+ * <p>In those of 0.9.0, another consumer had LP.NEWS's subscription, LP.ODRERS had no queue, the server "two" had
+ * crashed, and the webhook was down.
  */
 @Tag("slow")
 class RecoveryTablesTest {
@@ -116,6 +119,27 @@ class RecoveryTablesTest {
                         .transaction(connection -> CommandRows.answers(connection, startOfRefunds));
                 assertThat(answers.get(0).result().flatMap(CommandRows.Result::effect))
                         .contains(new CommandEffect(Condition.RECOVERING, "could not connect: " + noQueue));
+            }
+        }
+
+        @Test
+        void keepsEachPortsDiagnosisAndEndsTheAlertOfAServerThatReturns() throws Exception {
+            POSTGRES.sql(Files.readString(FILES.resolveSibling("0.9.0").resolve("postgres.sql")));
+            POSTGRES.sql("update backstop_server set seen_at = now() + interval '1 hour' where name = 'one'");
+            POSTGRES.sql("update backstop_server set seen_at = now() - interval '1 hour' where name = 'two'");
+
+            try (TestServer two = TestServer.start("two", POSTGRES, directory)) {
+                List<FleetPort> ports = await().until(() -> two.fleet.view().ports(), read -> !read.isEmpty());
+                assertThat(ports).extracting(port -> port.worst().condition())
+                        .extracting(one -> one.status().waitNames(), one -> one.details().traitNames(),
+                                one -> one.details().fault().remedy())
+                        .containsExactly(tuple("CONNECTION,SUBSCRIPTION", "",
+                                        "if both need every publication, give each its own clientId"),
+                                tuple("CONNECTION", "ORDERED,UNLIMITED_RECONNECTION",
+                                        "define the queue, or correct its name and restart the application"));
+                assertThat(ports.get(1).worst().condition().details().fault().problem())
+                        .isEqualTo("cannot read its queue at 127.0.0.1(42159): queue ODRERS does not exist");
+                assertSends(two, "server_gone firing two", "server_gone resolved two");
             }
         }
     }
