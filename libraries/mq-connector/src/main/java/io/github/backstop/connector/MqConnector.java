@@ -3,6 +3,7 @@ package io.github.backstop.connector;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.port.internal.login.LoginHistory;
 import io.github.backstop.port.settings.InvalidPropertyException;
@@ -60,9 +61,9 @@ public final class MqConnector {
     public static <S> S session(RefusedLogins shared, Connection connection, LoginHistory.Call<S, JMSException> open)
             throws JMSException {
         Optional<RefusedLogins.Origin> origin = shared.originOf(connection);
-        return origin.isEmpty() ? open.call() : shared.of(origin.get().login())
+        return origin.isEmpty() ? KeepAliveRace.retry(open) : shared.of(origin.get().login())
                 .admit(origin.get().address(), LoginHistory.SLOWEST_REFUSAL).orElseThrow(JmsConnections::paused)
-                .send(open);
+                .send(() -> KeepAliveRace.retry(open));
     }
 
     public Connection connection() throws JMSException {

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.cluster;
 
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.Connection;
@@ -31,7 +32,7 @@ final class ControlConnection implements AutoCloseable {
         this.connection = connection;
         this.topic = topic;
         this.heard = heard;
-        hearing = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+        hearing = KeepAliveRace.retry(() -> connection.createSession(false, Session.AUTO_ACKNOWLEDGE));
         saying = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
     }
 

@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.port.requeue.RequeueRule;
@@ -107,7 +108,7 @@ final class BackoutQueueSearch {
                 return List.of();
             }
             connection.start();
-            JmsLookup lookup = new JmsLookup(connection.createSession(), MqConnections.queue(queue));
+            JmsLookup lookup = new JmsLookup(KeepAliveRace.retry(connection::createSession), MqConnections.queue(queue));
             List<MessageName> newest = newest(manager, queue);
             List<String> ids = new ArrayList<>();
             for (MessageName name : newest) {

@@ -6,6 +6,7 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQDestination;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.dlq.move.MessageReference;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.ra.mq.MqConnections;
@@ -40,8 +41,8 @@ record UnreadableSearch(DeliveryLoop loop, SearchedQueue queue, int scan, Descri
         try (DescriptorBrowser browser = DescriptorBrowser.open(loop.source(), queue, 0);
                 Connection connection = connect(loop)) {
             connection.start();
-            JmsLookup lookup = new JmsLookup(connection.createSession(true, Session.SESSION_TRANSACTED),
-                    forTrial(loop, queue.queue(), cause));
+            Session session = KeepAliveRace.retry(() -> connection.createSession(true, Session.SESSION_TRANSACTED));
+            JmsLookup lookup = new JmsLookup(session, forTrial(loop, queue.queue(), cause));
             return new UnreadableSearch(loop, queue, scan, browser, lookup).run(messageId, cause);
         } catch (JMSException e) {
             if (loop.access().byId() || !refusesSelector(e)) {

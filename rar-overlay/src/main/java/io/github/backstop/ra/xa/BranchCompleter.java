@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.port.internal.platform.ServerRecovery;
@@ -256,7 +257,7 @@ public final class BranchCompleter {
 
     private void complete(List<Decision> decisions) {
         try (XAConnection connection = routes.connect(decisions.get(0))) {
-            XAResource resource = connection.createXASession().getXAResource();
+            XAResource resource = KeepAliveRace.retry(connection::createXASession).getXAResource();
             decisions.forEach(decision -> complete(decision, resource));
         } catch (JMSException | RuntimeException e) {
             decisions.stream().filter(decision -> isPending(decision.branch()))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.port.internal.recovery.CrashMarker;
 import io.github.backstop.port.internal.recovery.RecoveryWait;
@@ -235,11 +236,13 @@ public final class CrashRecoveryGate {
     }
 
     private static Set<BranchId> list(ConnectionSettings settings, String qmid) throws XAException {
-        try (XAConnection connection = new MqConnections(settings.withoutClientId()).xaConnection(qmid)) {
-            return BranchId.preparedAt(connection.createXASession().getXAResource());
-        } catch (JMSException e) {
-            throw (XAException) new XAException(XAException.XAER_RMFAIL).initCause(e);
-        }
+        return KeepAliveRace.retry(() -> { // the close can fail in the same way
+            try (XAConnection connection = new MqConnections(settings.withoutClientId()).xaConnection(qmid)) {
+                return BranchId.preparedAt(connection.createXASession().getXAResource());
+            } catch (JMSException e) {
+                throw (XAException) new XAException(XAException.XAER_RMFAIL).initCause(e);
+            }
+        });
     }
 
     private static <T, E extends Exception> T repeat(ConnectionSettings settings, Call<T, E> call,

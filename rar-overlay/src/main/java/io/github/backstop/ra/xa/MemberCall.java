@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
@@ -20,7 +21,7 @@ interface MemberCall {
         try {
             connection = new MqConnections(settings.withoutClientId()).xaConnection(qmid);
             BranchGuard guard = new BranchGuard(completer, settings, connection, "transaction recovery");
-            call.on(guard.wrap(connection.createXASession().getXAResource()));
+            call.on(guard.wrap(KeepAliveRace.retry(connection::createXASession).getXAResource()));
         } catch (JMSException e) {
             AdapterMessage.RECOVERY_RESOURCE.log(settings, MqFailure.of(e).text());
             throw XaErrors.unavailable(e);

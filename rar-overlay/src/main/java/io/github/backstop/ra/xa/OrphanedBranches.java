@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.Rule;
 import io.github.backstop.port.internal.platform.PayaraResync.Progress;
@@ -89,7 +90,7 @@ final class OrphanedBranches {
         for (Routes.Target target : targets(marker)) {
             try (XAConnection connection = new MqConnections(target.settings()).xaConnection(target.qmid())) {
                 if (gate.answersFor(marker.file(), target.settings(), MqConnections.queueManagerId(connection))) {
-                    return listed(marker, orphansAt(connection.createXASession().getXAResource()));
+                    return listed(marker, orphansAt(KeepAliveRace.retry(connection::createXASession).getXAResource()));
                 }
             } catch (JMSException | XAException | IOException | JMException | ReflectiveOperationException
                     | RuntimeException e) {

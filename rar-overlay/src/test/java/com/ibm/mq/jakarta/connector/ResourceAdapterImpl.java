@@ -23,7 +23,7 @@ import javax.transaction.xa.XAResource;
 /**
  * A stand-in, written for Backstop's tests, with the class name of IBM's adapter. It delivers from queues only. The
  * properties and their defaults are those of "Configuration for ResourceAdapter object properties" in IBM MQ's manual.
- * The README of src-it gives the source of each behaviour.
+ * docs/design/tests.md gives the source of each behaviour.
  */
 public class ResourceAdapterImpl implements ResourceAdapter {
     private static final Map<ActivationSpecImpl, StandInEndpoint> ACTIVE = new ConcurrentHashMap<>();
