@@ -108,7 +108,8 @@ final class BackoutQueueSearch {
                 return List.of();
             }
             connection.start();
-            JmsLookup lookup = new JmsLookup(KeepAliveRace.retry(connection::createSession), MqConnections.queue(queue));
+            JmsLookup lookup = new JmsLookup(KeepAliveRace.retry(connection::createSession),
+                    MqConnections.queue(queue));
             List<MessageName> newest = newest(manager, queue);
             List<String> ids = new ArrayList<>();
             for (MessageName name : newest) {
