@@ -34,10 +34,13 @@ final class PortText {
     }
 
     private static String ports(List<Map<String, String>> ports) {
+        // Names that are made of a module and a bean are all long, so no row would fit the headings.
+        long longNames = ports.stream().filter(port -> port.get("name").length() > WIDEST_COLUMN).count();
         List<String> rows = table(
                 List.of("PORT", "STATE", "SINCE", "QUEUE", "WAITING", "BACKOUT", "DELIVERED", "CONDITION"),
                 ports.stream().map(port -> cells(port, "name", "state", "stateSince", "destination", "inputDepth",
-                        "backoutDepth", "delivered", "condition").stream().map(PortText::toSeconds).toList()).toList());
+                        "backoutDepth", "delivered", "condition").stream().map(PortText::toSeconds).toList()).toList(),
+                longNames > ports.size() / 2 ? Integer.MAX_VALUE : WIDEST_COLUMN);
         List<String> lines = new ArrayList<>(rows.subList(0, 1));
         for (int i = 0; i < ports.size(); i++) {
             lines.add(rows.get(i + 1));

@@ -101,6 +101,15 @@ class PausedPortTextTest {
     }
 
     @Test
+    void theColumnsLineUpIfMostNamesAreLong() {
+        assertThat(PortText.format(Verb.PORTS, """
+                name  state  condition
+                shop/OrderForwardingMessageListenerBean  STARTED  Started
+                shop/OrderStoringAndForwardingMessageListenerBean  STARTED  Started""").lines())
+                .extracting(line -> line.indexOf("STA")).containsExactly(51, 51, 51);
+    }
+
+    @Test
     void aFailingPortHasItsDiagnosisAndCause() {
         assertThat(PortText.format(Verb.PORTS, """
                 name  state  condition  diagnosis  action  shortCause
