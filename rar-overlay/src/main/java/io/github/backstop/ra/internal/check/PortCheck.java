@@ -211,7 +211,8 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         ConnectionFindings.tls(connection).ifPresent(found::add);
         ConnectionFindings.client(MQException.class.getPackage().getImplementationVersion()).ifPresent(found::add);
         found.add(Finding.unchecked("IBM MQ", "authorities, limits on message size, the TLS of connection factories, "
-                + "and whether senders make their messages persistent", "run backstop doctor with the input queues"));
+                + "and whether senders make their messages persistent",
+                "run backstop doctor with the input queues, and the port's --connection and --setting values"));
         return found;
     }
 
