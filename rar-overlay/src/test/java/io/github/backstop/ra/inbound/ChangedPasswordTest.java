@@ -11,6 +11,7 @@ import io.github.backstop.qmgr.record.RecordedCall;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.mq.SideConnections;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.testing.QuickUsers;
@@ -74,11 +75,14 @@ class ChangedPasswordTest {
                 throw new IllegalStateException("no such customer");
             }
         });
+        site.adapter().setQueueWatchInterval("0"); // so that only the move can be refused
         ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> {
             spec.setMaximumRetries("5");
             spec.setRecoveryRetries("100");
         }));
         changeAtTheQueueManager();
+        // The move would need no login on a connection that was kept from the start.
+        SideConnections.abandon(ConnectionSettings.of(site.adapter(), null));
         if (!fileLagsBehind) {
             Files.writeString(secret, "the new one\n");
         }
