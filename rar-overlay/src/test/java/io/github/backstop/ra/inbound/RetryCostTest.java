@@ -13,6 +13,7 @@ import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.Wire;
 import java.nio.ByteBuffer;
 import java.util.TreeMap;
+import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What retries and a selector cost a port with the profile, in round trips counted at a proxy. */
 @Tag("adapter")
 class RetryCostTest {
+
+    private static final int SESSIONS = 5;
 
     private final Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOQNAME(BOQ)\n"
             + "DEFINE CHANNEL(SINGLE) CHLTYPE(SVRCONN) SHARECNV(1)");
@@ -47,7 +50,7 @@ class RetryCostTest {
         ListenerPortMXBean port = site.start("port", service.bean("bean"), values.andThen(spec -> {
             spec.setPort(String.valueOf(wire.port()));
             spec.setChannel("SINGLE");
-            spec.setMaximumSessions("5");
+            spec.setMaximumSessions(String.valueOf(SESSIONS));
             spec.setMessageSelector(selector);
         }));
         await().until(() -> !port.isStarting());
@@ -127,12 +130,26 @@ class RetryCostTest {
     void aHealthyBacklog(String selector) throws Exception {
         ListenerPortMXBean port = start(selector, RetryCostTest::profile);
         site.time().stop(); // sessions return to the finder once a second, which a slow machine would show
+        overlapTheFirstDeliveries();
 
         countFromNow();
         site.send(Service.numbered("m", 2000));
         await().until(() -> port.getCommitted() == 2000);
 
         assertCost(2000, 4.2);
+    }
+
+    /**
+     * A port looks for a backlog after eight deliveries that overlap, and browses each message until then. With an
+     * empty bean, the order of threads would decide how many messages that takes.
+     */
+    private void overlapTheFirstDeliveries() {
+        Phaser allBusy = new Phaser(SESSIONS);
+        service.call = () -> {
+            if (allBusy.getPhase() < 2) {
+                allBusy.arriveAndAwaitAdvance();
+            }
+        };
     }
 
     private void countFromNow() {
