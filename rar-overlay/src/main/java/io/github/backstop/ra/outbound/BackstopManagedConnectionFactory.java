@@ -129,8 +129,12 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
         return invalid;
     }
 
+    /**
+     * An application always passes a request. Without one, the server connects for itself, as for recovery, and must
+     * leave the client id to a port that names this factory: only one connection in the JVM may have it (JMSCC0111).
+     */
     ConnectionSettings settings(Subject subject, ConnectionRequestInfo request) throws ResourceException {
-        ConnectionSettings settings = configured();
+        ConnectionSettings settings = request == null ? configured().withoutClientId() : configured();
         return SignOn.user(this, subject, request).map(user -> settings.withUser(user.userName(), user.password()))
                 .orElse(settings);
     }
