@@ -109,6 +109,8 @@ class LibertyInputTest {
         assertThat(report).contains("has odd=1", "has odder=2", "[keyStore, dataSource, httpEndpoint]");
         assertThat(input.written("liberty-server.xml")).contains("httpPort=\"9081\"",
                 "userName=\"app\" password=\"${env.MQ_MQ_PASSWORD}\"", "URL=\"${env.PROPERTIES_URL}\"");
+        assertThat(input.written("secrets.env")).contains("; only for Liberty\nPROPERTIES_URL=\n")
+                .doesNotContain("Liberty\nMQ_MQ_PASSWORD=");
         for (String file : List.of("report.txt", "liberty-server.xml", "wildfly.cli", "secrets.env")) {
             assertThat(input.written(file)).doesNotContain("hunter");
         }

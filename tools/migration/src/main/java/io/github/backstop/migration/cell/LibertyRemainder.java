@@ -136,7 +136,7 @@ final class LibertyRemainder {
         }
         String owner = (element.name() + " " + element.get("id") + element.get("name")).strip();
         String variable = config.variables.claim(EnvironmentVariable.nameFor(owner + " " + name));
-        secrets.put(variable, name + " of " + owner + " (" + element.source() + ")");
+        secrets.put(variable, name + " of " + owner + " (" + element.source() + "); only for Liberty");
         return "${env." + variable + "}";
     }
 }
