@@ -69,7 +69,7 @@ abstract class ConsoleContract extends DeadLettersContract {
         ConsoleAccess.Result resent = operator.attempt("resend-failed --group " + outage);
         assertThat(resent.exitCode()).as(resent.err()).isZero();
         assertThat(resent.out()).contains("state: DONE", "done: 3");
-        assertThat(resent.err()).contains("No new failures are known yet");
+        assertThat(resent.err()).contains("No new failures are known yet", "run: backstop job ");
         await().until(() -> operator.json("api/ports/LP.INVOICES").getInt("committed") == 3
                 && queues.depth("INVOICES") == 0);
         assertThat(queues.texts("INVOICES.BOQ")).containsExactlyInAnyOrder("throw 1", "throw 2");

@@ -86,9 +86,9 @@ final class Conversation {
         String since = Instant.parse(jobField(job, "started")).truncatedTo(ChronoUnit.MILLIS).toString();
         String count = countFailuresSince(since);
         if (count.isEmpty()) {
-            err.println("Could not check whether the resent messages failed again. Run failure-groups.");
+            err.println("Could not check whether the resent messages failed again. Run backstop failure-groups.");
         } else if (count.equals("0")) {
-            err.println("No new failures are known yet. To check again, run: job " + job.job());
+            err.println("No new failures are known yet. To check again, run: backstop job " + job.job());
         } else {
             err.println(count + (count.equals("1") ? " message" : " messages") + " failed since this job started. "
                     + "Check whether the resent messages failed again:");

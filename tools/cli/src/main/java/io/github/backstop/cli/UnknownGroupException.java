@@ -7,6 +7,6 @@ final class UnknownGroupException extends Exception {
 
     UnknownGroupException(String group) {
         super("There is no failure group " + group + ", or its messages are gone. Nothing was done. "
-                + "Run failure-groups for the current ids. Add --fleet for the ports of other servers.");
+                + "Run backstop failure-groups for the current ids. Add --fleet for the ports of other servers.");
     }
 }

@@ -87,7 +87,7 @@ public final class Diagnoses {
         return switch (status.condition()) {
             case MISSING -> say("no server runs this port", "its messages stay on their queues", "start its server, or "
                     + "look in the log for why its bean was not deployed; if it was removed on purpose, retire it "
-                    + "on its page or with backstop retire");
+                    + "on its page or with backstop retire PORT");
             case REFUSED -> say("its bean was refused", "its messages stay on their queues",
                     "correct the cause, and deploy the bean again");
             case STALLED -> stalled();
