@@ -92,7 +92,7 @@ final class Conversation {
         } else {
             err.println(count + (count.equals("1") ? " message" : " messages") + " failed since this job started. "
                     + "Check whether the resent messages failed again:");
-            err.println("  failed-messages --from " + since);
+            err.println("  backstop failed-messages --from " + since);
         }
     }
 

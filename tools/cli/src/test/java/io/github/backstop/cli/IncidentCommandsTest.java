@@ -174,7 +174,8 @@ class IncidentCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"resend-failed a, 9, 9 messages failed since", "resend-failed a --json, 1, 1 message failed since",
-        "job j1, 2, failed-messages --from 2026-01-02T03:04:05.678Z", "resend-failed a, 0, run: backstop job j1"})
+        "job j1, 2, backstop failed-messages --from 2026-01-02T03:04:05.678Z",
+        "resend-failed a, 0, run: backstop job j1"})
     void aResendReportsTheFailuresSinceItStarted(String command, int failed, String note) {
         Reply job = command.contains("--json") ? new Reply(200, "done",
                 "{\"action\":\"RESEND\",\"dryRun\":false,\"started\":\"2026-01-02T03:04:05.678999Z\"}")
