@@ -29,6 +29,7 @@ final class BuiltSite implements Site {
     static BuiltSite install(Provider provider, Path rar, Map<String, String> configuration, List<PortSpec> ports) {
         Path built = TARGET.resolve(provider.adapter().name() + "-with-ports.rar");
         build(rar, built);
+        provider.defineQueues(ports, List.of());
         BuiltSite site = new BuiltSite(provider, !configuration.isEmpty());
         if (site.configured) {
             Asadmin.run("create-resource-adapter-config", "--property", properties(configuration), ADAPTER);

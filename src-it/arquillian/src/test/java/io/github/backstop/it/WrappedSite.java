@@ -22,6 +22,7 @@ final class WrappedSite implements Site {
 
     static WrappedSite install(Provider provider, List<PortSpec> ports, List<PlainBean> beans) {
         WrappedSite site = new WrappedSite(provider);
+        provider.defineQueues(ports, beans);
         provider.adapter().install(provider.factory());
         provider.adapter().installWithoutXa(provider.factoryWithoutXa());
         Site.deploy(ADAPTER, Archives.rar());

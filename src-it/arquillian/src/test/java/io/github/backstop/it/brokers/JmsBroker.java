@@ -9,6 +9,10 @@ public interface JmsBroker extends Broker {
     /** Its queues, by that client. */
     JmsQueues queues();
 
+    /** Creates the queue, on a broker where several clients cannot safely create it at their first use. */
+    default void define(String queue) {
+    }
+
     @Override
     default void send(String queue, List<String> texts) {
         queues().send(queue, texts, false);

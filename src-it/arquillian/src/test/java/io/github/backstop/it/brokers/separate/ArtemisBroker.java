@@ -86,6 +86,12 @@ public final class ArtemisBroker implements FaultyBroker {
         return queues;
     }
 
+    /** Artemis's browser creates a missing queue, and fails with AMQ229019 if another client has just done so. */
+    @Override
+    public void define(String queue) {
+        queues.browse(queue);
+    }
+
     @Override
     public void fill(String queue) {
         full.add(queue);
