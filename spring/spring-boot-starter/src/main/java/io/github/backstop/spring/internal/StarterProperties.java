@@ -63,7 +63,9 @@ final class StarterProperties {
     private static final ConfigurationPropertyName JOURNAL = ROOT.append("journal");
     private static final boolean HAS_FLEET = ClassUtils.isPresent(
             "io.github.backstop.spring.fleet.internal.FleetMembership", StarterProperties.class.getClassLoader());
-    private static final List<String> SYSTEM_ONLY = List.of("privacy", "flow");
+    /** Names and sections that Backstop's libraries read from the system properties, without Spring. */
+    private static final List<String> SYSTEM_ONLY =
+            HAS_FLEET ? List.of("privacy", "flow", "webhook", "messages.edit") : List.of("privacy", "flow");
 
     private final Environment environment;
     private final Binder binder;
@@ -211,7 +213,7 @@ final class StarterProperties {
         }
         Stream<String> others = source instanceof PropertiesPropertySource ? SYSTEM_ONLY.stream() : Stream.empty();
         return ROOT.isAncestorOf(name) && !(HAS_FLEET && JOURNAL.isAncestorOf(name))
-                && others.noneMatch(section -> ROOT.append(section).isAncestorOf(name));
+                && others.map(ROOT::append).noneMatch(other -> other.equals(name) || other.isAncestorOf(name));
     }
 
     private static String letters(String name) {
