@@ -59,6 +59,31 @@ class AlertTablesTest {
         }
     }
 
+    /** Here and on H2, recovery on "one" had left branches, and its bean's reply queue was full. */
+    @Test
+    void anotherServerReadsTheCauseOfOneAndDoesNotSendItAgain() throws Exception {
+        try (TestServer later = open("0.10.0/postgres.sql", "one", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            IntStream.range(0, 5).forEach(more -> look(watch));
+
+            assertThat(chat.events()).isEmpty();
+            FleetPort port = later.fleet.view().ports().get(0);
+            assertThat(Diagnoses.of(port, port.worst()).text()).contains("(MQRC_Q_FULL 2053)", "raise its MAXDEPTH");
+        }
+    }
+
+    @Test
+    void theyKeepTheirActionsAndWitnessesOnH2() throws Exception {
+        try (TestServer later = TestServer.onReleasedH2(FILES.resolve("0.10.0"), directory)) {
+            List<String> alerts = later.journal.database().transaction(connection -> Sql.query(connection,
+                    "select concat_ws('|', kind, subject, actions, witnesses, servers) from backstop_alert",
+                    row -> row.getString(1)));
+
+            assertThat(alerts).containsExactlyInAnyOrder("PAUSED|LP.ORDERS|remedy-52817679+keep||1",
+                    "ORPHANED_BRANCHES|queue manager QM1 on one|FOUND|2027-01-02T02:39:30.132Z|0");
+        }
+    }
+
     /** Recovery on "one" had left branches, Spring Boot's "old" was gone, and "dock-a" had lost its queue manager. */
     @Test
     void theirActionsAndWitnessesDecideHowTheyEnd() throws Exception {
