@@ -107,7 +107,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
                     throws ResourceException {
                 activate(factory, rebound.apply((BackstopActivationSpec) spec), Optional.of(state));
             }
-        }, threads.scheduler(), threads.work());
+        }, threads.workScheduler(), threads.work());
     }
 
     /** As much of a start as ports need. */

@@ -24,7 +24,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The server's work manager, the adapter's time, and one thread of our own that only waits. */
+/** The server's work manager, the adapter's time, and its timers. */
 final class ServerThreads implements AutoCloseable {
     private final BootstrapContext context;
     private final AdapterTime time;
@@ -34,15 +34,18 @@ final class ServerThreads implements AutoCloseable {
     private final BrokerWatches brokerWatches;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
             OwnThreads.inheriting("backstop-timer"));
+    private final ScheduledThreadPoolExecutor workTimer = new ScheduledThreadPoolExecutor(1,
+            OwnThreads.inheriting("backstop-work-timer"));
 
     ServerThreads(BootstrapContext context, AdapterTime time) {
         this.time = time;
         this.context = context;
         workManager = context.getWorkManager();
         timer.setRemoveOnCancelPolicy(true);
+        workTimer.setRemoveOnCancelPolicy(true);
         queueWatches = new QueueWatches(time.clock(), task -> OwnThreads.start("poll", "queues", task), scheduler());
-        wrappedQueueWatches = new QueueWatches(time.clock(), work(), scheduler());
-        brokerWatches = new BrokerWatches(work(), scheduler());
+        wrappedQueueWatches = new QueueWatches(time.clock(), work(), workScheduler());
+        brokerWatches = new BrokerWatches(work(), workScheduler());
     }
 
     BrokerWatches brokerWatches() {
@@ -128,12 +131,18 @@ final class ServerThreads implements AutoCloseable {
         return time.on(timer);
     }
 
+    /** Returns the timer for tasks that call the work manager, which may block its caller when its queue is full. */
+    PortScheduler workScheduler() {
+        return time.on(workTimer);
+    }
+
     @Override
     public void close() {
         try {
             FinderThreads.awaitClosed();
         } finally {
             timer.shutdownNow();
+            workTimer.shutdownNow();
         }
     }
 }
