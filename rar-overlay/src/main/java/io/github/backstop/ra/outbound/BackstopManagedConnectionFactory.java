@@ -90,7 +90,12 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
         try {
             refuseRecoveryBeforeStart();
             return connect(settings(subject, request));
-        } catch (LinkageError e) { // it would end the server's thread for recovery
+        } catch (LinkageError e) {
+            // An Error ends a server's recovery. WildFly's must live to ask again. Payara's must die, because after an
+            // exception it would skip the pool and forget its decisions.
+            if (!isWildFlyRecovery()) {
+                throw e;
+            }
             throw new ResourceException("this copy of the adapter cannot load a class (" + e + ")" + RESTART, e);
         }
     }
@@ -100,10 +105,13 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
      * connection would outlive the adapter's class loader, and any call on it could then throw an Error.
      */
     private void refuseRecoveryBeforeStart() throws ResourceException {
-        if (adapter instanceof TransactionRegistrySource source && !source.hasStarted()
-                && Thread.currentThread().getName().equals(WILDFLY_RECOVERY_THREAD)) {
+        if (adapter instanceof TransactionRegistrySource source && !source.hasStarted() && isWildFlyRecovery()) {
             throw new ResourceException("this copy of the adapter has not started" + RESTART);
         }
+    }
+
+    private static boolean isWildFlyRecovery() {
+        return Thread.currentThread().getName().equals(WILDFLY_RECOVERY_THREAD);
     }
 
     private ManagedConnection connect(ConnectionSettings settings) throws ResourceException {

@@ -24,14 +24,18 @@ class FailedAdapterTest {
 
     @Test
     void aFactoryWhoseClassLoaderIsClosedThrowsNoError() throws Exception {
-        ManagedConnectionFactory factory;
-        try (URLClassLoader deployment = new Deployment()) {
-            factory = deployment.loadClass(BackstopManagedConnectionFactory.class.getName())
-                    .asSubclass(ManagedConnectionFactory.class).getConstructor().newInstance();
-        }
+        ManagedConnectionFactory factory = undeployedFactory();
 
         assertThatThrownBy(() -> scan(factory)).cause().isInstanceOf(ResourceException.class)
                 .hasMessageContaining("restart the server");
+    }
+
+    /** After an exception, Payara would recover without the queue manager, and forget what it has to commit there. */
+    @Test
+    void payarasRecoveryGetsTheError() throws Exception {
+        ManagedConnectionFactory factory = undeployedFactory();
+
+        assertThatThrownBy(() -> scan(factory, "Recovery Helper Thread")).cause().isInstanceOf(LinkageError.class);
     }
 
     @Test
@@ -56,7 +60,18 @@ class FailedAdapterTest {
         }
     }
 
+    private static ManagedConnectionFactory undeployedFactory() throws Exception {
+        try (URLClassLoader deployment = new Deployment()) {
+            return deployment.loadClass(BackstopManagedConnectionFactory.class.getName())
+                    .asSubclass(ManagedConnectionFactory.class).getConstructor().newInstance();
+        }
+    }
+
     private static Xid[] scan(ManagedConnectionFactory factory) throws Exception {
+        return scan(factory, "Periodic Recovery");
+    }
+
+    private static Xid[] scan(ManagedConnectionFactory factory, String thread) throws Exception {
         FutureTask<Xid[]> scan = new FutureTask<>(() -> {
             ManagedConnection connection = factory.createManagedConnection(null, null);
             try {
@@ -65,7 +80,7 @@ class FailedAdapterTest {
                 connection.destroy();
             }
         });
-        new Thread(scan, "Periodic Recovery").start();
+        new Thread(scan, thread).start();
         return scan.get();
     }
 
