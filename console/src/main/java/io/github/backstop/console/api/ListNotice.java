@@ -26,6 +26,9 @@ final class ListNotice {
     }
 
     static String uncounted(int listed) {
+        if (listed == 1) {
+            return ProgressHeaders.notice("Showing the first message; there may be more.");
+        }
         return ProgressHeaders.notice("Showing the first %,d messages; there may be more.", listed);
     }
 }

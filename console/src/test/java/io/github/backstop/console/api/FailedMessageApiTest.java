@@ -56,6 +56,14 @@ class FailedMessageApiTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"1 | Job j1: 1 of 1 message.", "3000 | Job j1: 3,000 of 3,000 messages."})
+    void aJobReportsItsProgress(int total, String notice) {
+        API.failures.total = total;
+
+        assertThat(API.send("GET /jobs/j1").answered).containsEntry(ProgressHeaders.NOTICE, notice);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"resend", "resend?group=", "resend?group", "resend?id=", "resend?all=false",
         "resend?id=m1&group=g1", "resend?all=true&port=P", "resend?from=yesterday", "resend?all=true&most=-1",
         "resend?all=true&perSecond=NaN", "move?all=true", "delete?all=true&target=Q",

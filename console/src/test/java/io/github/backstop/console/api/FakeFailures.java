@@ -46,6 +46,7 @@ public final class FakeFailures {
 
     final List<String> asked = new ArrayList<>();
     JobState state = JobState.DONE;
+    int total = 3;
     int refused;
     Optional<Duration> undoPeriod = Optional.empty();
     String streamed = "Hi";
@@ -59,7 +60,7 @@ public final class FakeFailures {
     private Object answer(String method, Object[] arguments) throws IOException {
         asked.add(method + Arrays.deepToString(Stream.of(arguments)
                 .filter(argument -> !(argument instanceof OutputStream || argument instanceof Consumer)).toArray()));
-        JobStatus job = new JobStatus("j1", Action.RESEND, false, "alice", state, 3, 3 - refused, 0, refused,
+        JobStatus job = new JobStatus("j1", Action.RESEND, false, "alice", state, total, total - refused, 0, refused,
                 Map.of("ORDERS", 3), "", TIME, Optional.of(TIME), 2, 0, 1, "one", List.of("orders"), false,
                 Optional.of(TIME));
         return switch (method) {

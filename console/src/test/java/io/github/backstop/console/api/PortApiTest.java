@@ -107,6 +107,12 @@ class PortApiTest {
     }
 
     @Test
+    void aListThatIsCutAfterOneMessageSaysSoInTheSingular() {
+        assertThat(ListNotice.uncounted(1))
+                .isEqualTo(ProgressHeaders.notice("Showing the first message; there may be more."));
+    }
+
+    @Test
     void aListOfMessagesNamesTheMemberThatItLeavesOut() throws Exception {
         FakePort.full("orders").in(API.server);
         FakeMembers.register(API.server, "orders");

@@ -12,6 +12,7 @@ import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.pages.html.ConsoleVersion;
+import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.port.text.SafeText;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.net.URLEncoder;
@@ -43,7 +44,8 @@ public final class ProgressHeaders {
         if (answer instanceof JobStatus job) {
             headers.add(JOB, job.id());
             headers.add(OUTCOME, outcome(job.state().name(), job.refused()));
-            headers.add(NOTICE, notice("Job %s: %,d of %,d messages.", job.id(), job.done(), job.total()));
+            headers.add(NOTICE, notice("Job %s: %,d of %s.", job.id(), job.done(),
+                    Format.count(job.total(), "message")));
         } else if (answer instanceof RedriveStatus redrive) {
             headers.add(OUTCOME, outcome(redrive.state(), redrive.refused()));
             if (redrive.state().equals("RUNNING")) {
@@ -78,8 +80,8 @@ public final class ProgressHeaders {
         headers.add(OUTCOME, outcome(state.name(), 0));
         page.search().filter(search -> state != JobState.DONE || !search.problem().isEmpty())
                 .ifPresent(search -> headers.add(NOTICE,
-                        notice("Search %s is %s: read %,d of %,d messages. %s", search.id(), state, search.scanned(),
-                                search.total(), search.problem())));
+                        notice("Search %s is %s: read %,d of %s. %s", search.id(), state, search.scanned(),
+                                Format.count(search.total(), "message"), search.problem())));
         if (state != JobState.RUNNING && page.messages().size() < page.total()) {
             headers.add(NOTICE, notice("Showing %,d of %,d messages.%s", page.messages().size(), page.total(),
                     page.next().isEmpty() ? "" : " Next page: --cursor=" + page.next()));
