@@ -25,10 +25,12 @@ record Alert(long messages, boolean mayRepeat, List<String> actions, Witnesses w
         SUPERSEDED,
         /** It repeated an earlier one, and only repetitions have followed it. */
         REPETITION,
-        /** It said that messages expire. */
+        /** It said that messages expire, or an earlier release sent it and they do. */
         EXPIRY,
         /** An earlier notification of this alert said so. */
-        EARLIER_EXPIRY
+        EARLIER_EXPIRY,
+        /** No notification of this alert said so. An alert of an earlier release lacks this. */
+        NO_EXPIRY
     }
 
     /** Returns the record after a change other than its end. */
@@ -40,9 +42,9 @@ record Alert(long messages, boolean mayRepeat, List<String> actions, Witnesses w
         }
         if (actions.isEmpty()) {
             // An earlier release has reported it, presumably with this action.
-            return new Alert(count, mayRepeat, withLatest(trouble.action()), all, marks);
+            return new Alert(count, mayRepeat, withLatest(trouble.action()), all, marksNoting(trouble));
         }
-        return new Alert(count, mayRepeat, actions, all, marks);
+        return new Alert(count, mayRepeat, actions, all, marksNoting(trouble));
     }
 
     /** Returns the record after this change of another of the port's alerts was sent. */
@@ -63,6 +65,21 @@ record Alert(long messages, boolean mayRepeat, List<String> actions, Witnesses w
         return has(Mark.EXPIRY) || has(Mark.EARLIER_EXPIRY);
     }
 
+    /** An upgrade must not send the open alerts again, so this is false for those of an earlier release. */
+    boolean isExpiryNews() {
+        return has(Mark.NO_EXPIRY) || has(Mark.EARLIER_EXPIRY);
+    }
+
+    /** An expiry that is not sent is kept for the alert's end. */
+    private Set<Mark> marksNoting(Trouble trouble) {
+        if (!trouble.expiring() || isExpiryNews()) {
+            return marks;
+        }
+        Set<Mark> next = EnumSet.of(Mark.EXPIRY);
+        next.addAll(marks);
+        return next;
+    }
+
     private Set<Mark> marksAfter(Change news, Trouble trouble) {
         Set<Mark> next = EnumSet.noneOf(Mark.class);
         if (news.isRepetition()) {
@@ -72,6 +89,8 @@ record Alert(long messages, boolean mayRepeat, List<String> actions, Witnesses w
             next.add(Mark.EXPIRY);
         } else if (hasWarnedOfExpiry()) {
             next.add(Mark.EARLIER_EXPIRY);
+        } else if (trouble.key().isOfPort()) {
+            next.add(Mark.NO_EXPIRY);
         }
         return next;
     }

@@ -13,7 +13,7 @@ enum Change {
     RESTATED,
     /** A later rise counts from the present number. */
     SHRANK,
-    /** Its record lacks a witness, or has no action yet. */
+    /** Its record lacks a witness or an expiry, or has no action yet. */
     NOTED;
 
     // Steady poison must not hide an outage, and its ups and downs are no news.
@@ -32,7 +32,7 @@ enum Change {
             return GREW;
         } else if (isActionDue(trouble.action(), reported)) {
             return OTHER_ACTION;
-        } else if (trouble.expiring() && !reported.has(Mark.EXPIRY)) {
+        } else if (trouble.expiring() && reported.isExpiryNews()) {
             return EXPIRES;
         } else if (trouble.restate() && mayRestate(reported)) {
             return RESTATED;

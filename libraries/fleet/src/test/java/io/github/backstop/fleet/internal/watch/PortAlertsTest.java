@@ -11,6 +11,7 @@ import javax.management.JMException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life of a port's alert. {@link AlertSequencesTest} generates many more. */
 class PortAlertsTest extends SimulatedAlerts {
@@ -56,6 +57,21 @@ class PortAlertsTest extends SimulatedAlerts {
 
         assertThat(during(Fault.NO_QUEUE_MANAGER, 60)).isEmpty();
         assertThat(during(Fault.WRONG_PASSWORD, 60)).singleElement().asString().contains("Correct the password");
+    }
+
+    /** 0.9.0 stores no action, and 0.10.0 no mark. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "restore"})
+    void aRowOfAnEarlierReleaseTellsOfAnExpiryOnlyAtItsEnd(String action) throws JMException {
+        fleet.sql("insert into backstop_alert (kind, subject, messages, actions) values ('PAUSED', 'orders', 0, '"
+                + action + "')");
+        SimulatedServer upgraded = fleet.boot("a", 0, 0);
+        assertThat(during(Fault.OUTAGE, 120)).isEmpty();
+
+        upgraded.port.expiring = true;
+
+        assertThat(texts(120)).isEmpty();
+        assertThat(during(Fault.NONE, 60)).singleElement().asString().contains("may have expired");
     }
 
     @Test
