@@ -8,6 +8,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import java.util.Collections;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,5 +48,36 @@ class NotifiedFactsTest extends WatchedOrders {
             await().ignoreException(MQException.class).until(() -> sender.take("ORDERS") != null);
         }
         assertThat(awaitText("resolved")).contains("No delivery has succeeded", "expired");
+    }
+
+    @Test
+    void anIdlePortThatReconnectsAlarmsNobody() throws Exception {
+        deploy("profile=production", "good");
+        passUntil(() -> port.getCommitted() == 1);
+        pass(6);
+        disconnect();
+        awaitText("firing");
+
+        acceptConnections();
+
+        assertThat(awaitText("resolved")).contains("is connected again", "No action is needed");
+    }
+
+    @Test
+    void eachTextNamesTheQueueThatIsReadEvenAfterItsPortIsRetired() throws Exception {
+        queueManager.mqsc("DEFINE QLOCAL(DLQ)\nALTER QMGR DEADQ(DLQ)");
+        sender.put("BOQ", Sender.text("bad"));
+        sender.put("DLQ", Sender.text("bad"));
+        deploy("profile=production");
+        passUntil(() -> chat.accepted.size() == 2);
+        sender.take("DLQ");
+        awaitText("backed_out resolved");
+        undeploy();
+        assertThat(awaitText("missing firing")).doesNotContain("topic");
+
+        console.fleet.retire(PORT);
+
+        passUntil(() -> chat.accepted.size() == 6);
+        assertThat(chat.accepted).allSatisfy(body -> assertThat(body.getString("text")).contains(" ORDERS", "expire"));
     }
 }

@@ -114,8 +114,7 @@ abstract class WatchedOrders {
     void stop() throws MQException {
         release.complete(null);
         if (silent) {
-            network.refuse(true);
-            network.cut();
+            disconnect();
         }
         time.holdLimits(false);
         time.resume();
@@ -174,6 +173,15 @@ abstract class WatchedOrders {
         for (String body : bodies) {
             sender.put("ORDERS", Sender.text(body));
         }
+    }
+
+    void disconnect() {
+        network.refuse(true);
+        network.cut();
+    }
+
+    void acceptConnections() {
+        network.refuse(false);
     }
 
     void silenceNetwork() {

@@ -20,6 +20,7 @@ public final class Diagnoses {
 
     private static final String LOOK_IN_MQ = "run backstop doctor with the port's connection settings, and look in "
             + "the queue manager's error log";
+    private static final String WITHOUT_SERVER = "its messages stay on their queues unless they expire";
     private static final Advice REMOVE_CAUSE = new Advice("remove-cause", "remove the cause");
 
     private final PortStatus status;
@@ -79,12 +80,13 @@ public final class Diagnoses {
         }
         return switch (status.condition()) {
             case MISSING -> missing();
-            case REFUSED -> new Diagnosis("its bean was refused", "its messages stay on their queues",
+            case REFUSED -> new Diagnosis("its bean was refused", WITHOUT_SERVER,
                     new Advice("redeploy", "correct the cause, and deploy the bean again"), cause());
             case STALLED -> stalled();
             case STOPPED -> stopped();
-            case HALF_OPEN -> new Diagnosis("trying one message after a stop", "the port starts if that succeeds, and "
-                    + "stops again if it fails", new Advice("wait", "wait for the result"), "");
+            case HALF_OPEN -> new Diagnosis("trying one message after a stop",
+                    outlook("the port starts if that message succeeds, and stops again if it fails"),
+                    new Advice("wait", "wait for the result"), "");
             case PAUSED -> failures().paused();
             case RECOVERING -> status.awaits(Wait.OUTAGE_CHECK) ? failures().checking() : disconnected();
             case RETRYING -> failures().retrying();
@@ -100,11 +102,10 @@ public final class Diagnoses {
 
     private Diagnosis missing() {
         String problem = "no server runs this port";
-        String outlook = "its messages stay on their queues";
         Advice advice = new Advice("run-port", "start its server, or resume a paused one (Liberty: server resume; "
                 + "WildFly: :resume), or look in the log for why its bean was not deployed; if it was removed on "
                 + "purpose, retire it on its page or with backstop retire PORT");
-        return new Diagnosis(problem, outlook, advice, cause()).inBrief(problem, outlook,
+        return new Diagnosis(problem, WITHOUT_SERVER, advice, cause()).inBrief(problem, WITHOUT_SERVER,
                 "start or resume its server, or look in that server's log for why its bean was not deployed",
                 "if the port was removed on purpose, retire it in the Backstop console");
     }

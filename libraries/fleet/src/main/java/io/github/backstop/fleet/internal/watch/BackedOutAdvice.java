@@ -22,15 +22,33 @@ record BackedOutAdvice(FleetView view, List<PortSignals> own, String label) {
     /** All ports of a queue manager share its dead-letter queue. */
     private static final int MOST_NAMED = 3;
 
+    /**
+     * Returns a sentence after a space.
+     *
+     * @param witness a port that uses the queue, which this server may not run
+     */
+    String whose(String witness) {
+        if (ports("BACKOUT").findAny().isPresent()) {
+            return " It is the backout queue of " + names("BACKOUT") + ".";
+        }
+        if (ports("DEAD_LETTER").findAny().isPresent()) {
+            return " It is the dead-letter queue of " + names("DEAD_LETTER") + ", and other programs can use it too.";
+        }
+        return " It is the backout queue of port " + witness + ".";
+    }
+
     /** Returns sentences, each after a space. */
     String text() {
-        List<PortView> sources = ports("BACKOUT").map(PortSignals::view).toList();
-        String whose = sources.isEmpty() ? "" : sources.stream().limit(MOST_NAMED).map(BackedOutAdvice::name)
-                .collect(Collectors.joining(", ", " It is the backout queue of ",
-                        sources.size() > MOST_NAMED ? " and others." : "."));
-        return whose + ports("DEAD_LETTER").flatMap(port -> refusal(port).or(() -> fullQueue(port)).stream())
-                .limit(MOST_NAMED).collect(Collectors.joining())
+        return " Failed messages stay there, unprocessed, unless they expire."
+                + ports("DEAD_LETTER").flatMap(port -> refusal(port).or(() -> fullQueue(port)).stream())
+                        .limit(MOST_NAMED).collect(Collectors.joining())
                 + " Find the causes under Failed messages in the Backstop console, and fix them before you resend.";
+    }
+
+    private String names(String place) {
+        List<PortView> sources = ports(place).map(PortSignals::view).toList();
+        return sources.stream().limit(MOST_NAMED).map(BackedOutAdvice::name)
+                .collect(Collectors.joining(", ", "", sources.size() > MOST_NAMED ? " and others" : ""));
     }
 
     private Stream<PortSignals> ports(String place) {

@@ -25,13 +25,22 @@ final class Notification {
             default -> trouble.port().isEmpty() ? ""
                     : "port?name=" + URLEncoder.encode(trouble.port(), StandardCharsets.UTF_8);
         };
-        return Json.createObjectBuilder().add("text", plain(trouble.text()) + (link.isEmpty() ? "" : " " + link))
+        return Json.createObjectBuilder().add("text", plain(text(trouble)) + (link.isEmpty() ? "" : " " + link))
                 .add("id", UUID.randomUUID().toString())
                 .add("event", trouble.key().kind().name().toLowerCase(Locale.ROOT))
                 .add("status", trouble.present() ? "firing" : "resolved").add("subject", trouble.key().subject())
                 .add("reason", reason(trouble)).add("messages", trouble.messages()).add("time", now.toString())
                 .add("server", server).add("url", link)
                 .add("condition", trouble.condition().map(Condition::label).orElse("")).build().toString();
+    }
+
+    /** The other kinds name their queue. */
+    private static String text(Trouble trouble) {
+        return trouble.text() + switch (trouble.key().kind()) {
+            case SERVER_GONE, RECOVERY_WAITING, ORPHANED_BRANCHES, PARTIAL_COMMIT ->
+                    " This can concern any queue that the server reads.";
+            default -> "";
+        };
     }
 
     /** Chat tools read these as links and mentions. */

@@ -6,6 +6,7 @@ import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetPort.Share;
 import io.github.backstop.fleet.internal.watch.Successes.Success;
 import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.port.internal.status.StatusDetails.Trait;
 import java.util.StringJoiner;
 
 /**
@@ -13,9 +14,7 @@ import java.util.StringJoiner;
  * messages are safe, and whether somebody must act.
  */
 record PortTexts(FleetPort port, Success success) {
-    private static final String CHECK = " Check that its cause is fixed.";
-    private static final String UNPROCESSED = " were moved or removed, or have expired, so some may be "
-            + "lost. Check where they went, and that the cause is fixed.";
+    private static final String CHECK = " Check where they went, and that the cause is fixed.";
 
     /** @param where on how many servers, or empty */
     String firing(Diagnosis diagnosis, Share share, String where) {
@@ -26,6 +25,9 @@ record PortTexts(FleetPort port, Success success) {
             text.add("The exception is " + Privacy.ofThisServer().text(exception) + ".");
         }
         diagnosis.brief().stream().skip(1).map(Diagnosis::sentence).forEach(text::add);
+        if (mayBeMissingSubscriber()) {
+            text.add("If it reads a topic, only a durable subscription keeps the messages.");
+        }
         if (!diagnosis.cause().isEmpty()) {
             text.add("For details, see this port in the Backstop console, or its application's log.");
         }
@@ -42,29 +44,33 @@ record PortTexts(FleetPort port, Success success) {
 
     /** The end of a pause or a stall. */
     String resumed() {
+        String news = subject() + " no longer holds up messages.";
         if (success == Success.SEEN) {
-            return subject() + " no longer holds up messages." + firstDelivery()
-                    + " If a message was moved to a backout queue, that queue has its own alert.";
+            return news + firstDelivery() + " If a message was moved to a backout queue, that queue has its own alert.";
         }
-        boolean idle = port.figures().activeSessions() == 0 && port.mostRetrying() == 0;
-        if (success == Success.NONE && idle) {
-            return subject() + " has no waiting messages left." + faultMayRemain() + " If any messages waited, they"
-                    + UNPROCESSED;
+        return news + faultMayRemain() + " Backstop cannot tell whether messages that waited are safe: they may have "
+                + "been moved or removed, or have expired." + CHECK;
+    }
+
+    /** The end of a lost connection, during which no message was seen. */
+    String reconnected() {
+        String news = subject() + " is connected again." + faultMayRemain();
+        if (isNonDurable()) {
+            return news;
         }
-        return subject() + " no longer holds up messages." + faultMayRemain() + CHECK
-                + " Messages that waited may have been moved or have expired, so check where they went.";
+        return news + " No message was seen waiting or failing, and the queue keeps persistent messages unless they "
+                + "expire.";
     }
 
     String noneFailing() {
         String news = subject() + " has no failing messages left on its queue.";
-        if (success == Success.NONE) {
-            return news + faultMayRemain() + " The messages" + UNPROCESSED;
-        }
-        news += " Backstop cannot tell whether they succeeded, were moved or removed, or have expired.";
         if (success == Success.SEEN) {
-            return news + " Act only if they could expire, or if a backout queue has an alert.";
+            return news + succeeded() + " The failing ones succeeded, were moved or removed, or have expired; Backstop "
+                    + "cannot tell which. A backout queue that holds one has its own alert. No action is needed unless "
+                    + "the senders set an expiry; if they do, tell them.";
         }
-        return news + faultMayRemain() + CHECK;
+        return news + faultMayRemain() + " Backstop cannot tell whether those messages are safe: they may have been "
+                + "moved or removed, or have expired." + CHECK;
     }
 
     /** @param before how many servers had the port */
@@ -74,11 +80,25 @@ record PortTexts(FleetPort port, Success success) {
                 + "queue for them. Check that its cause is fixed before the port returns.";
     }
 
+    boolean isNonDurable() {
+        return port.worst().condition().details().has(Trait.NON_DURABLE);
+    }
+
+    /** The kind of a missing port's destination is not stored, but a queue is polled under its own name. */
+    private boolean mayBeMissingSubscriber() {
+        return port.isMissing() && !port.known().orElseThrow().queues().input().equals(port.destination());
+    }
+
     private String firstDelivery() {
-        if (success == Success.SEEN) {
-            return " A delivery has succeeded since" + (port.servers() > 1 ? ", on at least one server." : ".");
+        String news = success == Success.SEEN ? succeeded() : " No successful delivery has been seen yet.";
+        if (isNonDurable()) {
+            return news;
         }
-        return " No successful delivery has been seen yet, and any waiting messages stay on the queue.";
+        return news + " Any waiting messages stay on the queue until they are delivered or expire.";
+    }
+
+    private String succeeded() {
+        return " A delivery has succeeded since" + (port.servers() > 1 ? ", on at least one server." : ".");
     }
 
     private String faultMayRemain() {
@@ -90,6 +110,6 @@ record PortTexts(FleetPort port, Success success) {
     }
 
     private String subject() {
-        return "Port " + port.name() + (port.destination().isEmpty() ? "" : " (reads " + port.destination() + ")");
+        return "Port " + PortNames.of(port);
     }
 }

@@ -11,6 +11,7 @@ import io.github.backstop.fleet.internal.watch.Trouble.Kind;
 import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.internal.status.QueueFill;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param ofMissing by port; an operator can empty the backout queue of a port that no server runs any more
  */
-record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueReport> ofMissing) {
+record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueReport> ofMissing, PortNames names) {
 
     Stream<Trouble> seen() {
         return Stream.concat(own.stream().flatMap(this::ofRunning),
@@ -36,9 +37,13 @@ record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueRep
         Set<String> ports = alert.witnesses().names();
         boolean used = view.allPorts().stream().filter(port -> ports.isEmpty() || ports.contains(port.name()))
                 .anyMatch(port -> !isKnownToLack(port, key.subject()));
-        return used ? Optional.empty() : Optional.of(Trouble.end(key, "Queue " + key.subject()
-                + " is no longer watched, because its ports were retired or use other queues. It may still hold "
-                + "messages."));
+        if (used) {
+            return Optional.empty();
+        }
+        String user = ports.isEmpty() ? "" : " Port " + names.of(Collections.min(ports)) + " used it.";
+        return Optional.of(Trouble.end(key, "Queue " + key.subject() + " is no longer watched, because its ports were "
+                + "retired or use other queues." + user + " Any messages stay on it unless they expire, so check that "
+                + "none is left there."));
     }
 
     /** On another server, or at a member of a group that is down, a port can have other queues. */
@@ -68,21 +73,27 @@ record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueRep
         }
         String news = fill.isHigh() ? fill.text() + "; " + QueueFill.DANGER + "; " + QueueFill.REMEDY
                 : "has room again: it " + fill.text();
-        String advice = fill.isHigh() ? "" : " It may have been full meanwhile, so check whether messages were "
-                + "dead-lettered or senders were refused.";
+        String advice = fill.isHigh() ? " The messages on it stay there unless they expire."
+                : " It may have been full meanwhile, so check whether messages were dead-lettered or senders were "
+                        + "refused.";
         return Stream.of(new Trouble(new Trouble.Key(Kind.FILLING, queue.label()), fill.isHigh(), port.name(),
                 "Input queue " + queue.label() + " " + news + ". Port " + port.name() + " reads it." + advice, "",
                 queue.depth(), Optional.of(port.condition())));
     }
 
     private Trouble backedOut(String port, String name, long depth, boolean capped, Optional<Instant> expiry) {
+        Trouble.Key key = new Trouble.Key(Kind.BACKED_OUT, name);
+        if (depth == 0) {
+            return new Trouble(key, false, port, "Queue " + name + " is empty: its failed messages were taken off it "
+                    + "or have expired. Port " + names.of(port) + " uses it. No action is needed if somebody has "
+                    + "resent or deleted them; otherwise, check whether they are lost.", "", 0);
+        }
         String deadline = expiry.map(time -> " The earliest known expiry is at " + FailingMessages.MINUTE.format(time)
                 + ", when MQ discards that message.").orElse("");
-        String text = depth == 0 ? "Queue " + name + " is empty: its failed messages were taken off it or have expired."
-                + " Unless somebody has resent or deleted them, check whether they are lost."
-                : String.format(Locale.ENGLISH, "Queue %s holds %,d%s failed message%s.%s", name, depth,
-                        capped ? " or more" : "", depth == 1 ? "" : "s", deadline)
-                        + new BackedOutAdvice(view, own, name).text();
-        return new Trouble(new Trouble.Key(Kind.BACKED_OUT, name), depth > 0, port, text, "", depth);
+        String news = String.format(Locale.ENGLISH, "Queue %s holds %,d%s failed message%s.", name, depth,
+                capped ? " or more" : "", depth == 1 ? "" : "s");
+        BackedOutAdvice advice = new BackedOutAdvice(view, own, name);
+        String text = news + advice.whose(names.of(port)) + deadline + advice.text();
+        return new Trouble(key, depth > 0, port, text, "", depth);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.watch;
 
+import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetView;
 import io.github.backstop.fleet.internal.member.KnownPorts;
 import io.github.backstop.fleet.internal.ports.PortSignals;
@@ -18,12 +19,25 @@ import java.util.Optional;
  *
  * <p>Servers of 0.9.0 may judge the same fleet. An alert of a kind that they know must begin only where they begin it,
  * and must not end there, or the releases would take turns.
- *
- * @param after how long a change must last
  */
-record Troubles(KnownPorts known, Ports ports, ServerRun run, Duration after) {
+final class Troubles {
     /** The view may be older than the first reading of the known ports, and afterSeconds may be 0. */
     private static final Duration SECOND_LOOK = Duration.ofMillis(1);
+
+    private final KnownPorts known;
+    private final Ports ports;
+    private final ServerRun run;
+    private final Duration after;
+    private final PortNames names = new PortNames();
+    private final IdleDisconnections disconnections = new IdleDisconnections();
+
+    /** @param after how long a change must last */
+    Troubles(KnownPorts known, Ports ports, ServerRun run, Duration after) {
+        this.known = known;
+        this.ports = ports;
+        this.run = run;
+        this.after = after;
+    }
 
     /**
      * Returns the present troubles, and the ends of the reported ones.
@@ -31,15 +45,19 @@ record Troubles(KnownPorts known, Ports ports, ServerRun run, Duration after) {
      * @param shared whether the journal answers; without it, every other server is silent
      */
     Map<Trouble.Key, Trouble> judge(FleetView view, List<PortSignals> own, boolean shared,
-            Map<Trouble.Key, Alert> reported,
-            Successes successes) {
-        QueueTroubles queues = new QueueTroubles(view, own, known.queues());
+            Map<Trouble.Key, Alert> reported, Successes successes) {
+        List<FleetPort> allPorts = view.allPorts();
+        names.remember(allPorts);
+        disconnections.sample(allPorts, own, shared, reported.keySet());
+        QueueTroubles queues = new QueueTroubles(view, own, known.queues(), names);
         List<Trouble> ofQueues = queues.seen().toList();
         // Servers poll at different times. One whose depth contradicts the record looks again before it acts.
         ofQueues.stream().filter(trouble -> trouble.present() != reported.containsKey(trouble.key()))
                 .map(Trouble::port).distinct().forEach(port -> ports.pollQueues(port, after.dividedBy(2)));
         List<Trouble> all = new ArrayList<>();
-        view.allPorts().forEach(port -> all.addAll(new PortTroubles(port, reported, successes.of(port)).seen()));
+        for (FleetPort port : allPorts) {
+            all.addAll(new PortTroubles(port, reported, successes.of(port), disconnections.contains(port)).seen());
+        }
         all.addAll(ofQueues);
         all.addAll(new RecoveryTroubles(view, ports, run, reported).seen());
         if (shared) {
@@ -55,9 +73,9 @@ record Troubles(KnownPorts known, Ports ports, ServerRun run, Duration after) {
         return judged;
     }
 
-    private static Optional<Trouble> unwatched(Trouble.Key key, Alert alert, FleetView view, QueueTroubles queues) {
+    private Optional<Trouble> unwatched(Trouble.Key key, Alert alert, FleetView view, QueueTroubles queues) {
         return switch (key.kind()) {
-            case STOPPED, PAUSED, STALLED, FAILING, MISSING -> PortTroubles.unwatched(key, view);
+            case STOPPED, PAUSED, STALLED, FAILING, MISSING -> PortTroubles.unwatched(key, view, names);
             case BACKED_OUT, FILLING -> queues.unwatched(key, alert);
             case RECOVERY_WAITING, ORPHANED_BRANCHES -> RecoveryTroubles.unwatched(key, view);
             case SERVER_GONE -> Optional.of(ServerTroubles.unwatched(key, alert));

@@ -41,6 +41,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     public int firstDelivery;
     /** Whether it has seen that messages expire in its pause. */
     public boolean expiring;
+    public boolean nonDurable;
     /** The seconds that a poll finds left to the waiting messages; 0 for no limit. */
     public int lifetime;
     /** The class of the exception that pauses it. */
@@ -69,6 +70,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
         retrying = 0;
         failing = 0;
         status.clear();
+        status.put("traits", nonDurable ? "NON_DURABLE" : "");
         if (starting) {
             show("STARTING", "STOPPED", "CONNECTION");
         } else if (slow) {

@@ -19,8 +19,8 @@ import javax.management.MBeanServerFactory;
 /** One run of a server in virtual time. Its reports reach the others without the fleet's thread and tables. */
 public final class SimulatedServer {
     public static final Duration QUIET = Duration.ofSeconds(45);
-    private static final KnownPort KNOWN = new KnownPort(SimulatedPort.NAME, "", "", KnownPort.Queues.UNKNOWN, 1,
-            Optional.empty(), List.of());
+    private static final KnownPort KNOWN = new KnownPort(SimulatedPort.NAME, "", "ORDERS",
+            new KnownPort.Queues("QM1", "ORDERS", ""), 1, Optional.empty(), List.of());
 
     public final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
     public final Ports ports = new Ports(jmx);

@@ -125,6 +125,32 @@ class LastWordTest extends SimulatedAlerts {
                 .contains("A delivery has succeeded").doesNotContain("may remain");
     }
 
+    @ParameterizedTest
+    @CsvSource({"NONE_AND_IDLE, false, true", "NONE_AND_IDLE, true, false", "POISON_IN_ORDER, false, false",
+        "OUTAGE, false, false", "HANG, false, false"})
+    void aReconnectionNeedsNoActionIfNoMessageWasSeen(Fault before, boolean restart, boolean harmless)
+            throws JMException {
+        during(before, 120);
+        during(Fault.NO_QUEUE_MANAGER, 120);
+        if (restart) {
+            fleet.boot("a", 0, 0);
+        }
+
+        assertThat(during(Fault.NONE_AND_IDLE, 120)).isNotEmpty().allSatisfy(end -> assertThat(end)
+                .contains(harmless ? "No action is needed" : "Check where they went").doesNotContain("lost"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STOP_AND_IDLE, NONE", "STOP_AND_IDLE, NONE_AND_IDLE", "NO_QUEUE_MANAGER, NONE",
+        "NO_QUEUE_MANAGER, NONE_AND_IDLE"})
+    void anEndDoesNotHideTheLossOfANonDurableSubscription(Fault fault, Fault after) throws JMException {
+        port.nonDurable = true;
+        during(fault, 60);
+
+        assertThat(during(after, 120)).singleElement().asString().contains("publications of that time are lost")
+                .doesNotContain("No action", "the queue");
+    }
+
     @Test
     void aCommitBeforeAStopOnOneServerIsNoSuccessAfterIt() throws JMException {
         fleet.boot("b", 0, 0);
