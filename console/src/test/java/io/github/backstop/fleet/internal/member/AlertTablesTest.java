@@ -72,6 +72,24 @@ class AlertTablesTest {
         }
     }
 
+    /** The ordered port on "one" waited at a failed message that had ten minutes to live. */
+    @Test
+    void anotherServerReadsTheExceptionAndTheExpiryOfOne() throws Exception {
+        try (TestServer later = open("0.11.0/postgres.sql", "one", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            IntStream.range(0, 5).forEach(more -> look(watch));
+            assertThat(chat.events()).isEmpty();
+
+            POSTGRES.sql("delete from backstop_alert");
+
+            await().untilAsserted(() -> {
+                look(watch);
+                assertThat(chat.accepted).singleElement().asString()
+                        .contains("The exception is java.io.IOException.", "expire while they wait");
+            });
+        }
+    }
+
     @Test
     void theyKeepTheirActionsAndWitnessesOnH2() throws Exception {
         try (TestServer later = TestServer.onReleasedH2(FILES.resolve("0d389039"), directory)) {

@@ -50,6 +50,23 @@ class LastWordTest extends SimulatedAlerts {
         assertThat(during(Fault.OUTAGE, 120)).singleElement().asString().contains("paused by an outage");
     }
 
+    /**
+     * The messages of a pause were expiring before it needed another action. A stall followed, and then the pause was
+     * repeated. Never change the file.
+     */
+    @Test
+    void storedAlertsKeepTheirRepetitionAndWhatTheySaidOfAnExpiry() throws Exception {
+        fleet.sql(Files.readString(Path.of("src/test/resources/released/0.11.0/repeated-alerts.sql")));
+        fleet.sql("update backstop_alert set raised_at = current_timestamp");
+        assertThat(during(Fault.HANG, 120)).singleElement().asString().contains("thread dump");
+        assertThat(during(Fault.POISON_IN_ORDER, 60)).as("a second repetition").isEmpty();
+
+        port.lifetime = 60;
+
+        assertThat(during(Fault.HANG, 180)).singleElement().asString().contains("expire while");
+        assertThat(during(Fault.NONE, 60)).hasSize(2).allMatch(end -> end.contains("messages may have expired"));
+    }
+
     @Test
     void aServerWithoutItsDatabaseCorrectsItToo() throws Exception {
         during(Fault.POISON_IN_ORDER, 60);

@@ -1,0 +1,2 @@
+INSERT INTO "public"."backstop_alert"("kind", "subject", "messages", "raised_at", "actions", "witnesses", "servers") VALUES('STALLED', 'orders', 0, TIMESTAMP WITH TIME ZONE '2027-01-02 13:41:45.507567+00', 'find-hang', U&'NO_EXPIRY\001eSUPERSEDED', 1);
+INSERT INTO "public"."backstop_alert"("kind", "subject", "messages", "raised_at", "actions", "witnesses", "servers") VALUES('PAUSED', 'orders', 0, TIMESTAMP WITH TIME ZONE '2027-01-02 13:42:45.571009+00', U&'fix-or-move\001erestore', U&'EARLIER_EXPIRY\001eREPETITION', 1);
