@@ -55,7 +55,7 @@ final class Alerts {
         Map<Trouble.Key, Alert> reported = new HashMap<>(recorded);
         unrecorded.forEach((key, own) ->
                 reported.put(key, now.isAfter(own.sent().plus(Alert.REPEATED)) ? own.alert().aged() : own.alert()));
-        successes.sample(view.allPorts(), now);
+        successes.sample(view.allPorts(), reported.keySet(), now);
         Map<Trouble.Key, Trouble> judged = troubles.judge(view, here.ports(), shared, reported, successes);
         observed.entrySet().removeIf(seen -> !judged.containsKey(seen.getKey())
                 && !now.isBefore(seen.getValue().heldUntil()));

@@ -8,7 +8,6 @@ import io.github.backstop.port.internal.status.PortStatus.Wait;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The ports that have at most lost their connection, with no message seen waiting or failing. This server must have
@@ -19,8 +18,7 @@ final class IdleDisconnections {
 
     /** @param shared whether the journal answers; without it, other servers' ports and alerts are not known */
     void sample(List<FleetPort> all, List<PortSignals> own, boolean shared, Set<Trouble.Key> reported) {
-        Set<String> alerted = reported.stream().filter(Trouble.Key::isOfPort).map(Trouble.Key::subject)
-                .collect(Collectors.toSet());
+        Set<String> alerted = Trouble.Key.portsOf(reported);
         for (FleetPort port : all) {
             if (!shared || !isAtMostDisconnected(port)) {
                 ports.remove(port.name());

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Whether each port has committed a delivery since its last trouble, on any server. It compares the fleet's counters,
@@ -25,9 +26,12 @@ final class Successes {
 
     private Map<String, Sample> samples = Map.of();
 
-    void sample(List<FleetPort> ports, Instant now) {
+    void sample(List<FleetPort> ports, Set<Trouble.Key> reported, Instant now) {
+        Set<String> alerted = Trouble.Key.portsOf(reported);
         Map<String, Sample> next = new HashMap<>();
-        ports.forEach(port -> next.put(port.name(), next(samples.get(port.name()), port, now)));
+        for (FleetPort port : ports) {
+            next.put(port.name(), next(samples.get(port.name()), port, alerted.contains(port.name()), now));
+        }
         samples = next;
     }
 
@@ -36,7 +40,7 @@ final class Successes {
     }
 
     /** @param last null at the first look */
-    private static Sample next(Sample last, FleetPort port, Instant now) {
+    private static Sample next(Sample last, FleetPort port, boolean hasAlert, Instant now) {
         long commits = port.figures().committed();
         if (last == null) {
             return new Sample(port, commits == 0 ? Success.NONE : Success.UNKNOWN, now);
@@ -44,7 +48,7 @@ final class Successes {
         FleetPort before = last.port();
         boolean troubleBegins = isTroubled(port) && !isTroubled(before);
         if (troubleBegins || stoppedServers(port) > stoppedServers(before)) {
-            return new Sample(port, Success.NONE, now);
+            return new Sample(port, outdate(last.success(), hasAlert), now);
         }
         if (commits > before.figures().committed() && port.servers() <= before.servers()) {
             return new Sample(port, Success.SEEN, now);
@@ -53,8 +57,15 @@ final class Successes {
         if (commits > 0 && commits != before.figures().committed() && last.success() == Success.NONE) {
             return new Sample(port, Success.UNKNOWN, now);
         }
-        boolean outdated = isHeldUp(port) && now.isAfter(last.at().plus(LAG));
-        return new Sample(port, outdated ? Success.NONE : last.success(), last.at());
+        if (isHeldUp(port) && now.isAfter(last.at().plus(LAG))) {
+            return new Sample(port, outdate(last.success(), hasAlert || port.servers() > 1), last.at());
+        }
+        return new Sample(port, last.success(), last.at());
+    }
+
+    /** @param duringTrouble whether the commit may have taken the messages of an alert, whose end must not deny it */
+    private static Success outdate(Success success, boolean duringTrouble) {
+        return duringTrouble && success != Success.NONE ? Success.UNKNOWN : Success.NONE;
     }
 
     private static int stoppedServers(FleetPort port) {

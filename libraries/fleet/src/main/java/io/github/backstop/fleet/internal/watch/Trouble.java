@@ -6,6 +6,8 @@ import io.github.backstop.port.internal.status.Condition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Something that the webhook reports, or its end.
@@ -32,6 +34,10 @@ record Trouble(Key key, boolean present, String port, String text, String reason
     record Key(Kind kind, String subject) {
         private static final List<Kind> OF_A_PORT =
                 List.of(Kind.MISSING, Kind.STOPPED, Kind.PAUSED, Kind.STALLED, Kind.FAILING);
+
+        static Set<String> portsOf(Set<Key> keys) {
+            return keys.stream().filter(Key::isOfPort).map(Key::subject).collect(Collectors.toSet());
+        }
 
         boolean isOfPort() {
             return OF_A_PORT.contains(kind);

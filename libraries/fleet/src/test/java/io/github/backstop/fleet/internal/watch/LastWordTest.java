@@ -164,7 +164,7 @@ class LastWordTest extends SimulatedAlerts {
         port.nonDurable = true;
         during(fault, 60);
 
-        assertThat(during(after, 120)).singleElement().asString().contains("publications of that time are lost")
+        assertThat(during(after, 120)).singleElement().asString().contains("publications that it missed are lost")
                 .doesNotContain("No action", "the queue");
     }
 
@@ -186,6 +186,29 @@ class LastWordTest extends SimulatedAlerts {
 
         assertThat(during(Fault.STOP_AND_IDLE, 300)).filteredOn(text -> text.contains("no failing messages"))
                 .singleElement().asString().doesNotContain("No delivery has succeeded");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NO_QUEUE_MANAGER", "STOP_AND_IDLE"})
+    void anInterruptionAfterTheSuccessDoesNotDenyIt(Fault fault) throws JMException {
+        during(Fault.SOME_FAIL, 120);
+        during(Fault.NONE, 30);
+        during(fault, 30);
+
+        assertThat(during(Fault.NONE_AND_IDLE, 360)).singleElement().asString().contains("no failing messages")
+                .doesNotContain("No delivery has succeeded");
+    }
+
+    @Test
+    void anEndDoesNotDenyTheSuccessOfAnotherServer() throws JMException {
+        fleet.boot("b", 0, 0);
+        fleet.faults.put("a", Fault.WRONG_PASSWORD);
+        fleet.pass(60);
+        fleet.faults.put("b", Fault.NONE_AND_IDLE);
+        fleet.pass(60);
+
+        assertThat(during(Fault.NONE_AND_IDLE, 120)).singleElement().asString()
+                .doesNotContain("No delivery has succeeded");
     }
 
     @Test
