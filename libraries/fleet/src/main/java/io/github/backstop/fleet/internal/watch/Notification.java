@@ -9,7 +9,6 @@ import jakarta.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.UUID;
 
 /** The body of a request to the webhook. Its fields are documented in docs/reference/signals.md. */
@@ -27,7 +26,7 @@ final class Notification {
         };
         return Json.createObjectBuilder().add("text", plain(text(trouble)) + (link.isEmpty() ? "" : " " + link))
                 .add("id", UUID.randomUUID().toString())
-                .add("event", trouble.key().kind().name().toLowerCase(Locale.ROOT))
+                .add("event", trouble.key().kind().event())
                 .add("status", trouble.present() ? "firing" : "resolved").add("subject", trouble.key().subject())
                 .add("reason", reason(trouble)).add("messages", trouble.messages()).add("time", now.toString())
                 .add("server", server).add("url", link)

@@ -26,7 +26,8 @@ record PortTexts(FleetPort port, Success success) {
         }
         diagnosis.brief().stream().skip(1).map(Diagnosis::sentence).forEach(text::add);
         if (mayBeMissingSubscriber()) {
-            text.add("If it reads a topic, only a durable subscription keeps the messages.");
+            text.add("Backstop cannot tell whether the port has a non-durable subscription to a topic, whose "
+                    + "messages would be lost.");
         }
         if (!diagnosis.cause().isEmpty()) {
             text.add("For details, see this port in the Backstop console, or its application's log.");
@@ -74,10 +75,10 @@ record PortTexts(FleetPort port, Success success) {
     }
 
     /** @param before how many servers had the port */
-    String unwatched(int before) {
+    String unwatched(Trouble.Kind kind, int before) {
         return subject() + " has left " + (before - port.servers()) + " of " + before + " servers, and is no longer "
-                + "watched there. The others do not have the problem of this alert, and waiting messages stay on the "
-                + "queue for them. Check that its cause is fixed before the port returns.";
+                + "watched there. On the others it is not " + kind.event() + ", and waiting messages stay on the "
+                + "queue for them. Before the port returns, fix the cause that its " + kind.event() + " alert gave.";
     }
 
     boolean isNonDurable() {

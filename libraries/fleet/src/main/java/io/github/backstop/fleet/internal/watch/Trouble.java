@@ -5,6 +5,7 @@ import io.github.backstop.fleet.internal.member.Diagnosis;
 import io.github.backstop.port.internal.status.Condition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,7 +28,11 @@ record Trouble(Key key, boolean present, String port, String text, String reason
     /** The webhook's field {@code event}, in lower case. */
     enum Kind {
         STOPPED, PAUSED, STALLED, FAILING, MISSING, BACKED_OUT, FILLING, RECOVERY_WAITING, ORPHANED_BRANCHES,
-        SERVER_GONE, PARTIAL_COMMIT, TEST
+        SERVER_GONE, PARTIAL_COMMIT, TEST;
+
+        String event() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** @param subject a port, a server, a queue with its queue manager, or a resource of recovery with its server */

@@ -84,7 +84,8 @@ class PortAlertsTest extends SimulatedAlerts {
         refused.end(false);
 
         assertThat(texts(280)).isEmpty();
-        assertThat(texts(40)).singleElement().asString().contains("has left 1 of 2 servers, and is no longer watched");
+        assertThat(texts(40)).singleElement().asString()
+                .contains("has left 1 of 2 servers, and is no longer watched", "its paused alert");
     }
 
     @Test
