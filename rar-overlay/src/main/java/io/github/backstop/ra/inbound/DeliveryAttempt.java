@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.ra.internal.sending.DeliveryEnd;
 import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.internal.sending.LossNotice;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -78,6 +79,7 @@ final class DeliveryAttempt {
         QuiesceNotice.clear();
         LossNotice.clear();
         Loan loan = session.isXa() ? session.lender().lend() : null;
+        DeliveryEnd end = DeliveryEnd.expect();
         try {
             if (session.isXa()) {
                 inGlobalTransaction();
@@ -85,6 +87,7 @@ final class DeliveryAttempt {
                 withoutGlobalTransaction();
             }
         } finally {
+            end.reach();
             if (loan != null) {
                 loan.close();
                 spoiled |= !session.leaveTransaction();

@@ -114,6 +114,7 @@ public class BackstopConnectionFactory
 
     Lease allocate(UserRequest user) throws JMSException {
         LeaseOwners.closeOrphans();
+        UnclosedSessions.release();
         ThreadTransaction transaction = transaction();
         // an afterCompletion callback still sees a transaction that was rolled back
         boolean running = transaction.state() == ThreadTransaction.State.RUNNING;

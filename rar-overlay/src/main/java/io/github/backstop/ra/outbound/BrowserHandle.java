@@ -23,6 +23,7 @@ final class BrowserHandle implements QueueBrowser {
         browsers = new PerSession<>(factory);
         binding.keepHandles();
         selector = binding.call(lease -> browsers.get(lease).getMessageSelector());
+        binding.addReader(this);
     }
 
     @Override
@@ -49,6 +50,7 @@ final class BrowserHandle implements QueueBrowser {
     @Override
     public void close() {
         closed = true;
+        binding.removeReader(this);
         browsers.close();
     }
 

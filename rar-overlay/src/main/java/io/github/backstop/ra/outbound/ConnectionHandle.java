@@ -186,9 +186,13 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
         throw Forbidden.method("Connection.setClientID");
     }
 
+    /** Many beans stop a connection before they close it. That is harmless where there is nothing to pause. */
     @Override
     public void stop() throws JMSException {
-        throw Forbidden.method("Connection.stop");
+        checkOpen();
+        if (sessions.stream().anyMatch(SessionBinding::hasOpenReader)) {
+            throw Forbidden.method("Connection.stop");
+        }
     }
 
     @Override

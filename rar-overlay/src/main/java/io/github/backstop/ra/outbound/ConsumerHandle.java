@@ -56,6 +56,7 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
         }
         // a wrong destination or selector shows here
         selector = binding.call(lease -> consumers.get(lease, clientSession(lease)).getMessageSelector());
+        binding.addReader(this);
     }
 
     @Override
@@ -204,6 +205,7 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
     @Override
     public void close() {
         closed = true;
+        binding.removeReader(this);
         consumers.close();
     }
 

@@ -250,6 +250,9 @@ final class ContextHandle implements JMSContext {
 
     @Override
     public void stop() {
-        throw Forbidden.methodOfContext("JMSContext.stop");
+        Unchecked.run(session.binding()::checkOpen);
+        if (session.binding().hasOpenReader()) {
+            throw Forbidden.methodOfContext("JMSContext.stop");
+        }
     }
 }

@@ -195,6 +195,8 @@ final class ManagedMqConnection implements ManagedConnection {
     public void cleanup() throws ResourceException {
         if (physical.isOnPayara() && !leases.isEmpty() && PayaraPool.isAbandoningHandles()) {
             // Payara counts a discarded bean's connection as in use until its handles close, and cleans it up then.
+            shared = false;
+            PayaraPool.leaveListed(this);
             leases.stream().filter(Lease::hasHandle).toList().forEach(Lease::close);
             return;
         }

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.port.internal.platform.BeanName;
+import io.github.backstop.port.internal.platform.PayaraPool;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.internal.sending.LossNotice;
@@ -153,8 +154,11 @@ final class PhysicalConnection {
         return present;
     }
 
-    ThreadTransaction callersTransaction() {
-        return factory.transaction();
+    /** The transaction in which the server is enlisting this connection, which need not be the thread's. */
+    ThreadTransaction enlistingTransaction() {
+        ThreadTransaction threads = factory.transaction();
+        Object outer = PayaraPool.returningTo(threads.key());
+        return outer == null ? threads : new ThreadTransaction(ThreadTransaction.State.RUNNING, outer);
     }
 
     boolean isInAnotherTransaction() {
@@ -237,9 +241,9 @@ final class PhysicalConnection {
         return shares && loan.serves(settings, queueManagerId);
     }
 
-    /** Returns the thread's transaction, on a server that lets an adapter enlist a further resource. */
+    /** Returns the enlisting transaction, on a server that lets an adapter enlist a further resource. */
     Optional<Transaction> openTransaction() {
-        return EnlistingTransaction.of(factory.transaction().key());
+        return EnlistingTransaction.of(enlistingTransaction().key());
     }
 
     /** Null if the server offers none. */
@@ -317,7 +321,7 @@ final class PhysicalConnection {
         if (mode != Mode.NONE) {
             throw new LocalTransactionException("a transaction is already active: " + mode);
         }
-        enter(Mode.LOCAL, null, callersTransaction());
+        enter(Mode.LOCAL, null, enlistingTransaction());
     }
 
     void commitLocal() throws JMSException {

@@ -8,6 +8,8 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -24,6 +26,7 @@ final class SessionBinding {
     private final SessionLeases leases;
     // JMS allows a session one thread at a time, but a bean that ignores this must not send in another's transaction
     private final ReentrantLock calls = new ReentrantLock(true);
+    private final Set<AutoCloseable> readers = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
     private boolean everEnlisted;
     private boolean borrows = true;
@@ -33,6 +36,7 @@ final class SessionBinding {
         this.local = local;
         leases = new SessionLeases(factory, user, local.isTransacted());
         everEnlisted = isEnlisted();
+        UnclosedSessions.opened(this);
     }
 
     /** Runs a call of the client in the thread's transaction, or throws: never outside it. */
@@ -56,12 +60,26 @@ final class SessionBinding {
         leases.keepHandles();
     }
 
+    /** @param reader a consumer or a browser */
+    void addReader(AutoCloseable reader) {
+        readers.add(reader);
+    }
+
+    void removeReader(AutoCloseable reader) {
+        readers.remove(reader);
+    }
+
+    boolean hasOpenReader() {
+        return !closed && !readers.isEmpty();
+    }
+
     /** A noLocal subscriber recognises only what its own connection has published. */
     void sendByItself() {
         borrows = false;
     }
 
     private <T> T call(Operation<T> operation, boolean needsBranch) throws JMSException {
+        UnclosedSessions.used(this);
         calls.lock();
         try {
             for (int attempt = 1; attempt < MOST_LEASES_PER_CALL; attempt++) {
@@ -92,6 +110,9 @@ final class SessionBinding {
         }
         if (!fits) {
             renew(transaction);
+        }
+        if (needsBranch || local.isTransacted()) {
+            LeaseOwners.noteReliance(leases.present());
         }
         if (needsBranch) {
             leases.present().physical().enlistOwnBranch();
@@ -154,6 +175,7 @@ final class SessionBinding {
     }
 
     private void checkLocal(String method) throws JMSException {
+        UnclosedSessions.used(this);
         if (local.isPending()) {
             return;
         }
@@ -232,8 +254,21 @@ final class SessionBinding {
         }
     }
 
+    /** Returns false if it is worth asking again. A reader or local work would not survive the move. */
+    boolean releaseIfIdle() {
+        if (!calls.tryLock()) {
+            return false;
+        }
+        try {
+            return hasOpenReader() || local.isPending() || leases.releaseIdle();
+        } finally {
+            calls.unlock();
+        }
+    }
+
     void close() {
         closed = true;
+        UnclosedSessions.closed(this);
         leases.close();
         local.abandon();
     }

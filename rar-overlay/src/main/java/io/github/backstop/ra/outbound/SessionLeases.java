@@ -136,6 +136,28 @@ final class SessionLeases {
         return EnlistingTransaction.isOnWildFly() && !keepsHandles;
     }
 
+    /** Closes the leases that this thread can close safely, and returns whether none is left. */
+    boolean releaseIdle() {
+        for (Held held : all) {
+            Lease lease = held.lease();
+            if (lease.isUsable() && canRelease(lease)) {
+                lease.close();
+            }
+        }
+        return all.stream().noneMatch(held -> held.lease().isUsable());
+    }
+
+    private static boolean canRelease(Lease lease) {
+        if (!lease.hasHandle()) {
+            return true;
+        }
+        PhysicalConnection physical = lease.physical();
+        if (physical.mode() != Mode.NONE || physical.hasOpenTransaction()) {
+            return false;
+        }
+        return !physical.isOnPayara() || LeaseOwners.belongsToRunningBean(lease) || LeaseOwners.isUnlisted(lease);
+    }
+
     /** Any thread may call it. */
     void close() {
         all.forEach(held -> held.lease().close());

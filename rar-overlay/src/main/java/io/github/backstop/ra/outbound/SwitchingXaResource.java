@@ -47,7 +47,7 @@ final class SwitchingXaResource implements XAResource, Loan.Joiner {
     private ThreadTransaction transactionOf(Xid xid) {
         Started known = last;
         if (known == null || !DeferredBranch.same(known.xid(), xid)) {
-            known = new Started(xid, physical.callersTransaction());
+            known = new Started(xid, physical.enlistingTransaction());
             last = known;
         }
         return known.transaction();

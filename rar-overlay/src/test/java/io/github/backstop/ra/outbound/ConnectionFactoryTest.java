@@ -208,6 +208,8 @@ class ConnectionFactoryTest {
         }
         try (JMSContext context = factory.createContext()) {
             assertThatThrownBy(() -> context.setClientID("id")).isInstanceOf(IllegalStateRuntimeException.class);
+            context.stop();
+            context.createConsumer(context.createQueue("OUT"));
             assertThatThrownBy(context::stop).isInstanceOf(IllegalStateRuntimeException.class);
             assertThatThrownBy(context::commit).isInstanceOf(IllegalStateRuntimeException.class);
         }

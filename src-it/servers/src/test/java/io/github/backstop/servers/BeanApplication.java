@@ -11,6 +11,7 @@ import io.github.backstop.servers.sequences.Scope;
 import io.github.backstop.servers.sequences.Sender;
 import io.github.backstop.servers.sequences.Sequence;
 import io.github.backstop.servers.sequences.SequenceBean;
+import io.github.backstop.servers.sequences.StatefulEjb;
 import io.github.backstop.servers.sequences.Step;
 import io.github.backstop.servers.sequences.UntransactedSequenceBean;
 import io.github.backstop.servers.sequences.Work;
@@ -49,7 +50,7 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
         Archive archive = new Archive()
                 .classes(CLASSES, Attempt.class, Ending.class, NestedEjb.class, NestedService.class,
                         OwnTransactionEjb.class, Scope.class, Sender.class, Sequence.class, SequenceBean.class,
-                        Step.class, UntransactedSequenceBean.class, Work.class)
+                        StatefulEjb.class, Step.class, UntransactedSequenceBean.class, Work.class)
                 .text("WEB-INF/beans.xml", "")
                 .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
                 .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports()))

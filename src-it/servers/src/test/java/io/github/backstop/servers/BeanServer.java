@@ -11,6 +11,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Starts a server with the distribution's production set-up, without TLS, the console and the sample. */
 enum BeanServer {
@@ -35,8 +36,8 @@ enum BeanServer {
                     Site.server("payara-micro.jar"), libraries);
             case PAYARA_7 -> payara(site, Payara7.java(), Payara7.jar(), libraries);
             case WILDFLY -> wildFly(site);
-            case LIBERTY -> liberty(site, beans, "persistence-3.1");
-            case LIBERTY_JAVAX -> liberty(site, beans, "jpa-2.2");
+            case LIBERTY -> liberty(site, beans, "persistence-3.1", "enterpriseBeansHome-4.0");
+            case LIBERTY_JAVAX -> liberty(site, beans, "jpa-2.2", "ejbHome-3.2");
         };
     }
 
@@ -58,7 +59,8 @@ enum BeanServer {
         return server;
     }
 
-    private static ServerProcess liberty(Site site, List<String> beans, String persistence) throws IOException {
+    private static ServerProcess liberty(Site site, List<String> beans, String... features) throws IOException {
+        String added = Stream.of(features).map("<feature>%s</feature>"::formatted).collect(joining());
         String specifications = beans.stream()
                 .map("<jmsActivationSpec id='beans/%s'><properties.backstop/></jmsActivationSpec>"::formatted)
                 .collect(joining());
@@ -66,7 +68,7 @@ enum BeanServer {
                 .replaceAll("\\s+ssl\\w+=\"[^\"]+\"|<application type=\"ear\".*|type=\"ejb\"", "")
                 .replaceAll("<feature>(appSecurity|restfulWS).*|(?s:<basicRegistry>.*</basicRegistry>)", "")
                 .replace("httpPort=\"9080\"", "httpPort=\"-1\"")
-                .replace("</featureManager>", "<feature>" + persistence + "</feature></featureManager>"
+                .replace("</featureManager>", added + "</featureManager>"
                         + "<applicationManager startTimeout='10m'/>" + specifications), Liberty.SERVER + "server.xml");
         site.write(shipped("postgresql.xml"), Liberty.SERVER + "configDropins/defaults/database.xml");
         return new Liberty().launch(site);

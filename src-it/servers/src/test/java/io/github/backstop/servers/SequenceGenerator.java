@@ -21,6 +21,8 @@ final class SequenceGenerator {
             "once 0:BEAN:@:RETURN 1:EJB_NEW:@:RETURN 2:BEAN:@+ROW:UNCHECKED");
     /** The server discards the bean with its open session. */
     private static final String DISCARD = "once 0:BEAN:FIELD:UNCHECKED";
+    /** The bean's session may still be in another batch, and then Payara enlists it as the nested bean returns. */
+    private static final String ENLISTED_ON_RETURN = "once 0:EJB_NEW:ROW:RETURN 1:BEAN:FIELD+FRESH:RETURN";
     private static final String HEALTHY = "once 0:BEAN:FIELD+STATIC_SESSION+FRESH:RETURN";
 
     private final SequencePort port;
@@ -44,6 +46,7 @@ final class SequenceGenerator {
 
     private void addFixed(int poolSize) {
         add("always 0:INTERCEPTOR:ROW+FIELD:CHECKED");
+        add("once 0:BEAN:AFTER_REMOVAL:RETURN");
         for (Ending ending : EnumSet.range(Ending.UNCHECKED, Ending.APPLICATION_ROLLBACK)) {
             for (Scope thrower : List.of(Scope.BEAN, Scope.INTERCEPTOR, Scope.EJB_REQUIRED)) {
                 add("once 0:" + thrower + ":ROW+FRESH:" + ending);
@@ -59,6 +62,16 @@ final class SequenceGenerator {
         if (port == SequencePort.ONE_SESSION) {
             for (int i = 0; i <= poolSize; i++) {
                 add("once 0:EJB_NONE:EJB_FIELD:RETURN 1:EJB_NEW:ROW:UNCHECKED:caught");
+            }
+        }
+        if (port == SequencePort.ONE_SESSION || port == SequencePort.NOT_SUPPORTED) {
+            for (int i = 0; i <= poolSize; i++) {
+                add("once 0:EJB_NEW:UNCLOSED:RETURN 1:EJB_NONE:UNCLOSED:RETURN 2:BEAN:UNCLOSED:RETURN");
+            }
+        }
+        if (port == SequencePort.BATCHES) {
+            for (int i = 0; i < 200; i++) {
+                add(ENLISTED_ON_RETURN);
             }
         }
         if (port == SequencePort.OWN_TRANSACTIONS) {

@@ -36,7 +36,7 @@ public final class Attempt implements AutoCloseable {
     private final Sender context = Sender.ofContext();
 
     /** What the message-driven bean keeps. */
-    record Fields(Connection connection, Sender sender, JMSContext injected) { }
+    record Fields(Connection connection, Sender sender, JMSContext injected, StatefulEjb.Home home) { }
 
     Attempt(Sequence sequence, Fields fields) {
         this.sequence = sequence;
@@ -97,6 +97,11 @@ public final class Attempt implements AutoCloseable {
                 try (Sender fresh = Sender.ofSession()) {
                     fresh.send(text);
                 }
+            }
+            case UNCLOSED -> Sender.ofContext().send(text);
+            case AFTER_REMOVAL -> {
+                StatefulEjb.openAndRemove(fields.home());
+                write(Work.FRESH, text, own);
             }
             case METHOD_SESSION -> session.send(text);
             case METHOD_CONTEXT -> context.send(text);

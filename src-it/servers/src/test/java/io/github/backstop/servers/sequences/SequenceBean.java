@@ -29,6 +29,8 @@ public class SequenceBean implements MessageListener {
     private NestedEjb ejb;
     @EJB
     private OwnTransactionEjb ownTransaction;
+    @EJB
+    private StatefulEjb.Home home;
     @Inject
     private NestedService service;
     @Inject
@@ -43,7 +45,7 @@ public class SequenceBean implements MessageListener {
         int instance = INSTANCES.incrementAndGet();
         Sender sender = instance % 2 == 0 ? Sender.ofSession() : Sender.ofContext();
         try {
-            fields = new Attempt.Fields(Sender.factory().createConnection(), sender, injected);
+            fields = new Attempt.Fields(Sender.factory().createConnection(), sender, injected, home);
             if (instance % 3 != 0) {
                 sender.open();
             }

@@ -6,6 +6,10 @@ public enum Work {
     ROW,
     /** Opened and closed for this reply. */
     FRESH,
+    /** Opened for this reply, and never closed. */
+    UNCLOSED,
+    /** As FRESH, after a stateful bean was removed with an open session. */
+    AFTER_REMOVAL,
     /** Open for the whole delivery. */
     METHOD_SESSION, METHOD_CONTEXT,
     /** A fresh session of a connection in the message-driven bean's field. */

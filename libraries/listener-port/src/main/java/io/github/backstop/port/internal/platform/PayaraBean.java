@@ -26,12 +26,7 @@ public record PayaraBean(Object context) {
     /** Whether Payara would enlist this managed connection for the bean; true if it cannot be asked. */
     public boolean lists(Object connection) {
         try {
-            for (Object handle : ((List<?>) ask("getResourceList")).toArray()) {
-                if (handle != null && connection.equals(PrivateName.PAYARA_HANDLE_CONNECTION.call(handle))) {
-                    return true;
-                }
-            }
-            return false;
+            return !PayaraPool.handlesOf(connection, (List<?>) ask("getResourceList")).isEmpty();
         } catch (ReflectiveOperationException changed) {
             return true;
         }

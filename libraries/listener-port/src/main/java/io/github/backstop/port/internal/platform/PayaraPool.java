@@ -2,6 +2,7 @@
 package io.github.backstop.port.internal.platform;
 
 import java.lang.annotation.Annotation;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -9,7 +10,8 @@ import java.util.List;
  * or the connection's. On other servers these methods do nothing.
  */
 public final class PayaraPool {
-    private static final int NEAREST_FRAMES = 8;
+    private static final int NEAREST_FRAMES = 9;
+    private static final int ENLISTING_FRAMES = 40;
 
     private PayaraPool() { }
 
@@ -54,23 +56,43 @@ public final class PayaraPool {
      * to share the connection, and would go on enlisting it for this bean.
      */
     public static void unlist(Object connection) {
-        Object call = currentCall();
-        if (call == null) {
-            return;
-        }
         try {
-            List<?> handles = handlesOf(call);
-            for (Object handle : handles.toArray()) {
-                if (handle != null && connection.equals(PrivateName.PAYARA_HANDLE_CONNECTION.call(handle))) {
-                    handles.remove(handle);
-                }
+            List<?> handles = listedHandles();
+            for (Object handle : handlesOf(connection, handles)) {
+                handles.remove(handle);
             }
         } catch (ReflectiveOperationException ignored) {
             // a changed name is reported at the start
         }
     }
 
-    private static List<?> handlesOf(Object call) throws ReflectiveOperationException {
+    /** Keeps a close from changing the running bean's list, through which Payara goes as it removes a stateful bean. */
+    public static void leaveListed(Object connection) {
+        try {
+            for (Object handle : handlesOf(connection, listedHandles())) {
+                PrivateName.PAYARA_HANDLE_BEAN.call(handle, Object.class, null);
+            }
+        } catch (ReflectiveOperationException ignored) {
+            // a changed name is reported at the start
+        }
+    }
+
+    /** Another thread may be changing the list. */
+    static List<Object> handlesOf(Object connection, List<?> handles) throws ReflectiveOperationException {
+        List<Object> found = new ArrayList<>();
+        for (Object handle : handles.toArray()) {
+            if (handle != null && connection.equals(PrivateName.PAYARA_HANDLE_CONNECTION.call(handle))) {
+                found.add(handle);
+            }
+        }
+        return found;
+    }
+
+    private static List<?> listedHandles() throws ReflectiveOperationException {
+        Object call = currentCall();
+        if (call == null) {
+            return List.of();
+        }
         Object services = PrivateName.PAYARA_SERVICES.method().invoke(null);
         Object manager = PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
                 .invoke(services, PrivateName.PAYARA_BEAN_HANDLES.type(), new Annotation[0]);
@@ -81,8 +103,33 @@ public final class PayaraPool {
 
     /** Whether the caller is cleaning up after a bean or a request. The pool's own clean-ups take another way. */
     public static boolean isAbandoningHandles() {
-        PrivateName name = PrivateName.PAYARA_ABANDONED_HANDLE;
-        return StackWalker.getInstance().walk(frames -> frames.limit(NEAREST_FRAMES).anyMatch(frame ->
+        return isCalledBy(PrivateName.PAYARA_ABANDONED_HANDLE, NEAREST_FRAMES);
+    }
+
+    /**
+     * When a nested bean returns, Payara enlists the outer bean's connections before it resumes their transaction.
+     *
+     * @param key the registry's key of the thread's transaction; may be null
+     * @return the key of the outer transaction at such a moment; otherwise null
+     */
+    public static Object returningTo(Object key) {
+        PayaraInvocation outer = PayaraInvocation.previous().orElse(null);
+        if (outer == null) {
+            return null;
+        }
+        try {
+            Object transaction = PrivateName.PAYARA_CALL_TRANSACTION.call(outer.invocation());
+            if (transaction == null || transaction.equals(key)) {
+                return null;
+            }
+            return isCalledBy(PrivateName.PAYARA_RETURN, ENLISTING_FRAMES) ? transaction : null;
+        } catch (ReflectiveOperationException reportedAtStart) {
+            return null;
+        }
+    }
+
+    private static boolean isCalledBy(PrivateName name, int depth) {
+        return StackWalker.getInstance().walk(frames -> frames.limit(depth).anyMatch(frame ->
                 frame.getClassName().equals(name.className()) && frame.getMethodName().equals(name.member())));
     }
 
