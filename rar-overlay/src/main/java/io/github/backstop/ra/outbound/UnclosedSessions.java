@@ -18,10 +18,10 @@ final class UnclosedSessions {
         DeliveryEnd.current().ifPresent(end -> OPEN.put(session, end));
     }
 
-    /** A session that is used after its delivery is kept on purpose, so it keeps its connection and its open queues. */
+    /** A session that is used outside its delivery is kept on purpose, so it keeps its connection and its queues. */
     static void used(SessionBinding session) {
         DeliveryEnd end = OPEN.get(session);
-        if (end != null && end.isReached()) {
+        if (end != null && (end.isReached() || end.isAwaitedElsewhere())) {
             OPEN.remove(session);
         }
     }

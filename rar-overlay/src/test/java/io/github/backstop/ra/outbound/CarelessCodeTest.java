@@ -48,6 +48,17 @@ class CarelessCodeTest extends OutboundFixture {
     }
 
     @Test
+    void aSessionThatAnotherThreadHasUsedKeepsItsConnection() throws Exception {
+        Session session = factory.createConnection().createSession();
+        inBackground(() -> session.createProducer(null)).get();
+
+        end.reach();
+        send("other");
+
+        assertThat(container.openHandles()).isEqualTo(1);
+    }
+
+    @Test
     void aSubscriberMissesNoPublication() throws JMSException {
         Connection connection = factory.createConnection();
         connection.start();
