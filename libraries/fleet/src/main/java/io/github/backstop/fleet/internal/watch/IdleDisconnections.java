@@ -8,6 +8,7 @@ import io.github.backstop.port.internal.status.PortStatus.Wait;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The ports that have at most lost their connection, with no message seen waiting or failing. This server must have
@@ -26,6 +27,8 @@ final class IdleDisconnections {
                 ports.add(port.name());
             }
         }
+        // Only a server that runs a port sees its queue.
+        ports.retainAll(own.stream().map(port -> port.view().name()).collect(Collectors.toSet()));
         for (PortSignals port : own) {
             if (port.input().filter(queue -> queue.depth() > 0).isPresent()) {
                 ports.remove(port.view().name());

@@ -76,9 +76,11 @@ record PortTexts(FleetPort port, Success success) {
 
     /** @param before how many servers had the port */
     String unwatched(Trouble.Kind kind, int before) {
+        String waiting = isNonDurable() ? "." : ", and waiting messages stay on the queue for them.";
         return subject() + " has left " + (before - port.servers()) + " of " + before + " servers, and is no longer "
-                + "watched there. On the others it is not " + kind.event() + ", and waiting messages stay on the "
-                + "queue for them. Before the port returns, fix the cause that its " + kind.event() + " alert gave.";
+                + "watched there. On the others it is not " + kind.event() + waiting + " The port needs no action if "
+                + "it was meant to leave. Otherwise, fix the cause that its " + kind.event() + " alert gave, and "
+                + "bring it back.";
     }
 
     boolean isNonDurable() {

@@ -85,7 +85,8 @@ class PortAlertsTest extends SimulatedAlerts {
 
         assertThat(texts(280)).isEmpty();
         assertThat(texts(40)).singleElement().asString()
-                .contains("has left 1 of 2 servers, and is no longer watched", "its paused alert");
+                .contains("has left 1 of 2 servers, and is no longer watched", "its paused alert",
+                        "The port needs no action");
     }
 
     @Test
