@@ -97,16 +97,33 @@ class LostServerIT {
                     loseAServer("after MQ's " + step, reply::isHolding);
                 }
             }
+            loseAServerThatCommittedOnlyTheRow();
         }
 
         shop.site().write(results.toString(), "results.txt");
-        assertThat(results).anyMatch(result -> result.branches() == 2).anyMatch(result -> result.branches() == 1);
+        assertThat(results).anyMatch(result -> result.branches() == 2)
+                .anyMatch(result -> result.inQueueManager() == 0 && result.inDatabase() == 1)
+                .anyMatch(result -> result.inQueueManager() == 1 && result.inDatabase() == 0);
         for (Result result : results) {
             boolean mayRepeat = result.branches() == 1;
             assertThat(result.rows()).as(result.toString()).isBetween(1, mayRepeat ? 2 : 1);
         }
         assertThat(shop.queues().texts("REPLIES")).hasSize(2 * results.size());
         assertThat(shop.queues().depth("ORDERS.BOQ")).isZero();
+    }
+
+    /** Liberty prepares MQ's branch last and commits it first, so only a network fault leaves that branch alone. */
+    private void loseAServerThatCommittedOnlyTheRow() throws Exception {
+        String order = "cut off from MQ";
+        try (ChaosNetwork.Trap request = toQueueManager.hold(Step.COMMIT, false, 0)) {
+            loseAServer(order, () -> {
+                if (request.isHolding()) {
+                    toQueueManager.refuse(true);
+                    toQueueManager.cut();
+                }
+                return shop.rows().contains(order);
+            });
+        }
     }
 
     private void loseAServer(String order, Callable<Boolean> isAtThePoint) throws Exception {
