@@ -193,14 +193,14 @@ final class ManagedMqConnection implements ManagedConnection {
 
     @Override
     public void cleanup() throws ResourceException {
+        // first, so that a lease that closes below does not take the connection off Payara's list
+        shared = false;
         if (physical.isOnPayara() && !leases.isEmpty() && PayaraPool.isAbandoningHandles()) {
             // Payara counts a discarded bean's connection as in use until its handles close, and cleans it up then.
-            shared = false;
             PayaraPool.leaveListed(this);
             leases.stream().filter(Lease::hasHandle).toList().forEach(Lease::close);
             return;
         }
-        shared = false;
         leases.forEach(broken.get() ? Lease::invalidate : Lease::revoke);
         leases.clear();
         try {
