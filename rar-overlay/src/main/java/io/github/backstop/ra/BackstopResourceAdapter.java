@@ -4,6 +4,7 @@ package io.github.backstop.ra;
 import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.PayaraResync;
 import io.github.backstop.port.internal.platform.PlatformCheck;
+import io.github.backstop.port.internal.recovery.NodeIdGuard;
 import io.github.backstop.port.internal.recovery.RecoveryWatch;
 import io.github.backstop.port.management.ExplanationRegistration;
 import io.github.backstop.port.retention.LeftState;
@@ -118,6 +119,7 @@ public class BackstopResourceAdapter extends AdapterBean implements ResourceAdap
         PayaraResync.withoutTimeLimit(System.getProperties()).ifPresent(resync -> {
             PayaraAdapter.starts(context);
             recovery = RecoveryWatch.start(resync::progress, threads.scheduler()::schedule);
+            NodeIdGuard.ofServer().ifPresent(guard -> resync.setFormerIds(guard::formerIds));
             BranchCompleter.shared().verify(resync);
         });
         adapters = new DelegateAdapters(context);

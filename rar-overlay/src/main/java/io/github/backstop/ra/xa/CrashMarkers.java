@@ -2,6 +2,7 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.port.internal.recovery.CrashMarker;
+import io.github.backstop.port.internal.recovery.NodeIdGuard;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -81,6 +82,7 @@ final class CrashMarkers {
 
         /** Returns when the marker is on disk. */
         void preparing(BranchId branch) {
+            NodeIdGuard.ofServer().ifPresent(guard -> guard.save(branch));
             marker.keepFor(branch);
             try {
                 if (!marker.awaitsRecovery()) {

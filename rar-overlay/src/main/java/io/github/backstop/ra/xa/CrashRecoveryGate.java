@@ -4,6 +4,7 @@ package io.github.backstop.ra.xa;
 import io.github.backstop.connector.internal.KeepAliveRace;
 import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.port.internal.recovery.CrashMarker;
+import io.github.backstop.port.internal.recovery.NodeIdGuard;
 import io.github.backstop.port.internal.recovery.RecoveryWait;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader.Call;
@@ -89,14 +90,19 @@ public final class CrashRecoveryGate {
     /** Repeats an attempt to connect for as long as the queue manager may hold branches of the crashed server. */
     public <T, E extends Exception> T connect(ConnectionSettings settings, Call<T, E> attempt, Function<T, String> qmid)
             throws E {
-        T connection = repeat(settings, attempt,
-                () -> unreached.stream().filter(file -> !isOneName(settings) || hasName(file, settings)));
-        String reached = qmid.apply(connection);
-        if (waits) {
-            listAhead(settings, reached);
+        try {
+            T connection = repeat(settings, attempt,
+                    () -> unreached.stream().filter(file -> !isOneName(settings) || hasName(file, settings)));
+            String reached = qmid.apply(connection);
+            if (waits) {
+                listAhead(settings, reached);
+            }
+            answeredBy(settings, reached).forEach(unreached::remove);
+            return connection;
+        } finally {
+            // Recovery goes on with the other resources even if this one was given up.
+            NodeIdGuard.ofServer().ifPresent(NodeIdGuard::restoreOrWait);
         }
-        answeredBy(settings, reached).forEach(unreached::remove);
-        return connection;
     }
 
     /**
@@ -158,6 +164,7 @@ public final class CrashRecoveryGate {
             }
             found = awaitList(settings, qmid).toArray(Xid[]::new);
         }
+        NodeIdGuard.ofServer().ifPresent(NodeIdGuard::restore);
         scanned(settings, qmid, found == null || found.length == 0);
         return found;
     }

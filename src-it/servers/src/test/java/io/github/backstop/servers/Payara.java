@@ -16,7 +16,8 @@ final class Payara implements Server {
     private static final int ADMIN = 4848;
     private static final int HTTP = 8080;
     private static final int JMS = 7676;
-    private static final int[] OTHERS = {HTTP, 8181, 3700, 3820, 3920, JMS, 8686, 6666};
+    private static final int IIOP = 3700;
+    private static final int[] OTHERS = {HTTP, 8181, IIOP, 3820, 3920, JMS, 8686, 6666};
     private static final Pattern PORT = Pattern.compile("(port=\"|telnet\\.port=)(\\d+)");
     private static final String PHONE_HOME_OFF = "<phone-home-runtime-configuration enabled=\"false\"/>";
 
@@ -63,6 +64,10 @@ final class Payara implements Server {
 
     int httpPort() {
         return HTTP + offset;
+    }
+
+    int iiopPort() {
+        return IIOP + offset;
     }
 
     /** Multimode takes one level of backslashes away; Micro takes none. */

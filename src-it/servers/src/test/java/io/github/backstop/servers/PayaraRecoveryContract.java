@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 abstract class PayaraRecoveryContract {
     private static final String RECOVERY_DIED = "BSTP0447E";
 
-    private Installation shop;
+    Installation shop;
     PaymentTraffic traffic;
     ProductionPayara server;
 

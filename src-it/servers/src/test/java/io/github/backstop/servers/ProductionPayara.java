@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +26,7 @@ final class ProductionPayara implements AutoCloseable {
     private final Kind kind;
     private final Installation shop;
     private int httpPort;
+    private int iiopPort;
     private ServerProcess process;
 
     ProductionPayara(Kind kind, Installation shop) {
@@ -52,6 +55,7 @@ final class ProductionPayara implements AutoCloseable {
         Payara payara = new Payara();
         process = payara.launch(shop.site(), home.resolve("bin/asadmin"), directory().getParent());
         httpPort = payara.httpPort();
+        iiopPort = payara.iiopPort();
         payara.configure(shop.site(), shop.site().write("""
                 set configs.config.server-config.jms-service.type=DISABLED
                 multimode --file setup/micro/operator.asadmin
@@ -84,6 +88,14 @@ final class ProductionPayara implements AutoCloseable {
     void replaceTheFiles() throws IOException {
         shop.replaceTheFiles();
         shop.page(Installation.UPGRADING, "Payara Micro or a single Payara Server").forEach(shop::run);
+    }
+
+    /** The first connection to the IIOP listener starts it, as a remote EJB does. Micro has none. */
+    void startOrb() throws IOException {
+        String started = "serverId=[" + iiopPort + "]";
+        assertThat(process.output()).doesNotContain(started);
+        new Socket(InetAddress.getLoopbackAddress(), iiopPort).close();
+        process.awaitOutput(started);
     }
 
     /** Waits until it answers. */

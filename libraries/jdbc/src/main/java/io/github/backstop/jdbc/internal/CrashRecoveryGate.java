@@ -3,6 +3,7 @@ package io.github.backstop.jdbc.internal;
 
 import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.port.internal.recovery.CrashMarker;
+import io.github.backstop.port.internal.recovery.NodeIdGuard;
 import io.github.backstop.port.internal.recovery.RecoveryWait;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -46,9 +47,18 @@ public final class CrashRecoveryGate {
      */
     public XAConnection connect(Connect attempt) throws SQLException {
         String database = login.account().database();
-        return RecoveryWait.forDatabase(database).repeat(attempt::open,
-                () -> crash.filter(CrashMarker::awaitsRecovery).map(CrashMarker::file).stream().toList(), login::reason,
-                (reason, left) -> LogMessage.RECOVERY_WAITS.log(database, reason, left));
+        try {
+            return RecoveryWait.forDatabase(database).repeat(attempt::open,
+                    () -> crash.filter(CrashMarker::awaitsRecovery).map(CrashMarker::file).stream().toList(),
+                    login::reason, (reason, left) -> LogMessage.RECOVERY_WAITS.log(database, reason, left));
+        } finally {
+            // Recovery goes on with the other resources even if this one was given up.
+            guardAfterCrash().ifPresent(NodeIdGuard::restoreOrWait);
+        }
+    }
+
+    private Optional<NodeIdGuard> guardAfterCrash() {
+        return crash.isPresent() ? NodeIdGuard.ofServer() : Optional.empty();
     }
 
     /**
@@ -74,6 +84,7 @@ public final class CrashRecoveryGate {
             found = listed.orElseThrow(() -> XaCalls.unavailable(
                     login.account().database() + " cannot list its prepared branches: " + login.reason(e), e));
         }
+        guardAfterCrash().ifPresent(NodeIdGuard::restore);
         crash.ifPresent(CrashMarker::scanned);
         return found;
     }

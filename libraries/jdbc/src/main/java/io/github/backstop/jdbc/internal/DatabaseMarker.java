@@ -4,6 +4,7 @@ package io.github.backstop.jdbc.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.backstop.port.internal.recovery.CrashMarker;
+import io.github.backstop.port.internal.recovery.NodeIdGuard;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -77,6 +78,7 @@ final class DatabaseMarker {
 
     /** Returns when the marker is on disk. */
     void preparing(BranchId branch) {
+        NodeIdGuard.ofServer().ifPresent(guard -> guard.save(branch));
         marker.keepFor(branch);
         write(marker);
     }

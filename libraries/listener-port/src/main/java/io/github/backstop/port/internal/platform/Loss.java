@@ -11,6 +11,7 @@ enum Loss {
     RECOVERY_WARNING("nothing warns if automatic recovery is off; check that it is on"),
     RECOVERY_PROGRESS("nothing shows a recovery that has died, and Payara needs the JVM option "
             + RecoveryLimit.OPTION),
+    NODE_ID("recovery after a crash can miss the server's branches; look for branches that stay prepared"),
     ADAPTER_NAME("nothing warns of an adapter inside an EAR; deploy backstop.rar on its own"),
     BEAN_CHECK("a good message can count as poison if a bean without a container transaction cannot "
             + "be created"),

@@ -8,12 +8,12 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Supplier;
 import javax.transaction.xa.Xid;
 
 /**
@@ -29,6 +29,7 @@ public final class PayaraResync implements ServerRecovery {
     private final Class<?> manager;
     private final Class<?> configuration;
     private final List<String> jvmArguments;
+    private volatile Supplier<List<String>> formerIds = List::of;
 
     PayaraResync(Class<?> manager, Class<?> configuration, List<String> jvmArguments) {
         this.manager = manager;
@@ -137,11 +138,16 @@ public final class PayaraResync implements ServerRecovery {
         }
     }
 
+    /** Counts the branches with these node ids as the server's own too. */
+    public void setFormerIds(Supplier<List<String>> ids) {
+        formerIds = ids;
+    }
+
     @Override
     public boolean hasForgotten(Xid branch) throws ReflectiveOperationException {
-        // The qualifier is the node id, a comma and a number. One node id can begin with another.
-        String node = Objects.requireNonNull(configuration.getMethod("getServerName").invoke(null), "node id") + ",";
-        if (!new String(branch.getBranchQualifier(), Charset.defaultCharset()).startsWith(node)) {
+        Object current = Objects.requireNonNull(configuration.getMethod("getServerName").invoke(null), "node id");
+        String node = PayaraNodeId.in(branch);
+        if (!node.equals(current) && !formerIds.get().contains(node)) {
             return false;
         }
         Method find = Arrays.stream(manager.getDeclaredMethods()).filter(method -> method.getName().equals(FIND))

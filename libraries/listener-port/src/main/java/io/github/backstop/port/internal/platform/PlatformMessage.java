@@ -26,7 +26,15 @@ public enum PlatformMessage {
     LIMIT_STAYS("BSTP0446W", Level.WARNING, "Payara read %s before Backstop could set it to 0, so a recovery that "
             + "takes more than %s s can lose or repeat work; add the JVM option %s, and restart the server"),
     RECOVERY_DIED("BSTP0447E", Level.ERROR, "%s"),
-    RECOVERY_UNFINISHED("BSTP0448W", Level.WARNING, "%s");
+    RECOVERY_UNFINISHED("BSTP0448W", Level.WARNING, "%s"),
+    NODE_ID_AWAITED("BSTP0451E", Level.ERROR, "recovery and all XA work wait, because the server crashed with the node "
+            + "id %s and now has another host name or xa-servername; if it has replaced that server and has its "
+            + "transaction log, restart it with the old name, or the transaction service's property xa-servername=%s; "
+            + "to go on without recovering that server's branches, delete %s"),
+    NODE_ID_RESTORED("BSTP0452I", Level.INFO, "Backstop has changed Payara's node id from %s to %s, which it had "
+            + "before the crash, so that recovery finds its branches"),
+    NODE_ID_NOT_KEPT("BSTP0453W", Level.WARNING, "Payara's node id cannot be saved in or restored from %s: %s; remove "
+            + "that cause, and after a crash look for branches that stay prepared");
 
     private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
 

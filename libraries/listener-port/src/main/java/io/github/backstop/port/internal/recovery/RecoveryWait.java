@@ -44,6 +44,12 @@ public final class RecoveryWait implements AutoCloseable {
         return new RecoveryWait("queue manager " + name, "make it reachable, with a valid login");
     }
 
+    static RecoveryWait forNodeId(SavedNodeId crashed) {
+        return new RecoveryWait("node id " + crashed.id(), "if this server has replaced that one and has its "
+                + "transaction log, restart it with the old name, or the transaction service's property xa-servername="
+                + crashed.host());
+    }
+
     /** Repeats the attempt every second, until it succeeds or no marker is left. Then it closes this wait. */
     public <T, E extends Exception> T repeat(Attempt<T, E> attempt, Supplier<List<Path>> markers,
             Function<Exception, String> describe, BiConsumer<String, List<Path>> warn) throws E {

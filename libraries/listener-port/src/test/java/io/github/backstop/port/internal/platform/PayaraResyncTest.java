@@ -165,6 +165,17 @@ class PayaraResyncTest {
         assertThat(new PayaraResync(Manager.class, Manager.class, List.of()).hasForgotten(branch)).isEqualTo(forgotten);
     }
 
+    @Test
+    void aBranchWithTheCrashedRunsIdIsForgottenToo() throws Exception {
+        Manager.running = null;
+        PayaraResync resync = new PayaraResync(Manager.class, Manager.class, List.of());
+
+        resync.setFormerIds(() -> List.of("host,server,P3700"));
+
+        assertThat(resync.hasForgotten(new Branch(1, "host,server,P3700,0"))).isTrue();
+        assertThat(resync.hasForgotten(new Branch(1, "host,server,P4700,0"))).isFalse();
+    }
+
     private Thread thread(String name, Thread.State state) throws InterruptedException {
         Thread thread = new Thread(state == Thread.State.WAITING ? end::join : () -> { }, name);
         threads.add(thread);
