@@ -12,8 +12,11 @@ import org.junit.jupiter.api.Test;
 /** Payara recovers only the branches that have its node id, which has the host's name and the port of a running ORB. */
 class PayaraNodeIdIT extends PayaraRecoveryContract {
 
+    /** Backstop does not see the scan of a driver's own data source, so the id must be right before the first scan. */
     @Test
     void theOrbRanOnlyBeforeTheCrash() throws Exception {
+        shop.change("setup/production/postgresql.asadmin", "io.github.backstop.postgresql.BackstopXADataSource",
+                "org.postgresql.xa.PGXADataSource");
         install(Kind.SERVER);
         server.startOrb();
         traffic.killAtCommit(server);
@@ -21,6 +24,7 @@ class PayaraNodeIdIT extends PayaraRecoveryContract {
         server.start().awaitOutput("startup time");
 
         traffic.assertExactLedger();
+        assertThat(server.process().output()).containsOnlyOnce("BSTP0452I");
     }
 
     @Test

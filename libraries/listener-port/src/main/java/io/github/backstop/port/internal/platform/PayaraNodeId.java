@@ -21,21 +21,30 @@ public final class PayaraNodeId {
     private final Method setName;
     private final Method getProperty;
     private final Method logsInDatabase;
+    private final Method getManager;
 
-    public PayaraNodeId(Class<?> configuration) throws NoSuchMethodException {
+    public PayaraNodeId(Class<?> configuration, Class<?> manager) throws NoSuchMethodException {
         getName = configuration.getMethod("getServerName");
         setName = configuration.getMethod("setServerName", String.class, boolean.class);
         getProperty = configuration.getMethod("getPropertyValue", String.class);
         logsInDatabase = configuration.getMethod("isDBLoggingEnabled");
+        getManager = manager.getMethod("getTransactionManagerImpl");
     }
 
     /** Returns empty on other servers. */
     public static Optional<PayaraNodeId> find() {
         try {
-            return Optional.of(new PayaraNodeId(PayaraResync.transactionClass("Configuration")));
-        } catch (ClassNotFoundException otherServer) {
+            return of(PayaraResync.transactionClass("Configuration"));
+        } catch (ClassNotFoundException | LinkageError otherServer) {
             return Optional.empty();
-        } catch (NoSuchMethodException | LinkageError e) {
+        }
+    }
+
+    private static Optional<PayaraNodeId> of(Class<?> configuration) {
+        try {
+            Class<?> manager = configuration.getClassLoader().loadClass("com.sun.jts.jta.TransactionManagerImpl");
+            return Optional.of(new PayaraNodeId(configuration, manager));
+        } catch (ReflectiveOperationException | LinkageError e) {
             Product.PAYARA.warn("known node id (" + e + ")", Loss.NODE_ID);
             return Optional.empty();
         }
@@ -59,6 +68,8 @@ public final class PayaraNodeId {
 
     /** Lasts until the server stops or its ORB starts. */
     public void set(String id) throws ReflectiveOperationException {
+        // Payara creates its manager before recovery's scans at the latest, and that would reset the id.
+        getManager.invoke(null);
         boolean recoverable = true;
         setName.invoke(null, id, recoverable);
     }

@@ -43,6 +43,7 @@ class NodeIdGuardTest {
     public static final class Configuration {
         static String host;
         static String id;
+        static boolean hasManager;
         static boolean logsInDatabase;
 
         private Configuration() { }
@@ -54,6 +55,13 @@ class NodeIdGuardTest {
         public static void setServerName(String name, boolean recoverable) {
             assertThat(recoverable).isTrue();
             id = name;
+        }
+
+        public static void getTransactionManagerImpl() {
+            if (!hasManager) {
+                hasManager = true;
+                id = host + ",server,P100";
+            }
         }
 
         public static boolean isDBLoggingEnabled() {
@@ -83,9 +91,10 @@ class NodeIdGuardTest {
 
     private NodeIdGuard start(String host, int port) throws NoSuchMethodException {
         Configuration.logsInDatabase = false;
+        Configuration.hasManager = false;
         Configuration.host = host;
         Configuration.id = host + ",server,P" + port;
-        return new NodeIdGuard(new PayaraNodeId(Configuration.class), file, new Properties());
+        return new NodeIdGuard(new PayaraNodeId(Configuration.class, Configuration.class), file, new Properties());
     }
 
     private static Xid newBranch() {
@@ -110,6 +119,16 @@ class NodeIdGuardTest {
 
         assertThat(Configuration.id).isEqualTo("a = b,server,P" + before);
         assertThat(String.join("", logged)).isEqualTo(message);
+    }
+
+    @Test
+    void theFirstTransactionDoesNotResetTheId() throws Exception {
+        start("a", 3700).save(newBranch());
+        start("a", 100).restoreOrWait();
+
+        Configuration.getTransactionManagerImpl();
+
+        assertThat(Configuration.id).isEqualTo("a,server,P3700");
     }
 
     @Test
