@@ -77,6 +77,8 @@
     <test.locale>-Duser.language=en</test.locale>
     <!-- JVMs for a large module's tests. Each takes seconds to warm up, so more pay only for tests that mostly wait. -->
     <test.forks>1</test.forks>
+    <!-- seconds; the longest module takes 8 minutes on two processors -->
+    <surefire.timeout>1500</surefire.timeout>
     <!-- Of a dependency on another module's tests. Maven resolves it even if no test is compiled, and so no test jar
          is built. Whatever sets maven.test.skip therefore makes this "pom". -->
     <test-fixtures.type>test-jar</test-fixtures.type>
@@ -424,8 +426,6 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <!-- the longest module takes 8 minutes on two processors -->
-            <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <!-- a test that hangs says where, and ends -->
               <junit.jupiter.execution.timeout.default>5 m</junit.jupiter.execution.timeout.default>
