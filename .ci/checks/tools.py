@@ -15,7 +15,7 @@ FIFTH_MODULES = FOURTH_MODULES + ["jdbc"]
 RELEASES = {"acf054e": FIRST_MODULES, "1ec70a2e": SECOND_MODULES, "c18caf97": THIRD_MODULES,
             "d5d2f5ad": FOURTH_MODULES, "2b354823": FOURTH_MODULES, "29b144cf": FIFTH_MODULES,
             "4258050b": FIFTH_MODULES, "13926610": FIFTH_MODULES, "d2fd736f": FIFTH_MODULES,
-            "0d389039": FIFTH_MODULES}
+            "0d389039": FIFTH_MODULES, "6f2b6c70": FIFTH_MODULES}
 CHECKS = Path(__file__).resolve().parent
 ROOT = CHECKS.parent.parent
 WORK = ROOT / "target" / "checks"

@@ -12,6 +12,7 @@ import io.github.backstop.fleet.internal.member.TestServer;
 import io.github.backstop.fleet.internal.watch.ListedOrphans;
 import io.github.backstop.fleet.internal.watch.Watch;
 import io.github.backstop.fleet.internal.watch.WebhookReceiver;
+import io.github.backstop.port.internal.database.PartialCommits;
 import io.github.backstop.port.internal.fleet.RefusedPorts;
 import io.github.backstop.testing.Waits;
 import jakarta.json.JsonObject;
@@ -89,6 +90,8 @@ public final class WebhookRecorder {
             orphans.listings = "EMPTY QM1";
             // The end of failing messages is reported only after minutes.
             awaitNotifications(watch, chat, 2 * TROUBLES, Duration.ofMinutes(1));
+            new PartialCommits(jmx).add("BSTP5002E", Instant.now()); // it has no end
+            awaitNotifications(watch, chat, 2 * TROUBLES + 1, Duration.ZERO);
             return chat.accepted;
         }
     }

@@ -75,7 +75,7 @@ class AlertTablesTest {
     /** The ordered port on "one" waited at a failed message that had ten minutes to live. */
     @Test
     void anotherServerReadsTheExceptionAndTheExpiryOfOne() throws Exception {
-        try (TestServer later = open("0.11.0/postgres.sql", "one", "later");
+        try (TestServer later = open("6f2b6c70/postgres.sql", "one", "later");
                 WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
             IntStream.range(0, 5).forEach(more -> look(watch));
             assertThat(chat.events()).isEmpty();

@@ -40,10 +40,11 @@ class ReleasedCallsTest {
             reply -> OpenForecast.from((CompositeData) reply), reply -> SavedSettings.from((CompositeData) reply),
             reply -> reply, reply -> answering(QueueAccessMXBean.class, reply).getSubscription(),
             reply -> PortStatus.read(answering(ListenerPortMXBean.class, reply).getStatus()),
+            reply -> StatusDetails.read(answering(ListenerPortMXBean.class, reply).getStatus()),
             reply -> StatusDetails.read(answering(ListenerPortMXBean.class, reply).getStatus()));
 
     @ParameterizedTest
-    @CsvSource({"4258050b, 3", "13926610, 4", "d2fd736f, 5", "0d389039, 6"})
+    @CsvSource({"4258050b, 3", "13926610, 4", "d2fd736f, 5", "0d389039, 6", "6f2b6c70, 7"})
     void answersItsCallsAndReadsItsReplies(String release, int count) throws Exception {
         MBeanServer jmx = server();
         Path file = FILES.resolve(release).resolve("calls.ser");
@@ -66,15 +67,19 @@ class ReleasedCallsTest {
                 new ObjectName("io.github.backstop:type=QueueAccess,name=\"LP.NEWS\""));
         PortStatus status = new PortStatus(Condition.RECOVERING, PortStatus.State.RECOVERING, PortStatus.Stopper.NOBODY,
                 PortStatus.Scope.NONE, Set.of(PortStatus.Wait.CONNECTION, PortStatus.Wait.SUBSCRIPTION), "");
-        jmx.registerMBean(new StandardMBean(FakePort.of(ListenerPortMXBean.class, Map.of("Status", status.fields())),
-                ListenerPortMXBean.class, true),
-                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP.NEWS\""));
+        registerPort(jmx, "LP.NEWS", status.fields());
         StatusDetails details = StatusDetails.read(Map.of("traits", "ORDERED", "failure", "REPLIES is full",
                 "failureRemedy", "Empty it.", "refusedMove", "BOQ is full", "moveRemedy", "Raise MAXDEPTH."));
-        jmx.registerMBean(new StandardMBean(FakePort.of(ListenerPortMXBean.class, Map.of("Status", details.fields())),
-                ListenerPortMXBean.class, true),
-                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP.CLAIMS\""));
+        registerPort(jmx, "LP.CLAIMS", details.fields());
+        registerPort(jmx, "LP.QUOTES",
+                StatusDetails.read(Map.of("traits", "EXPIRING", "exception", "shop.NoStock")).fields());
         return jmx;
+    }
+
+    private static void registerPort(MBeanServer jmx, String name, Map<String, String> status) throws Exception {
+        jmx.registerMBean(new StandardMBean(FakePort.of(ListenerPortMXBean.class, Map.of("Status", status)),
+                ListenerPortMXBean.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=" + ObjectName.quote(name)));
     }
 
     private static <T> T answering(Class<T> type, Object reply) {
