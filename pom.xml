@@ -109,6 +109,7 @@
     <picocli.version>4.7.7</picocli.version>
     <commons-dbcp.version>2.13.0</commons-dbcp.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <glassfish.version>7.0.25</glassfish.version>
     <payara-embedded.version>6.2024.8</payara-embedded.version>
 
     <!-- What Backstop is tested with -->

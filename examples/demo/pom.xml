@@ -324,7 +324,7 @@
       <properties>
         <server.groupId>org.glassfish.main.extras</server.groupId>
         <server.artifactId>glassfish-embedded-all</server.artifactId>
-        <server.version>7.0.25</server.version>
+        <server.version>${glassfish.version}</server.version>
       </properties>
     </profile>
     <profile>

@@ -288,7 +288,8 @@
                 <echo level="warning">The first run downloads application servers: WildFly ${wildfly.version} (260 MB),
                   WildFly ${wildfly-javax.version} (210 MB),
 Open Liberty ${openliberty.version} (340 MB), Payara ${payara.version} (170 MB), Payara Micro
-${payara-micro.version} and ${payara7-micro.version} (100 MB each), Payara embedded ${payara-embedded.version} (140 MB).
+${payara-micro.version} and ${payara7-micro.version} (100 MB each), Payara embedded ${payara-embedded.version} (140 MB),
+GlassFish embedded ${glassfish.version} (90 MB).
 They are unpacked below ${servers.directory} and run on free ports of the loopback address.</echo>
               </target>
             </configuration>
@@ -426,6 +427,12 @@ They are unpacked below ${servers.directory} and run on free ports of the loopba
                   <artifactId>payara-embedded-all</artifactId>
                   <version>${payara-embedded.version}</version>
                   <destFileName>payara-embedded.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.glassfish.main.extras</groupId>
+                  <artifactId>glassfish-embedded-all</artifactId>
+                  <version>${glassfish.version}</version>
+                  <destFileName>glassfish-embedded.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>

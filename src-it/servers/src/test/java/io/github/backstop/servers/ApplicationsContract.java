@@ -10,28 +10,19 @@ import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.servers.probe.ProbeServlet;
 import io.github.backstop.servers.probe.Sender;
 import io.github.backstop.servers.probe.WebSphereServlet;
-import io.micrometer.common.KeyValue;
-import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.logging.LogFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.context.ApplicationContext;
-import org.springframework.core.SpringVersion;
-import org.springframework.jms.core.JmsTemplate;
-import org.springframework.transaction.TransactionManager;
 
 /** What applications written for IBM's adapter do, tried by a probe application beside the order example. */
 abstract class ApplicationsContract extends OrderExampleContract {
@@ -93,25 +84,13 @@ abstract class ApplicationsContract extends OrderExampleContract {
                 .text("WEB-INF/jboss-web.xml", Stream.of("queues", "topics", "other", "mainframe", "news")
                         .map(WILDFLY_BINDING::formatted).collect(Collectors.joining("", "<jboss-web>", "</jboss-web>")))
                 .write(site.directory().resolve("probe.war")));
-        edition().adapt(withSpring().classes("WEB-INF/classes/", WebSphereServlet.class)
+        edition().adapt(edition().warWithSpring().classes("WEB-INF/classes/", WebSphereServlet.class)
                 .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: deployment.backstop.rar\n")
                 .text("WEB-INF/beans.xml", "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version=\"4.0\""
                         + " bean-discovery-mode='none'/>")
                 .text("WEB-INF/jboss-web.xml", "<jboss-web>" + WILDFLY_BINDING.formatted("castable") + "</jboss-web>")
                 .write(site.directory().resolve("websphere.war")));
         install(site);
-    }
-
-    private Archive withSpring() throws Exception {
-        Archive war = new Archive();
-        if (edition() == Edition.JAKARTA) {
-            return war.libraries("WEB-INF/lib/", JmsTemplate.class, ApplicationContext.class, BeanFactory.class,
-                    SpringVersion.class, TransactionManager.class, LogFactory.class, Observation.class, KeyValue.class);
-        }
-        for (Path jar : Edition.javaxSpring()) {
-            war.file("WEB-INF/lib/", jar);
-        }
-        return war;
     }
 
     @BeforeEach

@@ -3,14 +3,22 @@ package io.github.backstop.servers;
 
 import io.github.backstop.ejb.Backstopped;
 import io.github.backstop.servers.sequences.Attempt;
+import io.github.backstop.servers.sequences.CarelessServlet;
 import io.github.backstop.servers.sequences.Ending;
+import io.github.backstop.servers.sequences.KeptObjectsBean;
 import io.github.backstop.servers.sequences.NestedEjb;
 import io.github.backstop.servers.sequences.NestedService;
 import io.github.backstop.servers.sequences.OwnTransactionEjb;
+import io.github.backstop.servers.sequences.Pool;
+import io.github.backstop.servers.sequences.PoolBeans;
 import io.github.backstop.servers.sequences.Scope;
+import io.github.backstop.servers.sequences.ScopedSender;
 import io.github.backstop.servers.sequences.Sender;
+import io.github.backstop.servers.sequences.Senders;
 import io.github.backstop.servers.sequences.Sequence;
 import io.github.backstop.servers.sequences.SequenceBean;
+import io.github.backstop.servers.sequences.SingletonEjb;
+import io.github.backstop.servers.sequences.SpringSender;
 import io.github.backstop.servers.sequences.StatefulEjb;
 import io.github.backstop.servers.sequences.Step;
 import io.github.backstop.servers.sequences.UntransactedSequenceBean;
@@ -34,8 +42,8 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
 
     /** Each is also the name of a bean and of a queue. */
     List<String> ports() {
-        return Stream.concat(cells.stream().map(BeanCell::name), sequencePorts.stream().map(SequencePort::name))
-                .toList();
+        return Stream.of(cells.stream().map(BeanCell::name), sequencePorts.stream().map(SequencePort::name),
+                KeptObjects.PORTS.stream()).flatMap(names -> names).toList();
     }
 
     String mqsc() {
@@ -46,11 +54,13 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
 
     Archive archive(BeanServer server) throws IOException, URISyntaxException {
         Stream<String> beans = Stream.concat(cells.stream().map(BeanCell::descriptor),
-                sequencePorts.stream().map(SequencePort::descriptor));
-        Archive archive = new Archive()
+                Stream.concat(sequencePorts.stream().map(SequencePort::descriptor), KeptObjects.descriptors()));
+        Archive archive = server.edition().warWithSpring()
                 .classes(CLASSES, Attempt.class, Ending.class, NestedEjb.class, NestedService.class,
                         OwnTransactionEjb.class, Scope.class, Sender.class, Sequence.class, SequenceBean.class,
-                        StatefulEjb.class, Step.class, UntransactedSequenceBean.class, Work.class)
+                        StatefulEjb.class, Step.class, UntransactedSequenceBean.class, Work.class, Pool.class,
+                        PoolBeans.class, Senders.class, ScopedSender.class, SingletonEjb.class, SpringSender.class,
+                        KeptObjectsBean.class, CarelessServlet.class)
                 .text("WEB-INF/beans.xml", "")
                 .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
                 .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports()))

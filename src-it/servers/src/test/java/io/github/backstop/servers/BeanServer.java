@@ -15,51 +15,99 @@ import java.util.stream.Stream;
 
 /** Starts a server with the distribution's production set-up, without TLS, the console and the sample. */
 enum BeanServer {
-    PAYARA_6, PAYARA_7, WILDFLY, LIBERTY, LIBERTY_JAVAX;
+    PAYARA_6, PAYARA_7, WILDFLY, LIBERTY, LIBERTY_JAVAX, GLASSFISH,
+    /** Payara 6, as if it had renamed its list of a bean's connections. */
+    PAYARA_CHANGED;
 
     private static final String APPLICATION = "beans.war";
 
+    /**
+     * @param httpPort for Payara and GlassFish
+     * @param pools    further connection factories, in the language of the server's set-up file
+     */
+    record Additions(int httpPort, String pools) { }
+
     boolean isPayara() {
-        return this == PAYARA_6 || this == PAYARA_7;
+        return this == PAYARA_6 || this == PAYARA_7 || this == PAYARA_CHANGED || this == GLASSFISH;
+    }
+
+    /** The server's default. */
+    int poolSize() {
+        if (isPayara()) {
+            return 32;
+        }
+        return this == WILDFLY ? 20 : 50;
+    }
+
+    Edition edition() {
+        return this == LIBERTY_JAVAX ? Edition.JAVAX : Edition.JAKARTA;
     }
 
     /** @param beans the names of the application's message-driven beans */
     ServerProcess start(Archive application, List<String> beans, int mqPort, int databasePort)
             throws IOException, URISyntaxException {
+        return start(application, beans, mqPort, databasePort, new Additions(FreePorts.one(), ""));
+    }
+
+    ServerProcess start(Archive application, List<String> beans, int mqPort, int databasePort, Additions additions)
+            throws IOException, URISyntaxException {
         Site site = Site.prepare("BeanTableIT-" + this, System.getProperty("servers.client"), mqPort, List.of())
-                .with(this == LIBERTY_JAVAX ? Edition.JAVAX : Edition.JAKARTA);
+                .with(edition());
         List<String> libraries = ChaosDatabase.copyLibraries(site, DatabaseProduct.POSTGRESQL);
         new ChaosSetup(site, ChaosPool.of(DatabaseProduct.POSTGRESQL), libraries).writeVariables(databasePort);
         site.edition().adapt(application.write(site.directory().resolve(APPLICATION)));
+        if (this == PAYARA_CHANGED) {
+            ChangedAdapter.misspell(site.directory().resolve("backstop.rar"), "getExistingResourceList");
+        }
         return switch (this) {
-            case PAYARA_6 -> payara(site, Path.of(System.getProperty("java.home"), "bin", "java"),
-                    Site.server("payara-micro.jar"), libraries);
-            case PAYARA_7 -> payara(site, Payara7.java(), Payara7.jar(), libraries);
-            case WILDFLY -> wildFly(site);
-            case LIBERTY -> liberty(site, beans, "persistence-3.1", "enterpriseBeansHome-4.0");
-            case LIBERTY_JAVAX -> liberty(site, beans, "jpa-2.2", "ejbHome-3.2");
+            case PAYARA_6, PAYARA_CHANGED -> payara(site, Path.of(System.getProperty("java.home"), "bin", "java"),
+                    Site.server("payara-micro.jar"), libraries, additions);
+            case PAYARA_7 -> payara(site, Payara7.java(), Payara7.jar(), libraries, additions);
+            case GLASSFISH -> glassFish(site, libraries, additions);
+            case WILDFLY -> wildFly(site, additions);
+            case LIBERTY -> liberty(site, beans, additions, "persistence-3.1", "enterpriseBeansHome-4.0");
+            case LIBERTY_JAVAX -> liberty(site, beans, additions, "jpa-2.2", "ejbHome-3.2");
         };
     }
 
-    private static ServerProcess payara(Site site, Path java, Path jar, List<String> libraries) throws IOException {
-        String adapter = shipped("payara.asadmin").replaceAll(":ssl\\w+=\\S+?}|deploy .*console.war\n", "");
-        Path commands = site.write(shipped("postgresql.asadmin") + adapter, "beans.asadmin");
-        ServerProcess server = PayaraMicro.launch(java, jar, site, commands, FreePorts.one(), "--addlibs",
+    private static String payaraCommands(Additions additions) throws IOException {
+        return shipped("postgresql.asadmin") + shipped("payara.asadmin")
+                .replaceAll(":ssl\\w+=\\S+?}|deploy .*console.war\n", "")
+                .replace("deploy " + APPLICATION, additions.pools() + "deploy " + APPLICATION);
+    }
+
+    /** GlassFish has another form of variables, and its embedded edition takes neither quotes nor JVM options. */
+    private static ServerProcess glassFish(Site site, List<String> libraries, Additions additions) throws IOException {
+        String commands = payaraCommands(additions).replaceAll("'|create-jvm-options.*\n|:keepOrder=\\S+", "");
+        for (String variable : Files.readAllLines(site.directory().resolve("server.env"))) {
+            String[] parts = variable.split("=", 2);
+            commands = commands.replace("${ENV\\=" + parts[0] + "}", parts[1]);
+        }
+        return PayaraEmbedded.startGlassFish(site, site.write(commands, "beans.asadmin"), additions.httpPort(),
+                libraries);
+    }
+
+    private static ServerProcess payara(Site site, Path java, Path jar, List<String> libraries, Additions additions)
+            throws IOException {
+        Path commands = site.write(payaraCommands(additions), "beans.asadmin");
+        ServerProcess server = PayaraMicro.launch(java, jar, site, commands, additions.httpPort(), "--addlibs",
                 String.join(File.pathSeparator, libraries));
         PayaraMicro.awaitStart(server);
         return server;
     }
 
-    private static ServerProcess wildFly(Site site) throws IOException {
+    private static ServerProcess wildFly(Site site, Additions additions) throws IOException {
         String dataSource = shipped("postgresql.cli").replace("module add", WildFly.ownModules(site));
-        String adapter = shipped("wildfly.cli").replaceAll("./config-properties=ssl.*\n|deploy .*\\.ear\n", "");
+        String adapter = shipped("wildfly.cli").replaceAll("./config-properties=ssl.*\n|deploy .*\\.ear\n", "")
+                .replace("cd /\n", additions.pools() + "cd /\n");
         WildFly wildFly = new WildFly();
         ServerProcess server = wildFly.launch(site);
         wildFly.configure(site, site.write(dataSource + adapter, "beans.cli"));
         return server;
     }
 
-    private static ServerProcess liberty(Site site, List<String> beans, String... features) throws IOException {
+    private static ServerProcess liberty(Site site, List<String> beans, Additions additions, String... features)
+            throws IOException {
         String added = Stream.of(features).map("<feature>%s</feature>"::formatted).collect(joining());
         String specifications = beans.stream()
                 .map("<jmsActivationSpec id='beans/%s'><properties.backstop/></jmsActivationSpec>"::formatted)
@@ -68,7 +116,7 @@ enum BeanServer {
                 .replaceAll("\\s+ssl\\w+=\"[^\"]+\"|<application type=\"ear\".*|type=\"ejb\"", "")
                 .replaceAll("<feature>(appSecurity|restfulWS).*|(?s:<basicRegistry>.*</basicRegistry>)", "")
                 .replace("httpPort=\"9080\"", "httpPort=\"-1\"")
-                .replace("</featureManager>", added + "</featureManager>"
+                .replace("</featureManager>", added + "</featureManager>" + additions.pools()
                         + "<applicationManager startTimeout='10m'/>" + specifications), Liberty.SERVER + "server.xml");
         site.write(shipped("postgresql.xml"), Liberty.SERVER + "configDropins/defaults/database.xml");
         return new Liberty().launch(site);

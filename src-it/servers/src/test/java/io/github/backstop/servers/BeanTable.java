@@ -4,7 +4,11 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.servers.BeanCell.Fault;
+import io.github.backstop.testing.FreePorts;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,20 +24,32 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
                  BeanLedger ledger) {
 
     static void run(BeanServer product, BeanApplication application, int sequencesPerPort) throws Exception {
-        assertThat(application.ports()).isNotEmpty();
+        assertThat(application.cells().size() + application.sequencePorts().size()).isPositive();
         List<BeanCell> cells = application.cells();
+        List<SequencePort> sequencePorts = application.sequencePorts();
+        Path store = Files.createTempDirectory(Path.of(System.getProperty("servers.target")), "store");
+        EmbeddedQueueManager.Builder queueManager = EmbeddedQueueManager.named("QM1").port(FreePorts.one())
+                .store(store).mqsc(application.mqsc());
+        BeanServer.Additions additions = new BeanServer.Additions(FreePorts.one(), FurtherPools.of(product));
         try (ChaosDatabase database = new ChaosDatabase();
-                ClientQueues queues = new ClientQueues("QM1", application.mqsc());
+                ClientQueues queues = new ClientQueues("QM1", queueManager.start());
                 ServerProcess server = product.start(application.archive(product), application.ports(), queues.port(),
-                        database.port());
+                        database.port(), additions);
                 ServerPorts ports = ServerPorts.of(server.java())) {
-            List<String> violations = new ArrayList<>(new SequenceRun(product, database, queues, ports, server)
-                    .play(application.sequencePorts(), sequencesPerPort));
+            boolean lacksName = product == BeanServer.PAYARA_CHANGED;
+            assertThat(server.output().contains("BSTP2100W")).as("a private name is missing").isEqualTo(lacksName);
+            SequenceRun sequences = new SequenceRun(product, database, queues, ports, server);
+            List<String> violations = new ArrayList<>(sequences.play(sequencePorts, sequencesPerPort));
+            if (product.isPayara() && !lacksName) {
+                new KeptObjects(queues, additions.httpPort()).verify();
+            }
+            violations.addAll(sequences.countConnections(sequencePorts));
             BeanLedger ledger = new BeanLedger(queues, ports);
             if (!cells.isEmpty()) {
                 new BeanTable(cells, database, queues, ports, ledger).play();
             }
             violations.addAll(ledger.violations());
+            violations.addAll(sequences.restartQueueManager(sequencePorts, queueManager::start));
 
             assertThat(violations).withFailMessage(() -> String.join("\n", violations)).isEmpty();
             assertThat(database.inDoubt()).isEmpty();

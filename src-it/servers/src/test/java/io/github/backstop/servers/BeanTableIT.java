@@ -15,7 +15,7 @@ class BeanTableIT {
     @Test
     void theHardestCellsOnPayara() throws Exception {
         run(BeanServer.PAYARA_6, "CDI|JPA_QUERY.BAD|CATCH.*OUTAGE|FATAL|COMMIT|BACKSTOPPED"
-                + "|FOUR_SESSIONS|OWN_TRANSACTIONS", 10);
+                + "|FOUR_SESSIONS|OWN_TRANSACTIONS|SHARED_SESSIONS|WITHOUT_XA", 10);
     }
 
     static void run(BeanServer server) throws Exception {

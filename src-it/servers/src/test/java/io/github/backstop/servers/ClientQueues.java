@@ -4,6 +4,7 @@ package io.github.backstop.servers;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.record.Recorder;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -15,13 +16,14 @@ import java.util.Arrays;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Supplier;
 
 /** An embedded queue manager and IBM's client, both outside the server. */
 final class ClientQueues implements AutoCloseable {
 
     private static final long PATIENCE_MILLIS = 60_000;
 
-    private final EmbeddedQueueManager queueManager;
+    private volatile EmbeddedQueueManager queueManager;
     private final MQConnectionFactory factory = new MQConnectionFactory();
 
     ClientQueues(String name, String mqsc) {
@@ -42,6 +44,16 @@ final class ClientQueues implements AutoCloseable {
     /** TCP, on the loopback address. */
     int port() {
         return queueManager.port();
+    }
+
+    /** @param start must use the same port and store */
+    void restart(Supplier<EmbeddedQueueManager> start) {
+        queueManager.close();
+        queueManager = start.get();
+    }
+
+    Recorder recorder() {
+        return queueManager.recorder();
     }
 
     void mqsc(String commands) {

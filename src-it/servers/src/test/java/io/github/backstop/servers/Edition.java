@@ -5,8 +5,11 @@ import static java.util.Map.entry;
 
 import io.github.backstop.edition.internal.ArchiveConverter;
 import io.github.backstop.edition.internal.RenamedSources;
+import io.micrometer.common.KeyValue;
+import io.micrometer.observation.Observation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,6 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.SpringVersion;
+import org.springframework.jms.core.JmsTemplate;
+import org.springframework.transaction.TransactionManager;
 
 /** Which of Backstop's editions a site has, and what that changes in its archives and set-up files. */
 enum Edition {
@@ -66,11 +75,19 @@ enum Edition {
         }
     }
 
-    /** Spring's JMS support, in the last version for Java EE. */
-    static List<Path> javaxSpring() throws IOException {
-        try (Stream<Path> jars = Files.list(ARCHIVES.resolve("spring-javax"))) {
-            return jars.toList();
+    /** Begins a WAR with Spring's JMS support, which for the javax edition is the last version for Java EE. */
+    Archive warWithSpring() throws IOException, URISyntaxException {
+        Archive war = new Archive();
+        if (this == JAKARTA) {
+            return war.libraries("WEB-INF/lib/", JmsTemplate.class, ApplicationContext.class, BeanFactory.class,
+                    SpringVersion.class, TransactionManager.class, LogFactory.class, Observation.class, KeyValue.class);
         }
+        try (Stream<Path> jars = Files.list(ARCHIVES.resolve("spring-javax"))) {
+            for (Path jar : jars.toList()) {
+                war.file("WEB-INF/lib/", jar);
+            }
+        }
+        return war;
     }
 
     /** A file of the javax edition's deploy directory. */

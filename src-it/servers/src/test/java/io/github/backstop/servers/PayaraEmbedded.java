@@ -2,6 +2,7 @@
 package io.github.backstop.servers;
 
 import io.github.backstop.testing.FreePorts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,12 +29,29 @@ final class PayaraEmbedded implements Server {
 
     @Override
     public ServerProcess start(Site site) {
-        Stream<Object> java = Stream.of(Path.of(System.getProperty("java.home"), "bin", "java"),
-                "-Dbackstop.http.port=" + FreePorts.one(), "-Dbackstop.iiop.port=" + FreePorts.one());
+        return start(site, Site.server("payara-embedded.jar") + ":" + TESTS.toAbsolutePath(), DOMAIN,
+                site.guide("payara/first-port.asadmin", "first-port.asadmin"), FreePorts.one());
+    }
+
+    /** GlassFish 7.0 can fail a deployment if Weld loads classes on several threads. */
+    static ServerProcess startGlassFish(Site site, Path commands, int httpPort, List<String> libraries)
+            throws IOException {
+        // With all the tests on its class path, the server would not load an application's classes from its archive.
+        Path main = new Archive().classes("", PayaraEmbedded.class, Server.class)
+                .write(site.directory().resolve("main.jar"));
+        return start(site, Site.server("glassfish-embedded.jar") + ":" + main + ":" + String.join(":", libraries),
+                DOMAIN.resolveSibling("glassfish-domain.xml"), commands, httpPort,
+                "-Dorg.jboss.weld.bootstrap.concurrentDeployment=false",
+                "-Dorg.jboss.weld.bootstrap.preloaderThreadPoolSize=0");
+    }
+
+    private static ServerProcess start(Site site, String jars, Path domain, Path commands, int httpPort,
+                                       String... options) {
+        Stream<Object> java = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java"),
+                "-Dbackstop.http.port=" + httpPort, "-Dbackstop.iiop.port=" + FreePorts.one()), Stream.of(options));
         Stream<Object> opened = OPENED.stream().map(name -> "--add-opens=" + name + "=ALL-UNNAMED");
-        Stream<Object> program = Stream.of("-cp", Site.server("payara-embedded.jar") + ":" + TESTS.toAbsolutePath(),
-                PayaraEmbedded.class.getName(), DOMAIN.toAbsolutePath().normalize(),
-                site.guide("payara/first-port.asadmin", "first-port.asadmin"));
+        Stream<Object> program = Stream.of("-cp", jars,
+                PayaraEmbedded.class.getName(), domain.toAbsolutePath().normalize(), commands);
         return new Command(site.directory(), "server", Stream.of(java, opened, program).flatMap(words -> words)
                 .toArray()).start().awaitOutput(READY);
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes a port's sequences from a seed, so that each server gets the same. */
@@ -21,9 +22,11 @@ final class SequenceGenerator {
             "once 0:BEAN:@:RETURN 1:EJB_NEW:@:RETURN 2:BEAN:@+ROW:UNCHECKED");
     /** The server discards the bean with its open session. */
     private static final String DISCARD = "once 0:BEAN:FIELD:UNCHECKED";
-    /** The bean's session may still be in another batch, and then Payara enlists it as the nested bean returns. */
-    private static final String ENLISTED_ON_RETURN = "once 0:EJB_NEW:ROW:RETURN 1:BEAN:FIELD+FRESH:RETURN";
+    /** The bean's session may still be in another batch, which ends while the nested bean runs. */
+    private static final String AFTER_NESTED_BEAN = "once 0:EJB_NEW:ROW:RETURN 1:BEAN:FIELD+FRESH:RETURN";
     private static final String HEALTHY = "once 0:BEAN:FIELD+STATIC_SESSION+FRESH:RETURN";
+    /** The other kinds disturb the deliveries beside them. */
+    private static final Work[] RANDOM_WORK = EnumSet.range(Work.ROW, Work.CACHED).toArray(Work[]::new);
 
     private final SequencePort port;
     private final Random random;
@@ -37,11 +40,45 @@ final class SequenceGenerator {
     /** Returns the sequences that every run has, and then {@code count} random ones. */
     static List<Sequence> generate(SequencePort port, long seed, int count, int poolSize) {
         SequenceGenerator generator = new SequenceGenerator(port, seed);
-        generator.addFixed(poolSize);
+        generator.addSharedSessions();
+        if (port != SequencePort.SHARED_SESSIONS) {
+            generator.addFixed(poolSize);
+        }
         for (int i = 0; i < count; i++) {
             generator.addRandom();
         }
         return generator.sequences;
+    }
+
+    /** Healthy messages that use each kind of kept session, with ids that contain the given name. */
+    static List<Sequence> keptSessions(SequencePort port, String name) {
+        Scope scope = port == SequencePort.OWN_TRANSACTIONS ? Scope.OWN : Scope.BEAN;
+        return IntStream.range(0, 12).mapToObj(number -> Sequence.parse(port + "-" + name + number + " once 0:" + scope
+                + ":FIELD+ROW+STATIC_SESSION+SINGLETON+READER:RETURN 1:EJB_REQUIRED:EJB_FIELD:RETURN")).toList();
+    }
+
+    /** Holds all connections of the port's pool at the same time, so it waits in vain if one has leaked. */
+    static Sequence wholePool(SequencePort port, int poolSize) {
+        return Sequence.parse(port + "-pool once 0:EJB_NONE:AFTER_CLOSING_ALL" + "+HELD".repeat(poolSize) + ":RETURN");
+    }
+
+    /** Sessions that are used or closed outside the call that has opened them. */
+    private void addSharedSessions() {
+        add("once 0:EJB_REQUIRED:ROW+TEMPLATE:RETURN");
+        if (port == SequencePort.OWN_TRANSACTIONS) {
+            for (int i = 0; i < 20; i++) {
+                add("once 0:BEAN:CACHED:RETURN 1:OWN:CACHED+ROW:RETURN");
+            }
+        }
+        if (port != SequencePort.SHARED_SESSIONS && port != SequencePort.WITHOUT_XA) {
+            return;
+        }
+        for (Work work : List.of(Work.SCOPED, Work.RECONNECTED, Work.STATIC_SESSION, Work.SINGLETON)) {
+            for (int i = 1; i <= 30; i++) {
+                Ending failure = i % 3 == 0 ? Ending.UNCHECKED : Ending.ROLLBACK_ONLY;
+                add("once 0:BEAN:" + work + "+ROW:" + (i % 5 == 0 ? failure : Ending.RETURN));
+            }
+        }
     }
 
     private void addFixed(int poolSize) {
@@ -71,7 +108,12 @@ final class SequenceGenerator {
         }
         if (port == SequencePort.BATCHES) {
             for (int i = 0; i < 200; i++) {
-                add(ENLISTED_ON_RETURN);
+                add(AFTER_NESTED_BEAN);
+            }
+        }
+        if (port == SequencePort.LOCAL_BATCHES) {
+            for (int i = 0; i <= poolSize; i++) {
+                add(HEALTHY);
             }
         }
         if (port == SequencePort.OWN_TRANSACTIONS) {
@@ -116,7 +158,7 @@ final class SequenceGenerator {
         if (scope == Scope.OWN && port != SequencePort.OWN_TRANSACTIONS) {
             scope = Scope.BEAN;
         }
-        List<Work> work = Stream.generate(() -> any(Work.values())).limit(1L + random.nextInt(3)).toList();
+        List<Work> work = Stream.generate(() -> any(RANDOM_WORK)).limit(1L + random.nextInt(3)).toList();
         Ending ending = ending(scope);
         boolean catchable = ending.isException() && scope != Scope.INTERCEPTOR;
         return new Step(index, scope, work, ending, catchable && random.nextBoolean());

@@ -52,7 +52,7 @@ final class SequenceLedger {
             wrong.add("moved " + moves + " times");
         }
         int needed = failsFirst ? 2 : 1;
-        boolean mayRepeat = poison || port == SequencePort.BATCHES;
+        boolean mayRepeat = poison || port.hasBatches();
         if (deliveries < needed || (deliveries > needed && !mayRepeat)) {
             wrong.add("delivered " + deliveries + " times");
         }

@@ -6,10 +6,12 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,21 +28,27 @@ public final class Attempt implements AutoCloseable {
     public static final String FAILED = "sequence failed: ";
 
     private static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>();
-    private static final Sender STATIC_SESSION = Sender.ofSession();
-    private static final Sender STATIC_CONTEXT = Sender.ofContext();
+    private static final Senders STATIC_SESSION = new Senders(Sender::ofSession);
+    private static final Senders STATIC_CONTEXT = new Senders(Sender::ofContext);
 
     private final Sequence sequence;
     private final int number;
     private final Fields fields;
-    private final Sender session = Sender.ofSession();
-    private final Sender context = Sender.ofContext();
+    private final Pool pool;
+    private final Sender session;
+    private final Sender context;
+    private final List<Sender> held = new ArrayList<>();
 
     /** What the message-driven bean keeps. */
-    record Fields(Connection connection, Sender sender, JMSContext injected, StatefulEjb.Home home) { }
+    record Fields(Connection connection, Senders senders, JMSContext injected, StatefulEjb.Home home,
+                  ScopedSender scoped, SingletonEjb singleton) { }
 
-    Attempt(Sequence sequence, Fields fields) {
+    Attempt(Sequence sequence, Pool pool, Fields fields) {
         this.sequence = sequence;
+        this.pool = pool;
         this.fields = fields;
+        session = Sender.ofSession(pool);
+        context = Sender.ofContext(pool);
         number = COUNTS.merge(sequence.id(), 1, Integer::sum);
         System.out.println(BEGUN + sequence.id() + " " + number);
     }
@@ -59,11 +67,11 @@ public final class Attempt implements AutoCloseable {
     }
 
     void take(Step step) throws IOException, Ending.Refused {
-        take(step, fields.sender());
+        take(step, fields.senders());
     }
 
     /** @param own the field of the bean that takes the step */
-    void take(Step step, Sender own) throws IOException, Ending.Refused {
+    void take(Step step, Senders own) throws IOException, Ending.Refused {
         try {
             for (int position = 0; position < step.work().size(); position++) {
                 write(step.work().get(position), sequence.id() + " " + step.entry(number, position), own);
@@ -90,17 +98,18 @@ public final class Attempt implements AutoCloseable {
         }
     }
 
-    private void write(Work work, String text, Sender own) throws JMSException, NamingException, SQLException {
+    private void write(Work work, String text, Senders own) throws JMSException, NamingException, SQLException {
         switch (work) {
             case ROW -> insert(text);
             case FRESH -> {
-                try (Sender fresh = Sender.ofSession()) {
+                try (Sender fresh = Sender.ofSession(pool)) {
+                    fresh.open(pool.lookUp());
                     fresh.send(text);
                 }
             }
-            case UNCLOSED -> Sender.ofContext().send(text);
+            case UNCLOSED -> Sender.ofContext(pool).send(text);
             case AFTER_REMOVAL -> {
-                StatefulEjb.openAndRemove(fields.home());
+                StatefulEjb.openAndRemove(fields.home(), pool);
                 write(Work.FRESH, text, own);
             }
             case METHOD_SESSION -> session.send(text);
@@ -110,16 +119,58 @@ public final class Attempt implements AutoCloseable {
                     fresh.createProducer(fresh.createQueue(Sender.REPLIES)).send(fresh.createTextMessage(text));
                 }
             }
-            case FIELD -> fields.sender().send(text);
-            case EJB_FIELD -> own.send(text);
+            case FIELD -> fields.senders().of(pool).send(text);
+            case EJB_FIELD -> own.of(pool).send(text);
             case STATIC_SESSION -> {
                 synchronized (STATIC_SESSION) {
-                    STATIC_SESSION.send(text);
+                    STATIC_SESSION.of(pool).send(text);
                 }
             }
-            case STATIC_CONTEXT -> STATIC_CONTEXT.send(text);
+            case STATIC_CONTEXT -> STATIC_CONTEXT.of(pool).send(text);
             case INJECTED -> Sender.send(fields.injected(), text);
+            case READER -> write(Work.EJB_READER, text, fields.senders());
+            case EJB_READER -> {
+                own.of(pool).takeToken();
+                own.of(pool).send(text);
+            }
+            case BROWSER -> {
+                try (Sender fresh = Sender.ofSession(pool)) {
+                    fresh.browseToken();
+                    fresh.send(text);
+                }
+            }
+            case RECONNECTED -> {
+                synchronized (STATIC_SESSION) {
+                    STATIC_SESSION.close();
+                    STATIC_SESSION.of(pool).send(text);
+                }
+            }
+            case SCOPED -> {
+                if (hasTransaction()) {
+                    fields.scoped().send(pool, text);
+                } else {
+                    write(Work.FRESH, text, own);
+                }
+            }
+            case SINGLETON -> fields.singleton().send(pool, text);
+            case TEMPLATE -> SpringSender.send(pool, hasTransaction(), text);
+            case CACHED -> SpringSender.sendCached(text);
+            case AFTER_CLOSING_ALL -> {
+                Senders.closeAll();
+                SpringSender.emptyCache();
+                write(Work.FRESH, text, own);
+            }
+            case HELD -> {
+                Sender further = Sender.ofContext(pool);
+                held.add(further);
+                further.send(text);
+            }
         }
+    }
+
+    private static boolean hasTransaction() throws NamingException {
+        return InitialContext.<TransactionSynchronizationRegistry>doLookup(
+                "java:comp/TransactionSynchronizationRegistry").getTransactionKey() != null;
     }
 
     private static void insert(String text) throws NamingException, SQLException {
@@ -145,5 +196,6 @@ public final class Attempt implements AutoCloseable {
     public void close() {
         session.close();
         context.close();
+        held.forEach(Sender::close);
     }
 }

@@ -11,24 +11,33 @@ import java.io.IOException;
 @Stateless
 public class NestedEjb {
 
-    private final Sender sender = Sender.ofSession();
+    private final Senders senders = new Senders(Sender::ofSession);
 
     public void required(Attempt attempt, Step step) throws IOException, Ending.Refused {
-        attempt.take(step, sender);
+        take(attempt, step);
     }
 
     @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
     public void requiresNew(Attempt attempt, Step step) throws IOException, Ending.Refused {
-        attempt.take(step, sender);
+        take(attempt, step);
     }
 
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public void notSupported(Attempt attempt, Step step) throws IOException, Ending.Refused {
-        attempt.take(step, sender);
+        take(attempt, step);
+    }
+
+    private void take(Attempt attempt, Step step) throws IOException, Ending.Refused {
+        try {
+            attempt.take(step, senders);
+        } catch (IllegalArgumentException discards) {
+            senders.abandon();
+            throw discards;
+        }
     }
 
     @PreDestroy
     void close() {
-        sender.close();
+        senders.close();
     }
 }

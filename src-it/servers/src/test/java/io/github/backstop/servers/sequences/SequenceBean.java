@@ -31,6 +31,10 @@ public class SequenceBean implements MessageListener {
     private OwnTransactionEjb ownTransaction;
     @EJB
     private StatefulEjb.Home home;
+    @EJB
+    private SingletonEjb singleton;
+    @Inject
+    private ScopedSender scoped;
     @Inject
     private NestedService service;
     @Inject
@@ -43,26 +47,34 @@ public class SequenceBean implements MessageListener {
     @PostConstruct
     void open() {
         int instance = INSTANCES.incrementAndGet();
-        Sender sender = instance % 2 == 0 ? Sender.ofSession() : Sender.ofContext();
+        Senders senders = new Senders(instance % 2 == 0 ? Sender::ofSession : Sender::ofContext);
         try {
-            fields = new Attempt.Fields(Sender.factory().createConnection(), sender, injected, home);
-            if (instance % 3 != 0) {
-                sender.open();
+            fields = new Attempt.Fields(pool().lookUp().createConnection(), senders, injected, home, scoped, singleton);
+            if (opensEarly(instance)) {
+                senders.of(pool()).open();
             }
         } catch (JMSException | NamingException e) {
             throw new EJBException(e);
         }
     }
 
+    protected boolean opensEarly(int instance) {
+        return instance % 3 != 0;
+    }
+
+    protected Pool pool() {
+        return Pool.XA;
+    }
+
     @PreDestroy
     void close() {
-        fields.sender().close();
+        fields.senders().close();
     }
 
     @AroundInvoke
     Object intercept(InvocationContext call) throws Exception {
         Message message = (Message) call.getParameters()[0];
-        try (Attempt present = new Attempt(Sequence.parse(message.getBody(String.class)), fields)) {
+        try (Attempt present = new Attempt(Sequence.parse(message.getBody(String.class)), pool(), fields)) {
             attempt = present;
             attempt.open();
             call.proceed();
@@ -74,6 +86,9 @@ public class SequenceBean implements MessageListener {
             return null;
         } catch (Exception e) {
             attempt.reportUnlessPlanned(e);
+            if (e instanceof IllegalArgumentException) {
+                fields.senders().abandon();
+            }
             throw e;
         }
     }

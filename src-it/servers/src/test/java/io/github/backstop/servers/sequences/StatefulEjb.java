@@ -23,7 +23,7 @@ public class StatefulEjb {
 
     /** Creates the bean. */
     public interface Home extends EJBLocalHome {
-        View create() throws CreateException;
+        View create(Pool pool) throws CreateException;
     }
 
     /** What its caller sees. */
@@ -31,9 +31,9 @@ public class StatefulEjb {
         void open() throws JMSException, NamingException;
     }
 
-    static void openAndRemove(Home home) throws JMSException, NamingException {
+    static void openAndRemove(Home home, Pool pool) throws JMSException, NamingException {
         try {
-            View bean = home.create();
+            View bean = home.create(pool);
             bean.open();
             bean.remove();
         } catch (CreateException | RemoveException e) {
@@ -42,8 +42,8 @@ public class StatefulEjb {
     }
 
     @Init
-    public void create() {
-        sender = Sender.ofSession();
+    public void create(Pool pool) {
+        sender = Sender.ofSession(pool);
     }
 
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

@@ -22,5 +22,24 @@ public enum Work {
     STATIC_SESSION,
     /** Shared by all deliveries, without a lock. */
     STATIC_CONTEXT,
-    INJECTED
+    INJECTED,
+    /** As FIELD, after that session's kept consumer has received a token. */
+    READER,
+    /** As EJB_FIELD, after that session's kept consumer has received a token. */
+    EJB_READER,
+    /** As FRESH, after that session has browsed. */
+    BROWSER,
+    /** As STATIC_SESSION, after closing the session that any delivery may have opened. */
+    RECONNECTED,
+    /** Closed when its transaction has completed. Without one, as FRESH. */
+    SCOPED,
+    SINGLETON,
+    /** Of Spring's template, which is transacted in a transaction. */
+    TEMPLATE,
+    /** In Spring's caching factory. */
+    CACHED,
+    /** As FRESH, after closing every session that the application can still reach. */
+    AFTER_CLOSING_ALL,
+    /** Opened for this reply, and closed at the end of the delivery. */
+    HELD
 }
