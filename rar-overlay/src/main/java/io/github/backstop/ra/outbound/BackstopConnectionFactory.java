@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.platform.PayaraPool;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.mq.QuiesceNotice;
 import jakarta.jms.Connection;
@@ -113,24 +112,19 @@ public class BackstopConnectionFactory
     }
 
     Lease allocate(UserRequest user) throws JMSException {
-        LeaseOwners.closeOrphans();
-        UnclosedSessions.release();
-        ThreadTransaction transaction = transaction();
-        // an afterCompletion callback still sees a transaction that was rolled back
-        boolean running = transaction.state() == ThreadTransaction.State.RUNNING;
-        Runnable restore = PayaraPool.showTransaction(running ? transaction.key() : null);
         try {
-            Lease lease = (Lease) manager.allocateConnection(factory, user);
-            LeaseOwners.note(lease);
+            Lease lease = rules().allocate(transaction(), () -> (Lease) manager.allocateConnection(factory, user));
             lastAccepted = user;
             return lease;
         } catch (ResourceException e) {
             lastAccepted = null;
             QuiesceNotice.note(e);
             throw AllocationFailure.of(e);
-        } finally {
-            restore.run();
         }
+    }
+
+    PoolRules rules() {
+        return factory.poolRules();
     }
 
     boolean supportsTransactions() {

@@ -50,6 +50,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     private transient volatile boolean registryFailureLogged;
     private transient volatile boolean transactional;
     private transient volatile long lastLoss;
+    private transient volatile PoolRules poolRules;
 
     /** Parsed settings with the properties they came from: the pool asks for them at every allocation. */
     private record Configuration(Map<String, String> own, Map<String, String> inherited,
@@ -265,6 +266,17 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
             }
         }
         return registry;
+    }
+
+    PoolRules poolRules() {
+        if (poolRules == null) {
+            synchronized (this) {
+                if (poolRules == null) {
+                    poolRules = PoolRules.ofServer();
+                }
+            }
+        }
+        return poolRules;
     }
 
     ThreadTransaction transaction() {

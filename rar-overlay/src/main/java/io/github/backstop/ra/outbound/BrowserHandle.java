@@ -15,15 +15,16 @@ final class BrowserHandle implements QueueBrowser {
     private final Queue queue;
     private final PerSession<QueueBrowser> browsers;
     private final String selector;
+    private final Runnable removeReader;
     private volatile boolean closed;
 
     BrowserHandle(SessionBinding binding, Queue queue, PerSession.Factory<QueueBrowser> factory) throws JMSException {
         this.binding = binding;
         this.queue = queue;
         browsers = new PerSession<>(factory);
-        binding.keepHandles();
+        binding.pin();
         selector = binding.call(lease -> browsers.get(lease).getMessageSelector());
-        binding.addReader(this);
+        removeReader = binding.addReader();
     }
 
     @Override
@@ -50,7 +51,7 @@ final class BrowserHandle implements QueueBrowser {
     @Override
     public void close() {
         closed = true;
-        binding.removeReader(this);
+        removeReader.run();
         browsers.close();
     }
 

@@ -43,6 +43,7 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
     private final Source source;
     private final PerSession<MessageConsumer> consumers;
     private final String selector;
+    private final Runnable removeReader;
     private volatile boolean closed;
 
     ConsumerHandle(SessionHandle session, Source source, PerSession.Factory<MessageConsumer> factory)
@@ -50,13 +51,13 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
         this.session = session;
         this.source = source;
         binding = session.binding();
-        consumers = new PerSession<>(factory);
+        consumers = new PerSession<>(factory, !source.endsWithConsumer());
         if (source.endsWithConsumer()) {
-            binding.keepHandles();
+            binding.pin();
         }
         // a wrong destination or selector shows here
         selector = binding.call(lease -> consumers.get(lease, clientSession(lease)).getMessageSelector());
-        binding.addReader(this);
+        removeReader = binding.addReader();
     }
 
     @Override
@@ -205,7 +206,7 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
     @Override
     public void close() {
         closed = true;
-        binding.removeReader(this);
+        removeReader.run();
         consumers.close();
     }
 

@@ -19,6 +19,7 @@ import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
+import jakarta.jms.TransactionInProgressException;
 import java.io.Serializable;
 
 /** A connection and its session in the simplified API. */
@@ -208,12 +209,23 @@ final class ContextHandle implements JMSContext {
 
     @Override
     public void commit() {
-        Unchecked.run(() -> session.binding().commit("JMSContext.commit"));
+        complete(() -> session.binding().commit("JMSContext.commit"));
     }
 
     @Override
     public void rollback() {
-        Unchecked.run(() -> session.binding().rollback("JMSContext.rollback"));
+        complete(() -> session.binding().rollback("JMSContext.rollback"));
+    }
+
+    /** Unlike a session, a context throws the same class inside and outside the server's transactions. */
+    private static void complete(Unchecked.JmsRun completion) {
+        Unchecked.run(() -> {
+            try {
+                completion.run();
+            } catch (TransactionInProgressException e) {
+                throw new jakarta.jms.IllegalStateException(e.getMessage());
+            }
+        });
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.github.backstop.ra.outbound;
 
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.IllegalStateRuntimeException;
+import jakarta.jms.TransactionInProgressException;
 
 /** What the Jakarta EE platform (EE.6.7) keeps from applications. */
 final class Forbidden {
@@ -10,6 +11,11 @@ final class Forbidden {
 
     static IllegalStateException method(String name) {
         return new IllegalStateException(text(name));
+    }
+
+    /** Spring's template ignores only this class of exception. */
+    static TransactionInProgressException inTransaction(String name) {
+        return new TransactionInProgressException(text(name));
     }
 
     static IllegalStateRuntimeException methodOfContext(String name) {

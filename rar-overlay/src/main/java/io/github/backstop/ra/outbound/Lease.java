@@ -5,9 +5,12 @@ import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -19,27 +22,35 @@ final class Lease implements AutoCloseable {
     /** By default, these servers take a connection back for any transaction that its thread begins. */
     static final String SHARING_ADVICE = "; on Liberty, also set res-sharing-scope to Unshareable in the reference to "
             + "the connection factory, and on WildFly tracking=false on its connection definition";
+    /** Well below the 256 handles that a queue manager allows by default. */
+    static final int MOST_EXPENDABLE = 50;
 
     // by identity: the client's objects compare as maps of their properties
     private final Set<AutoCloseable> resources = Collections.synchronizedSet(
             Collections.newSetFromMap(new IdentityHashMap<>()));
+    // some of the resources, the oldest first; guarded by the connection's lock
+    private final Deque<AutoCloseable> expendable = new ArrayDeque<>();
     private final Runnable afterClose;
-    private final boolean shared;
+    private final AtomicBoolean used = new AtomicBoolean(true);
     private final AtomicBoolean handle = new AtomicBoolean(true);
     private volatile ManagedMqConnection managed;
     private volatile boolean valid = true;
     private volatile BorrowedSession borrowed;
     private volatile boolean transacted;
+    private volatile KeptHandle kept;
 
     Lease(ManagedMqConnection managed, Runnable afterClose) {
         this.managed = managed;
         this.afterClose = afterClose;
-        shared = managed.physical().mode() != Mode.NONE;
     }
 
-    /** On Payara, whether an earlier lease had brought the connection into its transaction. */
-    boolean isShared() {
-        return shared;
+    void keep(KeptHandle handleToKeep) {
+        kept = handleToKeep;
+    }
+
+    /** Empty unless the adapter enlists the connection for this lease, in place of the server. */
+    Optional<KeptHandle> kept() {
+        return Optional.ofNullable(kept);
     }
 
     /** Whether the server counts this lease as an open handle. */
@@ -50,8 +61,18 @@ final class Lease implements AutoCloseable {
     /** Tells the server that the handle is closed. The lease works until the pool takes the connection back. */
     void returnHandle() {
         if (handle.getAndSet(false)) {
-            LeaseOwners.forget(this);
             managed.reportClosed(this);
+        }
+    }
+
+    void noteUse() {
+        used.set(true);
+    }
+
+    /** Closes a lease without a handle, unless it was used since the last such call. */
+    void closeIfUnused() {
+        if (!used.getAndSet(false) && !hasHandle()) {
+            close();
         }
     }
 
@@ -99,13 +120,28 @@ final class Lease implements AutoCloseable {
         resources.add(resource);
     }
 
+    /** For one that the application may have dropped without closing it. Use it only under the connection's lock. */
+    void addExpendable(AutoCloseable resource) {
+        add(resource);
+        expendable.add(resource);
+    }
+
+    /** A kept session must not collect a producer or consumer for each message. Use it only under that lock too. */
+    void closeSurplus() {
+        while (expendable.size() > MOST_EXPENDABLE) {
+            discard(expendable.removeFirst());
+        }
+    }
+
     boolean holds(AutoCloseable resource) {
         return valid && resources.contains(resource);
     }
 
+    @SuppressWarnings("ReferenceEquality") // as for the resources
     void discard(AutoCloseable resource) {
         physical().exclusively(() -> {
             if (resources.remove(resource)) {
+                expendable.removeIf(other -> other == resource);
                 if (physical().held().isFor(resource)) {
                     physical().held().giveBack();
                 }
@@ -126,7 +162,7 @@ final class Lease implements AutoCloseable {
 
     /** Ends the lease without waiting: for a connection that is about to close with all that it has. */
     void invalidate() {
-        LeaseOwners.forget(this);
+        kept().ifPresent(KeptHandle::forgetOwner);
         valid = false;
     }
 
@@ -138,7 +174,7 @@ final class Lease implements AutoCloseable {
 
     /** Ends the lease and closes its resources, after the call in progress. */
     void revoke() {
-        LeaseOwners.forget(this);
+        kept().ifPresent(KeptHandle::forgetOwner);
         if (valid) {
             physical().exclusively(() -> {
                 valid = false;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.platform.PayaraPool;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.log.AdapterMessage;
@@ -39,7 +38,6 @@ final class ManagedMqConnection implements ManagedConnection {
     private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean broken = new AtomicBoolean();
     private volatile boolean reported;
-    private volatile boolean shared; // since it left the pool
     private volatile JMSException lostBy; // null while it works
     private PrintWriter logWriter;
 
@@ -90,7 +88,6 @@ final class ManagedMqConnection implements ManagedConnection {
                     + "other credentials: enable match-connections (Payara) or security-application (WildFly)");
         }
         Lease lease = new Lease(this, () -> { });
-        shared |= lease.isShared();
         leases.add(lease);
         return lease;
     }
@@ -115,21 +112,13 @@ final class ManagedMqConnection implements ManagedConnection {
         }
     }
 
+    /** A kept handle prevents the pool's clean-up, so unclosed sessions that shared the connection would pile up. */
+    void closeUnusedLeases() {
+        leases.forEach(Lease::closeIfUnused);
+    }
+
     void reportClosed(Lease lease) {
-        if (shared && !lease.isShared() && physical.isOnPayara()) {
-            PayaraPool.unlist(this);
-        }
-        boolean staysEnlisted = physical.isOnPayara() && (lease.isUsable() || physical.isInAnotherTransaction());
-        if (!staysEnlisted) {
-            fire(ConnectionEvent.CONNECTION_CLOSED, lease, null);
-            return;
-        }
-        Runnable restore = PayaraPool.hideTransaction();
-        try {
-            fire(ConnectionEvent.CONNECTION_CLOSED, lease, null);
-        } finally {
-            restore.run();
-        }
+        factory.poolRules().returnHandle(lease, () -> fire(ConnectionEvent.CONNECTION_CLOSED, lease, null));
     }
 
     // ---- failures
@@ -183,8 +172,8 @@ final class ManagedMqConnection implements ManagedConnection {
         }
     }
 
-    /** Completing a transaction has failed. The server is the caller, so it is not called back. */
-    private void retire(Exception cause) {
+    /** Joining or completing a transaction has failed. The server learns of it from {@link #cleanup}. */
+    void retire(Exception cause) {
         physical.noteLoss(cause);
         if (broken.compareAndSet(false, true)) {
             closeAfterTransaction(cause);
@@ -193,14 +182,6 @@ final class ManagedMqConnection implements ManagedConnection {
 
     @Override
     public void cleanup() throws ResourceException {
-        // first, so that a lease that closes below does not take the connection off Payara's list
-        shared = false;
-        if (physical.isOnPayara() && !leases.isEmpty() && PayaraPool.isAbandoningHandles()) {
-            // Payara counts a discarded bean's connection as in use until its handles close, and cleans it up then.
-            PayaraPool.leaveListed(this);
-            leases.stream().filter(Lease::hasHandle).toList().forEach(Lease::close);
-            return;
-        }
         leases.forEach(broken.get() ? Lease::invalidate : Lease::revoke);
         leases.clear();
         try {

@@ -13,10 +13,18 @@ final class PerSession<T extends AutoCloseable> {
     private record Opened<T>(Lease lease, Object scope, T resource) { }
 
     private final Factory<T> factory;
+    private final boolean reopens;
     private volatile Opened<T> opened;
+    private boolean outlivedResource; // which shows that the application has kept this object
 
     PerSession(Factory<T> factory) {
+        this(factory, true);
+    }
+
+    /** @param reopens false if closing it would lose messages */
+    PerSession(Factory<T> factory, boolean reopens) {
         this.factory = factory;
+        this.reopens = reopens;
     }
 
     /** The one of the present transaction. */
@@ -31,9 +39,14 @@ final class PerSession<T extends AutoCloseable> {
     /** @param scope the session, or whatever else the resource ends with */
     T get(Lease lease, Object scope, ContextLoader.JmsCall<T> open) throws JMSException {
         if (!isOpenOn(scope)) {
+            outlivedResource |= opened != null && !opened.lease().holds(opened.resource());
             close();
             opened = new Opened<>(lease, scope, open.call());
-            lease.add(opened.resource());
+            if (reopens && !outlivedResource) {
+                lease.addExpendable(opened.resource());
+            } else {
+                lease.add(opened.resource());
+            }
         }
         return opened.resource();
     }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.platform.BeanName;
-import io.github.backstop.port.internal.platform.PayaraPool;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.internal.sending.LossNotice;
@@ -46,7 +44,6 @@ final class PhysicalConnection {
     private final BackstopManagedConnectionFactory factory;
     private final ConnectionSettings settings;
     private final boolean shares;
-    private final boolean onPayara = BeanName.isOnPayara();
     private final String queueManagerId;
     private final Consumer<XAException> xaFailures;
     private final AtomicInteger loans = new AtomicInteger();
@@ -145,20 +142,17 @@ final class PhysicalConnection {
         return mode;
     }
 
-    /** Payara leaves a suspended transaction's connection enlisted. Its other sessions can still work outside. */
+    /** Where a suspended transaction's connection stays enlisted, its other sessions can still work outside. */
     Mode callersMode() {
         Mode present = mode;
-        if (onPayara && present == Mode.GLOBAL && factory.transaction().state() == ThreadTransaction.State.NONE) {
+        if (present == Mode.GLOBAL && staysEnlisted() && threadsTransaction().state() == ThreadTransaction.State.NONE) {
             return Mode.NONE;
         }
         return present;
     }
 
-    /** The transaction in which the server is enlisting this connection, which need not be the thread's. */
-    ThreadTransaction enlistingTransaction() {
-        ThreadTransaction threads = factory.transaction();
-        Object outer = PayaraPool.returningTo(threads.key());
-        return outer == null ? threads : new ThreadTransaction(ThreadTransaction.State.RUNNING, outer);
+    ThreadTransaction threadsTransaction() {
+        return factory.transaction();
     }
 
     boolean isInAnotherTransaction() {
@@ -166,8 +160,9 @@ final class PhysicalConnection {
         return owner.exists() && !factory.transaction().isSameAs(owner);
     }
 
-    boolean isOnPayara() {
-        return onPayara;
+    /** See {@link PoolRules#staysEnlisted}. */
+    boolean staysEnlisted() {
+        return factory.poolRules().staysEnlisted();
     }
 
     boolean isInXaPool() {
@@ -243,7 +238,7 @@ final class PhysicalConnection {
 
     /** Returns the enlisting transaction, on a server that lets an adapter enlist a further resource. */
     Optional<Transaction> openTransaction() {
-        return EnlistingTransaction.of(enlistingTransaction().key());
+        return factory.poolRules().forOwnResource(threadsTransaction());
     }
 
     /** Null if the server offers none. */
@@ -321,7 +316,7 @@ final class PhysicalConnection {
         if (mode != Mode.NONE) {
             throw new LocalTransactionException("a transaction is already active: " + mode);
         }
-        enter(Mode.LOCAL, null, enlistingTransaction());
+        enter(Mode.LOCAL, null, threadsTransaction());
     }
 
     void commitLocal() throws JMSException {

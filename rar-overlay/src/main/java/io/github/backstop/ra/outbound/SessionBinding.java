@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.ra.internal.sending.DeliveryEnd;
 import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
@@ -8,15 +9,15 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Keeps an application's session on a pooled connection that is enlisted in the calling thread's transaction.
  *
  * <p>Servers enlist a connection when they allocate it, and differ in what they do with one that is kept. So when the
- * transaction has changed and the server has not followed, the session moves to another lease.
+ * transaction has changed and the server has not followed, the session enlists its lease or moves to another.
  */
 final class SessionBinding {
     private static final int MOST_LEASES_PER_CALL = 5;
@@ -26,17 +27,20 @@ final class SessionBinding {
     private final SessionLeases leases;
     // JMS allows a session one thread at a time, but a bean that ignores this must not send in another's transaction
     private final ReentrantLock calls = new ReentrantLock(true);
-    private final Set<AutoCloseable> readers = ConcurrentHashMap.newKeySet();
+    private final AtomicLong readers = new AtomicLong();
+    private final Runnable cancelRelease;
     private volatile boolean closed;
     private boolean everEnlisted;
     private boolean borrows = true;
+    private ThreadTransaction lastUsedIn = ThreadTransaction.UNKNOWN;
 
     SessionBinding(BackstopConnectionFactory factory, UserRequest user, LocalWork local) throws JMSException {
         this.factory = factory;
         this.local = local;
         leases = new SessionLeases(factory, user, local.isTransacted());
         everEnlisted = isEnlisted();
-        UnclosedSessions.opened(this);
+        leases.rest();
+        cancelRelease = DeliveryEnd.schedule(this::releaseIfIdle);
     }
 
     /** Runs a call of the client in the thread's transaction, or throws: never outside it. */
@@ -55,22 +59,24 @@ final class SessionBinding {
         return borrows && deferred != null ? deferred.loan() : null;
     }
 
-    /** See {@link SessionLeases#keepHandles}. */
-    void keepHandles() {
-        leases.keepHandles();
+    /** See {@link SessionLeases#pin}. */
+    void pin() {
+        leases.pin();
     }
 
-    /** @param reader a consumer or a browser */
-    void addReader(AutoCloseable reader) {
-        readers.add(reader);
-    }
-
-    void removeReader(AutoCloseable reader) {
-        readers.remove(reader);
+    /** Counts a consumer or a browser. Returns what ends that, and may run more than once. */
+    Runnable addReader() {
+        readers.incrementAndGet();
+        AtomicBoolean open = new AtomicBoolean(true);
+        return () -> {
+            if (open.getAndSet(false)) {
+                readers.decrementAndGet();
+            }
+        };
     }
 
     boolean hasOpenReader() {
-        return !closed && !readers.isEmpty();
+        return !closed && readers.get() > 0;
     }
 
     /** A noLocal subscriber recognises only what its own connection has published. */
@@ -79,7 +85,6 @@ final class SessionBinding {
     }
 
     private <T> T call(Operation<T> operation, boolean needsBranch) throws JMSException {
-        UnclosedSessions.used(this);
         calls.lock();
         try {
             for (int attempt = 1; attempt < MOST_LEASES_PER_CALL; attempt++) {
@@ -91,7 +96,17 @@ final class SessionBinding {
             }
             return callOnce(operation, needsBranch);
         } finally {
-            calls.unlock();
+            try {
+                rest();
+            } finally {
+                calls.unlock();
+            }
+        }
+    }
+
+    private void rest() {
+        if (!local.isPending()) {
+            leases.rest();
         }
     }
 
@@ -112,7 +127,7 @@ final class SessionBinding {
             renew(transaction);
         }
         if (needsBranch || local.isTransacted()) {
-            LeaseOwners.noteReliance(leases.present());
+            leases.present().kept().ifPresent(KeptHandle::noteReliance);
         }
         if (needsBranch) {
             leases.present().physical().enlistOwnBranch();
@@ -122,12 +137,17 @@ final class SessionBinding {
             if (needsBranch && held.physical().deferred() != null) {
                 held.physical().deferred().associate();
             }
+            if (!transaction.isSameAs(lastUsedIn)) {
+                lastUsedIn = transaction;
+                held.closeSurplus();
+            }
             return operation.run(held);
         });
     }
 
     private <T> T locked(Operation<T> operation) throws JMSException {
         Lease lease = leases.present();
+        lease.noteUse();
         PhysicalConnection physical = lease.physical();
         try {
             return physical.exclusively(() -> {
@@ -164,6 +184,7 @@ final class SessionBinding {
             local.commit(held);
             return null;
         });
+        rest();
     }
 
     void rollback(String method) throws JMSException {
@@ -172,20 +193,21 @@ final class SessionBinding {
             local.rollback(held);
             return null;
         });
+        rest();
     }
 
     private void checkLocal(String method) throws JMSException {
-        UnclosedSessions.used(this);
         if (local.isPending()) {
             return;
         }
         // only a transaction makes it worth taking a new lease to learn whether this pool joins it
         boolean global = factory.transaction().exists() ? callToSend(held -> isEnlisted())
                 : leases.present().isUsable() && isEnlisted();
-        if (!global) {
-            local.reportIfIgnored();
+        if (global) {
+            throw Forbidden.inTransaction(method);
         }
-        if (global || !local.isTransacted()) {
+        local.reportIfIgnored();
+        if (!local.isTransacted()) {
             throw Forbidden.method(method);
         }
     }
@@ -197,7 +219,8 @@ final class SessionBinding {
 
     /** Whether the next call will keep the present lease. */
     boolean keepsLease() {
-        return leases.fits(factory.transaction());
+        ThreadTransaction transaction = factory.transaction();
+        return leases.fits(transaction) || leases.canJoin(transaction);
     }
 
     private boolean isEnlisted() {
@@ -216,7 +239,7 @@ final class SessionBinding {
         }
         if (isEnlisted() && physical.isInAnotherTransaction()) {
             throw new LeaseLostException("the server has enlisted the session's connection in another transaction: "
-                    + "close each session in the bean that opened it, and on WildFly set use-ccm=false");
+                    + "do not share the session, and on WildFly set use-ccm=false");
         }
     }
 
@@ -254,13 +277,15 @@ final class SessionBinding {
         }
     }
 
-    /** Returns false if it is worth asking again. A reader or local work would not survive the move. */
-    boolean releaseIfIdle() {
+    /** An unclosed session must not empty the pool. A reader or local work would not survive the move. */
+    private void releaseIfIdle() {
         if (!calls.tryLock()) {
-            return false;
+            return; // another thread is using it, so it is kept on purpose
         }
         try {
-            return hasOpenReader() || local.isPending() || leases.releaseIdle();
+            if (!hasOpenReader() && !local.isPending()) {
+                Quietly.close(leases::close);
+            }
         } finally {
             calls.unlock();
         }
@@ -268,7 +293,7 @@ final class SessionBinding {
 
     void close() {
         closed = true;
-        UnclosedSessions.closed(this);
+        cancelRelease.run();
         leases.close();
         local.abandon();
     }

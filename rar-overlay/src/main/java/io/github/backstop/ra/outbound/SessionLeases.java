@@ -1,35 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.platform.PayaraInvocation;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Finds a session the pooled connection for each transaction. Most servers need one lease at a time.
- *
- * <p>Payara lists a connection with the bean instance that allocates it, and enlists it in that instance's later
- * transactions. If another instance closes it, the entry stays: Payara then enlists a connection that is free, or that
- * a third bean uses. So there a session keeps its first lease. Any further one returns its handle at once, and lasts
- * for as long as its transaction reserves the connection.
- *
- * <p>WildFly destroys a connection whose handle outlasts its transaction, so there each lease in one returns it.
+ * Finds a session the pooled connection for each transaction. A lease closes when the session does, when it cannot
+ * serve the session's next call, and at the end of the delivery that has opened the session, unless that has a reader
+ * or local work. {@link PoolRules} has what differs between servers.
  */
 final class SessionLeases {
-    /**
-     * @param declined whether the server left the connection out of the transaction in which it was leased
-     * @param listed   false if Payara had no bean to list it with
-     */
-    private record Held(Lease lease, ThreadTransaction leasedIn, boolean declined, boolean listed) { }
+    private record Held(Lease lease, ThreadTransaction leasedIn) { }
 
     private final BackstopConnectionFactory factory;
     private final UserRequest user;
     private final boolean transacted;
     private final List<Held> all = new CopyOnWriteArrayList<>();
     private volatile Held present;
-    private volatile boolean keepsHandles;
+    private volatile boolean pinned;
 
     /** @param transacted whether the session has local transactions */
     SessionLeases(BackstopConnectionFactory factory, UserRequest user, boolean transacted) throws JMSException {
@@ -43,9 +33,9 @@ final class SessionLeases {
         return present.lease();
     }
 
-    /** For what cannot move to another lease. With tracking=false, WildFly lets that outlast its transaction. */
-    void keepHandles() {
-        keepsHandles = EnlistingTransaction.isOnWildFly();
+    /** The session creates a browser or a non-durable subscriber, which cannot move to another lease. */
+    void pin() {
+        pinned = true;
     }
 
     boolean wasLeasedIn(ThreadTransaction transaction) {
@@ -58,7 +48,7 @@ final class SessionLeases {
     }
 
     private boolean fits(Held held, ThreadTransaction transaction) {
-        if (isOver(held.lease()) || (keepsHandles && !held.lease().hasHandle())) {
+        if (isOver(held.lease()) || (pinned && !factory.rules().canPin(held.lease()))) {
             return false;
         }
         PhysicalConnection physical = held.lease().physical();
@@ -75,87 +65,69 @@ final class SessionLeases {
         return !lease.isUsable() || (!lease.hasHandle() && lease.physical().mode() == Mode.NONE);
     }
 
+    /** Whether {@link #moveTo} would enlist the present lease. */
+    boolean canJoin(ThreadTransaction transaction) {
+        return present().kept().filter(kept -> kept.canJoin(transaction)).isPresent();
+    }
+
     void moveTo(ThreadTransaction transaction) throws JMSException {
-        present().closeResources();
-        for (Held held : List.copyOf(all)) {
-            if (!mustKeep(held, transaction)) {
+        Held next = findOrJoin(transaction);
+        if (!present.equals(next)) {
+            present().closeResources();
+        }
+        for (Held held : all) {
+            if (!held.equals(next) && !servesAnotherTransaction(held.lease())) {
                 all.remove(held);
                 held.lease().close();
             }
         }
-        for (Held held : all) {
-            if (fits(held, transaction)) {
-                present = held;
-                return;
-            }
+        if (next == null) {
+            allocate(transaction);
+        } else {
+            present = next;
         }
-        allocate(transaction);
     }
 
-    private boolean mustKeep(Held held, ThreadTransaction transaction) {
-        PhysicalConnection physical = held.lease().physical();
-        if (!physical.isOnPayara() || isOver(held.lease())) {
-            return false;
+    /** Returns null if the session needs a new lease. */
+    private Held findOrJoin(ThreadTransaction transaction) {
+        for (Held held : all) {
+            if (fits(held, transaction)) {
+                return held;
+            }
         }
-        if (physical.mode() != Mode.NONE) {
-            return true;
+        for (Held held : all) {
+            KeptHandle kept = held.lease().kept().orElse(null);
+            if (kept != null && kept.join(transaction)) {
+                return held;
+            }
         }
-        if (!held.listed() || !physical.isInXaPool() || LeaseOwners.isUnlisted(held.lease())) {
-            return false;
-        }
-        boolean asksAgain = held.declined() && transaction.isSameAs(held.leasedIn());
-        return held.equals(all.get(0)) && !asksAgain;
+        return null;
+    }
+
+    private static boolean servesAnotherTransaction(Lease lease) {
+        return lease.physical().staysEnlisted() && !isOver(lease) && lease.physical().mode() != Mode.NONE;
     }
 
     private void allocate(ThreadTransaction transaction) throws JMSException {
         Lease lease = factory.allocate(user);
-        if (lease.physical().mode() == Mode.GLOBAL && mustReturnHandle(lease)) {
-            lease.returnHandle();
-            if (isOver(lease)) { // the pool does not reserve connections, as with WildFly's interleaving
-                lease.close();
-                lease = factory.allocate(user);
-            }
-        }
-        boolean declined = transaction.exists() && lease.physical().mode() == Mode.NONE;
-        if (declined && !lease.isUsable() && EnlistingTransaction.isOnWildFly()) {
+        factory.rules().adopt(lease, new PoolRules.Purpose(transaction, all.isEmpty(), pinned));
+        if (!lease.hasHandle() && isOver(lease)) { // the pool reserves no connection, as with WildFly's interleaving
             lease.close();
-            throw new JMSException("the server has tied this transaction to a connection that it has closed: set "
-                    + "use-ccm=false on the connection definition");
+            lease = factory.allocate(user);
+            factory.rules().adopt(lease, new PoolRules.Purpose(transaction, true, true));
         }
         if (transacted) {
             lease.useLocalTransactions();
         }
-        present = new Held(lease, transaction, declined, !PayaraInvocation.isMissing());
+        present = new Held(lease, transaction);
         all.add(present);
     }
 
-    private boolean mustReturnHandle(Lease lease) {
-        if (lease.physical().isOnPayara()) {
-            return !all.isEmpty() || lease.isShared();
+    /** A call has ended, and left no local work. */
+    void rest() {
+        if (!factory.rules().keepsHandleBetweenCalls() && !pinned && present().hasHandle()) {
+            present().close();
         }
-        return EnlistingTransaction.isOnWildFly() && !keepsHandles;
-    }
-
-    /** Closes the leases that this thread can close safely, and returns whether none is left. */
-    boolean releaseIdle() {
-        for (Held held : all) {
-            Lease lease = held.lease();
-            if (lease.isUsable() && canRelease(lease)) {
-                lease.close();
-            }
-        }
-        return all.stream().noneMatch(held -> held.lease().isUsable());
-    }
-
-    private static boolean canRelease(Lease lease) {
-        if (!lease.hasHandle()) {
-            return true;
-        }
-        PhysicalConnection physical = lease.physical();
-        if (physical.mode() != Mode.NONE || physical.hasOpenTransaction()) {
-            return false;
-        }
-        return !physical.isOnPayara() || LeaseOwners.belongsToRunningBean(lease) || LeaseOwners.isUnlisted(lease);
     }
 
     /** Any thread may call it. */

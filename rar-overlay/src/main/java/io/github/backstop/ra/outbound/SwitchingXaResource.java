@@ -47,7 +47,7 @@ final class SwitchingXaResource implements XAResource, Loan.Joiner {
     private ThreadTransaction transactionOf(Xid xid) {
         Started known = last;
         if (known == null || !DeferredBranch.same(known.xid(), xid)) {
-            known = new Started(xid, physical.enlistingTransaction());
+            known = new Started(xid, physical.threadsTransaction());
             last = known;
         }
         return known.transaction();
@@ -79,7 +79,7 @@ final class SwitchingXaResource implements XAResource, Loan.Joiner {
     @Override
     public void end(Xid xid, int flags) throws XAException {
         Started known = last;
-        if (physical.isOnPayara() && (known == null || known.xid().getFormatId() != xid.getFormatId())) {
+        if (physical.staysEnlisted() && (known == null || known.xid().getFormatId() != xid.getFormatId())) {
             return; // a handle has closed inside a transaction that has no XA branch, and Payara ends that one here
         }
         physical.leave((flags & TMFAIL) != 0);

@@ -14,6 +14,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
+import jakarta.jms.TransactionInProgressException;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
@@ -123,7 +124,8 @@ final class BeanLife implements AutoCloseable {
 
     private void endSessionsTransaction(boolean commit) throws JMSException {
         if (global || !hasLocalTransactions) {
-            assertThatThrownBy(() -> end(session, commit)).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> end(session, commit))
+                    .isInstanceOf(global ? TransactionInProgressException.class : IllegalStateException.class);
         } else {
             end(session, commit);
             end(twinSession, commit);

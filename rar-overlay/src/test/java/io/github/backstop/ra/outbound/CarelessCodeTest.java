@@ -3,12 +3,14 @@ package io.github.backstop.ra.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ra.internal.sending.DeliveryEnd;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import java.lang.ref.WeakReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,14 +50,31 @@ class CarelessCodeTest extends OutboundFixture {
     }
 
     @Test
-    void aSessionThatAnotherThreadHasUsedKeepsItsConnection() throws Exception {
+    void aSessionThatAnotherThreadHasUsedGivesItsConnectionBackToo() throws Exception {
         Session session = factory.createConnection().createSession();
         inBackground(() -> session.createProducer(null)).get();
 
         end.reach();
-        send("other");
 
-        assertThat(container.openHandles()).isEqualTo(1);
+        assertThat(container.openHandles()).isZero();
+        send(session, "again");
+        assertThat(drain()).containsExactly("again");
+    }
+
+    @Test
+    void aKeptSessionDoesNotRetainAConsumerOfAnEarlierTransaction() throws Exception {
+        Session session = factory.createConnection().createSession();
+        WeakReference<MessageConsumer> dropped =
+                new WeakReference<>(session.createConsumer(session.createQueue("OUT")));
+        container.begin();
+        send(session, "reply");
+        container.commit();
+
+        await().until(() -> {
+            System.gc();
+            return dropped.get() == null;
+        });
+        session.close();
     }
 
     @Test

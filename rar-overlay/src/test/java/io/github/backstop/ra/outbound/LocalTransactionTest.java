@@ -8,11 +8,13 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.ra.server.AdapterLog;
 import jakarta.jms.Connection;
 import jakarta.jms.IllegalStateException;
+import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import jakarta.jms.TransactionInProgressException;
 import jakarta.jms.TransactionRolledBackException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -137,7 +139,10 @@ class LocalTransactionTest extends OutboundFixture {
         Session session = transacted();
         container.begin();
         send(session, "global");
-        assertThatThrownBy(session::commit).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(session::commit).isInstanceOf(TransactionInProgressException.class);
+        try (JMSContext context = factory.createContext()) {
+            assertThatThrownBy(context::commit).isInstanceOf(IllegalStateRuntimeException.class);
+        }
         container.commit();
 
         send(session, "rolled back");

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.sending;
 
-import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Tells the sessions that a bean opens when its delivery and the delivery's transaction are over. */
 public final class DeliveryEnd {
     private static final ThreadLocal<DeliveryEnd> CURRENT = new ThreadLocal<>();
 
-    private volatile boolean reached;
+    private final Set<Runnable> tasks = ConcurrentHashMap.newKeySet();
 
     private DeliveryEnd() { }
 
@@ -18,22 +19,19 @@ public final class DeliveryEnd {
         return end;
     }
 
-    /** Empty on a thread that delivers no message. */
-    public static Optional<DeliveryEnd> current() {
-        return Optional.ofNullable(CURRENT.get());
+    /** Runs a task after this thread's delivery, if it has one. Returns what cancels the task. */
+    public static Runnable schedule(Runnable task) {
+        DeliveryEnd end = CURRENT.get();
+        if (end == null) {
+            return () -> { };
+        }
+        end.tasks.add(task);
+        return () -> end.tasks.remove(task);
     }
 
     public void reach() {
         CURRENT.set(null);
-        reached = true;
-    }
-
-    public boolean isReached() {
-        return reached;
-    }
-
-    /** Whether the delivery is still running, on another thread. */
-    public boolean isAwaitedElsewhere() {
-        return !reached && !equals(CURRENT.get());
+        tasks.forEach(Runnable::run);
+        tasks.clear();
     }
 }

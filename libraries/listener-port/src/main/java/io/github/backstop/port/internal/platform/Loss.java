@@ -22,8 +22,8 @@ enum Loss {
             + "the same name"),
     TIMEOUTS("a transaction timeout is reported as another kind of rollback"),
     NESTED_SENDS("a send in a nested transaction can fail, or take effect outside that transaction"),
-    MIXED_SESSIONS("sends can fail after a transaction has used both an injected JMSContext and another session"),
-    DISCARDED_BEANS("a discarded bean's sessions do not return to their pool"),
+    KEPT_SESSIONS("a kept session reopens its queues, which can reorder sends to a cluster queue, and one with a "
+            + "browser, a subscriber or local work can spoil its pool; close each session in the call that opened it"),
     COMMIT_CAUSE("a JPA flush that fails at the commit has no known cause, so an outage can look like poison; call "
             + "flush() in the bean"),
     CLIENT_LOG("a message that IBM's client cannot read is moved without a warning or a journal entry; watch "

@@ -10,34 +10,27 @@ import java.util.concurrent.Callable;
 public record PayaraInvocation(Object invocation) {
     private static final Callable<Object> UNKNOWN = () -> null;
     /** Looked up once, because each delivery asks. */
-    private static final Callable<Object> CURRENT = lookUp(PrivateName.PAYARA_INVOCATIONS);
-    private static final Callable<Object> PREVIOUS = lookUp(PrivateName.PAYARA_OUTER_CALL);
+    private static final Callable<Object> CURRENT = lookUp();
 
-    private static Callable<Object> lookUp(PrivateName getter) {
+    private static Callable<Object> lookUp() {
         try {
-            Object manager = PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class).invoke(
-                    PrivateName.PAYARA_SERVICES.method().invoke(null), PrivateName.PAYARA_INVOCATIONS.type(),
-                    new Annotation[0]);
-            Method method = getter.method();
+            Object manager = service(PrivateName.PAYARA_INVOCATIONS.type());
+            Method method = PrivateName.PAYARA_INVOCATIONS.method();
             return () -> method.invoke(manager);
         } catch (ReflectiveOperationException | RuntimeException | LinkageError anotherServer) {
             return UNKNOWN;
         }
     }
 
+    static Object service(Class<?> type) throws ReflectiveOperationException {
+        return PrivateName.PAYARA_LOCATOR.method(Class.class, Annotation[].class)
+                .invoke(PrivateName.PAYARA_SERVICES.method().invoke(null), type, new Annotation[0]);
+    }
+
     /** Ask before {@code afterDelivery}, which takes the call off the thread. Empty on other servers. */
     public static Optional<PayaraInvocation> current() {
-        return ask(CURRENT);
-    }
-
-    /** Returns the call that has made the current one. */
-    static Optional<PayaraInvocation> previous() {
-        return ask(PREVIOUS);
-    }
-
-    private static Optional<PayaraInvocation> ask(Callable<Object> getter) {
         try {
-            return Optional.ofNullable(getter.call()).map(PayaraInvocation::new);
+            return Optional.ofNullable(CURRENT.call()).map(PayaraInvocation::new);
         } catch (Exception unavailable) {
             return Optional.empty();
         }

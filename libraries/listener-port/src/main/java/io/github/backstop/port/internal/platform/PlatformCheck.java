@@ -26,8 +26,14 @@ public final class PlatformCheck {
         server.ifPresent(product -> {
             boolean api = product.check(SeenFrom.ADAPTER, adapter);
             boolean connectors = product.check(SeenFrom.CONTEXT, context.getClass());
-            namesMissing = !api || !connectors;
+            boolean pools = product != Product.PAYARA || payaraPoolsStart();
+            namesMissing = !api || !connectors || !pools;
         });
+    }
+
+    private static boolean payaraPoolsStart() {
+        boolean calls = PayaraCalls.MEMBERS.check(Loss.NESTED_SENDS);
+        return PayaraLists.MEMBERS.check(Loss.KEPT_SESSIONS) && calls;
     }
 
     /** An archive that is built around another provider's adapter has no IBM client. */

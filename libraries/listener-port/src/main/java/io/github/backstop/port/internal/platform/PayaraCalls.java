@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.platform;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Objects;
+
+/**
+ * Payara's pools enlist and delist in the transaction that is noted in the component's call, which need not be the
+ * thread's or the connection's. If a member is missing, these methods change nothing.
+ */
+public final class PayaraCalls {
+    static final String CALL = "org.glassfish.api.invocation.ComponentInvocation";
+    static final String EJB_CALL = "com.sun.ejb.EjbInvocation";
+    static final Members<PayaraCalls> MEMBERS = Members.resolve(PayaraCalls::new);
+    private static final PayaraCalls FOUND = MEMBERS.found().orElse(null);
+
+    private final Object manager;
+    private final Method currentCall;
+    private final Method getTransaction;
+    private final Method setTransaction;
+    private final Field ejbMethod;
+
+    private PayaraCalls() throws ReflectiveOperationException {
+        Class<?> call = Members.type(CALL);
+        Class<?> calls = PrivateName.PAYARA_INVOCATIONS.type();
+        currentCall = Members.method(calls, call, PrivateName.PAYARA_INVOCATIONS.member());
+        getTransaction = Members.method(call, Object.class, "getTransaction");
+        setTransaction = Members.method(call, void.class, "setTransaction", Object.class);
+        ejbMethod = Members.field(Members.type(EJB_CALL), Method.class, "method");
+        manager = Objects.requireNonNull(PayaraInvocation.service(calls), calls.getName());
+    }
+
+    /**
+     * Notes the thread's transaction if an EJB's method has none. Payara's interceptors for {@code @Transactional} do
+     * that only in a servlet, so a connection would work outside their transaction.
+     *
+     * @param transaction may be null
+     * @return what restores the call
+     */
+    public static Runnable showTransaction(Object transaction) {
+        Object call = current();
+        if (call == null || transaction == null || !lacksTransaction(call)) {
+            return PayaraCalls::restoreNothing;
+        }
+        return replace(call, transaction);
+    }
+
+    /**
+     * Keeps the pool from delisting a connection whose handle closes. The connection's own transaction then ends it.
+     *
+     * @return what restores the call
+     */
+    public static Runnable hideTransaction() {
+        Object call = current();
+        return call == null ? PayaraCalls::restoreNothing : replace(call, null);
+    }
+
+    /** Whether a pool would enlist a new connection in the thread's transaction, after {@link #showTransaction}. */
+    public static boolean enlistsIn(Object transaction) {
+        Object call = current();
+        return call == null || lacksTransaction(call) || transaction.equals(Members.call(FOUND.getTransaction, call));
+    }
+
+    /** Null outside a component. */
+    static Object current() {
+        return FOUND == null ? null : Members.call(FOUND.currentCall, FOUND.manager);
+    }
+
+    /** A life-cycle callback has no method, and is meant to stay out of its caller's transaction. */
+    private static boolean lacksTransaction(Object call) {
+        return Members.call(FOUND.getTransaction, call) == null && Members.read(FOUND.ejbMethod, call) != null;
+    }
+
+    private static Runnable replace(Object call, Object transaction) {
+        Object before = Members.call(FOUND.getTransaction, call);
+        Members.call(FOUND.setTransaction, call, transaction);
+        return () -> Members.call(FOUND.setTransaction, call, before);
+    }
+
+    private static void restoreNothing() { }
+}

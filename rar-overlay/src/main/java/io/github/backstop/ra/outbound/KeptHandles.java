@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.outbound;
+
+import io.github.backstop.port.internal.platform.PayaraLists;
+import io.github.backstop.port.internal.platform.PayaraLists.Component;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** The kept handles of one of Payara's pools. */
+final class KeptHandles {
+    private final PayaraLists lists;
+    private final Map<Component, List<KeptHandle>> byOwner = new ConcurrentHashMap<>();
+    /** Those without XA, by the key of the transaction that they have joined. */
+    private final Map<Object, KeptHandle> byTransaction = new ConcurrentHashMap<>();
+
+    KeptHandles(PayaraLists lists) {
+        this.lists = lists;
+    }
+
+    /** Gives the lease a kept handle, if Payara has listed its connection with the running component. */
+    void takeOver(Lease lease) {
+        lists.unlist(lease.managed()).ifPresent(unlisted -> {
+            KeptHandle kept = new KeptHandle(lease, unlisted, lists, this);
+            lease.keep(kept);
+            byOwner.merge(kept.owner(), List.of(kept), KeptHandles::both);
+        });
+    }
+
+    private static List<KeptHandle> both(List<KeptHandle> some, List<KeptHandle> others) {
+        return Stream.concat(some.stream(), others.stream()).toList();
+    }
+
+    void forget(KeptHandle kept) {
+        byOwner.computeIfPresent(kept.owner(), (owner, handles) -> {
+            List<KeptHandle> others = new ArrayList<>(handles);
+            others.remove(kept);
+            return others.isEmpty() ? null : others;
+        });
+    }
+
+    void joinedWithoutXa(KeptHandle kept, Object transaction) {
+        byTransaction.put(transaction, kept);
+    }
+
+    void left(KeptHandle kept, Object transaction) {
+        byTransaction.remove(transaction, kept);
+    }
+
+    /** Payara drops a stateless bean's list after each call, and the marker with it, so nothing reports its end. */
+    void closeOrphans() {
+        byOwner.forEach((owner, handles) -> {
+            if (lists.isDestroyed(owner)) {
+                handles.forEach(KeptHandle::closeUnlessLent);
+            }
+        });
+    }
+
+    /** Lets an allocation share a kept connection. A second one would need two phases, and could empty the pool. */
+    void offerTo(ThreadTransaction transaction) {
+        KeptHandle local = byTransaction.get(transaction.key());
+        if (local != null) {
+            local.returnNow(); // without XA, Payara shares only a connection that has no open handle
+        }
+        for (KeptHandle kept : byOwner.getOrDefault(lists.runningComponent(), List.of())) {
+            if (kept.hasXa()) {
+                kept.join(transaction);
+            }
+        }
+    }
+}

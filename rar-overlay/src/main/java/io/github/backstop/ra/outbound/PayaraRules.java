@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.outbound;
+
+import io.github.backstop.port.internal.platform.PayaraCalls;
+import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
+import jakarta.resource.ResourceException;
+import java.util.Optional;
+
+/**
+ * Payara and GlassFish would enlist a connection for the component that first took it, whoever uses it by then. So the
+ * adapter decides instead.
+ *
+ * <ul>
+ * <li>A session's first lease becomes a {@link KeptHandle}, so that its queues stay open. Its connection returns when
+ * the lease closes or that component ends, but never before the transaction that it has joined.
+ * <li>Any other lease in a transaction returns its handle at once, and the connection returns with that transaction.
+ * So does a first one that shares the transaction's connection, or that no component has taken.
+ * <li>If a private name is missing, there are no kept handles. A lease outside a transaction then closes after each
+ * call, before Payara could enlist it, unless it is pinned or has local work.
+ * </ul>
+ *
+ * @param keptHandles empty if a private name is missing
+ */
+record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
+
+    @Override
+    public Lease allocate(ThreadTransaction transaction, Allocation pool) throws ResourceException {
+        // an afterCompletion callback still sees a transaction that was rolled back
+        boolean running = transaction.state() == ThreadTransaction.State.RUNNING;
+        keptHandles.ifPresent(KeptHandles::closeOrphans);
+        if (running) {
+            keptHandles.ifPresent(handles -> handles.offerTo(transaction));
+        }
+        Runnable restore = PayaraCalls.showTransaction(running ? transaction.key() : null);
+        try {
+            return pool.call();
+        } finally {
+            restore.run();
+        }
+    }
+
+    @Override
+    public void adopt(Lease lease, Purpose purpose) {
+        keptHandles.ifPresent(handles -> handles.takeOver(lease));
+        if (lease.physical().mode() == Mode.NONE) {
+            return;
+        }
+        if (lease.kept().isPresent() && purpose.first()) {
+            lease.kept().get().watch(purpose.transaction());
+        } else {
+            lease.returnHandle();
+        }
+    }
+
+    @Override
+    public void returnHandle(Lease lease, Runnable event) {
+        Runnable report = () -> report(lease, event);
+        lease.kept().ifPresentOrElse(kept -> kept.returnSafely(report), report);
+    }
+
+    /** The pool must not delist a connection that the lease goes on using, or that is in another transaction. */
+    private static void report(Lease lease, Runnable event) {
+        if (!lease.isUsable() && !lease.physical().isInAnotherTransaction()) {
+            event.run();
+            return;
+        }
+        Runnable restore = PayaraCalls.hideTransaction();
+        try {
+            event.run();
+        } finally {
+            restore.run();
+        }
+    }
+
+    @Override
+    public boolean keepsHandleBetweenCalls() {
+        return keptHandles.isPresent();
+    }
+
+    @Override
+    public boolean staysEnlisted() {
+        return true;
+    }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.outbound;
+
+import io.github.backstop.port.internal.platform.BeanName;
+import io.github.backstop.port.internal.platform.PayaraLists;
+import io.github.backstop.port.internal.platform.ServerTransactions;
+import io.github.backstop.ra.loader.ContextLoader;
+import jakarta.jms.JMSException;
+import jakarta.resource.ResourceException;
+import jakarta.transaction.Transaction;
+import java.util.Optional;
+
+/**
+ * What one of the server's pools needs from the sessions that use it. Every pool takes a connection back once its
+ * handles are returned and its transaction has completed. By default, a lease keeps its handle until it closes;
+ * {@link SessionLeases} says when that is.
+ */
+interface PoolRules {
+
+    /**
+     * What a session has taken a lease for.
+     *
+     * @param first  whether the session has no other lease
+     * @param pinned whether it has created a browser or a non-durable subscriber
+     */
+    record Purpose(ThreadTransaction transaction, boolean first, boolean pinned) { }
+
+    /** A call of the server's connection manager. */
+    interface Allocation extends ContextLoader.Call<Lease, ResourceException> { }
+
+    /** Call it when an application first uses the pool, because WildFly's names are bound only by then. */
+    static PoolRules ofServer() {
+        if (BeanName.isOnPayara()) {
+            return new PayaraRules(PayaraLists.ofServer().map(KeptHandles::new));
+        }
+        if (ServerTransactions.isLiberty()) {
+            return new LibertyRules();
+        }
+        return WildFlyRules.ifRunning().orElseGet(() -> new PoolRules() { });
+    }
+
+    /** Takes a connection from the pool, which enlists it in the thread's transaction. */
+    default Lease allocate(ThreadTransaction transaction, Allocation pool) throws ResourceException {
+        return pool.call();
+    }
+
+    /** Prepares a session's new lease. It may return the handle at once, or close the lease and throw. */
+    default void adopt(Lease lease, Purpose purpose) throws JMSException { }
+
+    /** @param event tells the pool that the lease's handle is closed */
+    default void returnHandle(Lease lease, Runnable event) {
+        event.run();
+    }
+
+    /** Whether the session may have the lease's handle while none of its calls runs. */
+    default boolean keepsHandleBetweenCalls() {
+        return true;
+    }
+
+    /** Whether this lease suits a browser or a non-durable subscriber, which cannot move to another. */
+    default boolean canPin(Lease lease) {
+        return true;
+    }
+
+    /** Whether a connection stays enlisted while its transaction is suspended. */
+    default boolean staysEnlisted() {
+        return false;
+    }
+
+    /** Returns the thread's transaction, if a resource that is enlisted in it directly is recovered like a pool's. */
+    default Optional<Transaction> forOwnResource(ThreadTransaction transaction) {
+        return transaction.key() instanceof Transaction running ? Optional.of(running) : Optional.empty();
+    }
+}
