@@ -14,6 +14,7 @@
   @template.failure.heading(visit)
   <div id="live" data-part="${visit.link().href()}" data-title="${title}">
     @template.part.journal(page.journal())
+    @template.part.indexing(page.found().freshness())
     @template.part.freshness(page.found().freshness())
     @if(!page.retrying().isEmpty())
       <p class="notice warn buttons" data-key="retrying"><b>Still retrying:</b>

@@ -17,6 +17,7 @@
     @if(listing.page().search().isPresent())@template.failure.progress(listing.page().search().get())@endif
     @template.failure.retrying(listing.retrying())
     <div id="list" data-key="list">
+      @template.part.indexing(listing.page().freshness())
       @template.part.freshness(listing.page().freshness())
       @if(listing.page().total() == 0)
         !{String other = listing.retrying().matches().isEmpty() ? "" : "other ";}

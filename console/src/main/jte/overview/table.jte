@@ -22,6 +22,7 @@
       @if(overview.total(true) > 0)
         <a class="pill warn" href="messages?place=DEAD_LETTER">${Format.count(overview.total(true), "dead letter")}</a>
       @endif
+      @template.part.indexing(overview.failures().freshness())
       @if(visit.operator())
         <p class="buttons">
           <span id="selection-count" class="quiet"></span>

@@ -1,9 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.Freshness
 @param Freshness freshness
-@if(freshness.indexing())
-  <p class="notice info corner" data-key="indexing">Reading the queues. Counts and lists may be incomplete.</p>
-@endif
 @if(freshness.warnings().size() > 2)
   <details class="notice warn">
     <summary>Failed messages may be out of date: ${freshness.warnings().size()} warnings</summary>

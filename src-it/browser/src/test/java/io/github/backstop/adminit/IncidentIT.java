@@ -75,7 +75,7 @@ class IncidentIT {
 
         browser.awaitText(".heading", "30 ports, all started");
         browser.awaitText(ROWS + ".attention:first-child", "LP.PAYMENTS", "1,500 of 3,000");
-        browser.awaitCount(".notice", 0);
+        browser.awaitCount(".notice, .indexing", 0);
         assertThat(browser.title()).startsWith("3,000 failed");
         assertThat(browser.texts(ROWS)).hasSize(30);
         assertThat((Long) browser.run("return document.documentElement.scrollHeight")).isLessThanOrEqualTo(900);

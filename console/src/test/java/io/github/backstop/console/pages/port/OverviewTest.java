@@ -77,6 +77,12 @@ class OverviewTest {
     }
 
     @Test
+    void saysBesideItsHeadingThatItReadsTheQueues() throws Exception {
+        assertThat(html(row("a", "POISON", 1, 0), RECORDING, List.of())).containsOnlyOnce("Reading the queues")
+                .containsPattern("(?s)</h1>((?!</div>).)*Reading the queues");
+    }
+
+    @Test
     void theChartShowsOneFailureAmongThousandsOfCommits() {
         assertThat(ActivityChart.of(List.of(new PortActivity.Interval(Instant.EPOCH, 5000, 0),
                 new PortActivity.Interval(Instant.EPOCH, 2500, 1)))).isEqualTo(new ActivityChart(
@@ -111,7 +117,7 @@ class OverviewTest {
         Templates.send(http.response(), new View("overview/page", new Overview(
                 new Visit(Link.to("./"), Http.VIEWER, new Requester("victor", false), ""), List.of(row),
                 new PortOrder("state", false),
-                new FailureOverview(Map.of(), List.of(), new Freshness(Optional.empty(), false, List.of())), journal,
+                new FailureOverview(Map.of(), List.of(), new Freshness(Optional.empty(), true, List.of())), journal,
                 new PendingTransactions(branches, 0, new PendingTransactions.Databases(branches, 0, 0)),
                 new Servers("one", List.of(), ""))));
         return http.body.toString();
