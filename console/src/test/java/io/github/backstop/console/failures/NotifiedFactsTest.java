@@ -60,7 +60,7 @@ class NotifiedFactsTest extends WatchedOrders {
 
         acceptConnections();
 
-        assertThat(awaitText("resolved")).contains("is connected again", "No action is needed");
+        assertThat(awaitText("resolved")).contains("is connected again", "No message was seen");
     }
 
     @Test

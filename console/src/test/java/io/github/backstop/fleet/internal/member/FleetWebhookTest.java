@@ -13,12 +13,15 @@ import io.github.backstop.fleet.internal.journal.SharedPostgres;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.watch.ListedOrphans;
 import io.github.backstop.fleet.internal.watch.Watch;
+import io.github.backstop.fleet.internal.watch.WatchSettings;
 import io.github.backstop.fleet.internal.watch.WebhookReceiver;
 import io.github.backstop.port.internal.fleet.RefusedPorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
@@ -219,6 +222,22 @@ class FleetWebhookTest {
     }
 
     @Test
+    void anotherServerNamesTheOneThatPausedAndWaitsForItsCommit() {
+        watches.remove(0).close();
+        watches.add(one.watch(new WatchSettings(Duration.ofSeconds(45), Optional.empty(), Duration.ZERO, "")));
+        onOne.with("Paused", true).with("State", "RECOVERING");
+        awaitEvents("paused firing orders");
+        assertThat(chat.accepted.get(0).getString("text")).contains("on server one (1 of 2 servers)");
+
+        onOne.with("Paused", false).with("State", "STARTED");
+        awaitWhileLooking(() -> assertThat(two.fleet.view().ports()).allMatch(FleetPort::flows));
+        awaitEvents("paused firing orders");
+        onOne.with("Committed", 2L);
+
+        awaitEvents("paused firing orders", "paused resolved orders");
+    }
+
+    @Test
     void shortPausesAMinuteApartAreReportedToo() {
         for (int i = 0; i < 9; i++) {
             onOne.with("Paused", i % 7 < 2).with("State", i % 7 < 2 ? "RECOVERING" : "STARTED");
@@ -359,6 +378,8 @@ class FleetWebhookTest {
         awaitWhileLooking(() -> assertThat(two.overview()).contains("Paused"));
         awaitEvents("paused firing orders");
         onOne.with("Paused", false).with("State", "STARTED");
+        awaitEvents("paused firing orders");
+        onOne.with("Committed", 2L);
 
         awaitEvents("paused firing orders", "paused resolved orders");
     }

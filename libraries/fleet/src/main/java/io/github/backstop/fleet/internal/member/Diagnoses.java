@@ -20,7 +20,7 @@ public final class Diagnoses {
 
     private static final String LOOK_IN_MQ = "run backstop doctor with the port's connection settings, and look in "
             + "the queue manager's error log";
-    private static final String WITHOUT_SERVER = "its messages stay on their queues unless they expire";
+    private static final String WITHOUT_SERVER = "persistent messages stay on their queues unless they expire";
     private static final Advice REMOVE_CAUSE = new Advice("remove-cause", "remove the cause");
 
     private final PortStatus status;
@@ -28,13 +28,20 @@ public final class Diagnoses {
     private final String reason;
     private final String stall;
     private final PortFigures figures;
+    private final boolean onSomeServers;
 
     private Diagnoses(PortCondition condition, String reason, String stall, PortFigures figures) {
+        this(condition, reason, stall, figures, false);
+    }
+
+    private Diagnoses(PortCondition condition, String reason, String stall, PortFigures figures,
+            boolean onSomeServers) {
         status = condition.status();
         details = condition.details();
         this.reason = reason;
         this.stall = stall;
         this.figures = figures;
+        this.onSomeServers = onSomeServers;
     }
 
     /** Returns all that holds for the port, the most urgent first. A healthy port has none. */
@@ -52,7 +59,8 @@ public final class Diagnoses {
     }
 
     public static Diagnosis of(FleetPort port, FleetPort.Share share) {
-        return new Diagnoses(share.condition(), share.reason(), port.stall(), port.figures()).make();
+        return new Diagnoses(share.condition(), share.reason(), port.stall(), port.figures(),
+                share.servers() < port.servers()).make();
     }
 
     public static Diagnosis of(ServerPort port) {
@@ -172,9 +180,9 @@ public final class Diagnoses {
         Fault failure = isRefusalFromElsewhere() ? details.refusedMove() : details.failure();
         String problem = stopper() + (failure.isKnown() ? "; " + failure.problem() : "")
                 + (by.isWanted() && !stall.isEmpty() ? "; " + stall : "");
+        String idle = "the port delivers nothing " + (onSomeServers ? "where it is stopped" : "until it is started");
         String outlook = restarts ? FailureDiagnoses.KEEPS_TRYING
-                : "the port delivers nothing until it is started" + (isAtMessage() ? ", and stops again if the "
-                        + "same message fails again" : "");
+                : idle + (isAtMessage() ? ", and stops again if the same message fails again" : "");
         Advice action = by.isWanted() ? new Advice("start", "start the port when it should run")
                 : restarts ? repair() : repair().thenStart();
         return new Diagnosis(problem, whileClosed(outlook),

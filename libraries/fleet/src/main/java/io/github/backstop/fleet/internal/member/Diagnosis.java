@@ -38,7 +38,12 @@ public record Diagnosis(String problem, String outlook, String action, String ca
         if (details.has(Trait.NON_DURABLE)) {
             return "waiting publications would be lost at a stop, because the subscription is not durable";
         }
-        return "waiting messages stay on the queue unless they expire";
+        return "persistent messages stay on the queue unless they expire";
+    }
+
+    /** Returns whether this is the code of an action that a lost connection can have. */
+    public static boolean mayBeOfConnection(String code) {
+        return Advice.isGiven(code);
     }
 
     /** Returns a clause as a sentence. */

@@ -4,8 +4,10 @@ package io.github.backstop.fleet.internal.member;
 import io.github.backstop.fleet.internal.ports.PortActivity;
 import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.port.internal.status.PortStatus.Wait;
 import io.github.backstop.port.internal.status.StatusDetails.Trait;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,21 +25,23 @@ import java.util.stream.Collectors;
  * @param mostRetrying how many messages wait for a retry, if each server that retries has failed on different ones
  * @param gone       the servers that fell silent while they had it
  * @param flows      whether it has been seen to hold up no message; false proves nothing
+ * @param doubts     by the server's name, which is empty for the one that asks; a server without one may be left out
  */
 public record FleetPort(String name, String application, String destination, int servers, List<Share> conditions,
         PortFigures figures, Optional<FleetStop> stoppedEverywhere, String stall, Optional<KnownPort> known,
-        long mostRetrying, List<FleetServer> gone, boolean flows) {
+        long mostRetrying, List<FleetServer> gone, boolean flows, Map<String, Doubt> doubts) {
 
     /**
      * How many servers have the port in one condition.
      *
      * @param other  the name of one of them; empty if there is only the server that asks
      * @param reason that of the one with the most failing messages
+     * @param first  the name of the one whose reason and remedy it has; empty for the server that asks
      */
-    public record Share(PortCondition condition, int servers, String other, String reason) {
+    public record Share(PortCondition condition, int servers, String other, String reason, String first) {
         private Share plus(Share more) {
             return new Share(condition.plus(more.condition), servers + more.servers,
-                    other.isEmpty() ? more.other : other, reason);
+                    other.isEmpty() ? more.other : other, reason, first);
         }
     }
 
@@ -53,27 +57,31 @@ public record FleetPort(String name, String application, String destination, int
 
     static FleetPort of(List<PortReport> reports, Optional<FleetStop> stop, Optional<KnownPort> known,
             List<FleetServer> gone) {
-        // The first of a share speaks for it, and every server must choose the same one.
+        // The first of a share speaks for it, and every server must choose the same one. A standby knows least.
         Map<PortCondition, Share> shares = reports.stream()
                 .sorted(Comparator.<PortReport>comparingLong(report -> -report.figures().failing().count())
+                        .thenComparing(report -> report.condition().status().awaits(Wait.EXCLUSIVE_QUEUE))
                         .thenComparing(report -> report.condition().details().sortKey())
                         .thenComparing(report -> report.condition().details().exception(), Comparator.reverseOrder()))
                 .collect(Collectors.toMap(report -> report.condition().withoutDetails(),
-                        report -> new Share(report.condition(), report.servers(), report.server(), report.reason()),
+                        report -> new Share(report.condition(), report.servers(), report.server(), report.reason(),
+                                report.server()),
                         Share::plus, LinkedHashMap::new));
         PortReport first = reports.get(0);
+        Map<String, Doubt> doubts = new HashMap<>();
+        reports.forEach(report -> doubts.putAll(report.doubts()));
         return new FleetPort(first.port(), first.application(), first.destination(),
                 reports.stream().mapToInt(PortReport::servers).sum(),
                 shares.keySet().stream().sorted(Comparator.comparing(Rank::of).thenComparing(PortCondition::summary))
                         .map(shares::get).toList(),
                 reports.stream().map(PortReport::figures).reduce(PortFigures.NONE, PortFigures::plus), stop,
-                Flow.ofAll(reports), known, mostRetrying(reports), gone, FlowEvidence.ofAll(reports));
+                Flow.ofAll(reports), known, mostRetrying(reports), gone, FlowEvidence.ofAll(reports), doubts);
     }
 
     static FleetPort missing(KnownPort port, Optional<FleetStop> stop, List<FleetServer> gone) {
         return new FleetPort(port.name(), port.application(), port.destination(), 0,
-                List.of(new Share(PortCondition.missing(!port.refusals().isEmpty()), 0, "", port.refusal())),
-                PortFigures.NONE, stop, "", Optional.of(port), 0, gone, false);
+                List.of(new Share(PortCondition.missing(!port.refusals().isEmpty()), 0, "", port.refusal(), "")),
+                PortFigures.NONE, stop, "", Optional.of(port), 0, gone, false, Map.of());
     }
 
     public boolean isMissing() {

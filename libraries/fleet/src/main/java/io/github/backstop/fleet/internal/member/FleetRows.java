@@ -7,6 +7,7 @@ import io.github.backstop.port.internal.recovery.Orphans;
 import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.StatusDetails;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,8 +16,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The tables of servers and their ports. */
 final class FleetRows {
@@ -27,6 +31,7 @@ final class FleetRows {
             + ANSWERS + " as answers";
 
     private static final Duration FORGOTTEN = Duration.ofDays(1);
+    private static final String DOUBT = "doubt";
     private static final String CONDITION =
             "state, stopped_by, label, tone, summary, may_start, may_stop, stop_scope, waits_for, traits, fault, "
             + "remedy, facts";
@@ -122,11 +127,20 @@ final class FleetRows {
             report.stall(), condition.state(), condition.stoppedBy(), condition.label(), condition.tone(),
             condition.summary(), condition.mayStart(), condition.mayStop(), condition.status().scope().name(),
             condition.status().waitNames(), condition.details().traitNames(), condition.details().fault().problem(),
-            condition.details().fault().remedy(), FactsColumn.write(condition.details().facts()),
+            condition.details().fault().remedy(), facts(report),
             figures.delivered(), figures.committed(),
             figures.rolledBack(), figures.moved(), figures.activeSessions(), figures.maximumSessions(),
             figures.retrying(), figures.failing().count(), figures.failing().firstMoveTime(),
             condition.status().cause(), report.flows(), server, report.port()};
+    }
+
+    private static String facts(PortReport own) {
+        SortedMap<String, String> facts = new TreeMap<>(own.condition().details().facts());
+        Doubt doubt = own.doubts().getOrDefault(own.server(), Doubt.NONE);
+        if (doubt != Doubt.NONE) {
+            facts.put(DOUBT, doubt.name());
+        }
+        return FactsColumn.write(facts);
     }
 
     static List<FleetServer> servers(Connection connection) throws SQLException {
@@ -134,13 +148,14 @@ final class FleetRows {
                 FleetRows::server);
     }
 
-    /** Lets the database add up, so that the answer grows with the ports and not with the servers. */
+    /** Lets the database add up, so that the rows grow with the ports and not with the servers. */
     static List<PortReport> ofOthers(Connection connection, String self) throws SQLException {
         return Sql.query(connection, "select port, min(application) as application, min(destination) as destination, "
                 + "count(*) as servers, min(s.name) as first_server, max(stall) as stall, "
                 + "(array_agg(reason order by failing desc, reason desc))[1] as reason, "
                 + "(array_agg(cause order by failing desc, reason desc))[1] as cause, "
                 + "bool_and(" + FLOWS + ") as flows, "
+                + "array_agg(s.name) filter (where facts like '%" + DOUBT + "=%') as doubted, "
                 + "max(retrying) as retrying, sum(retrying) as retrying_sum, max(failing) as failing, "
                 + "coalesce(min(nullif(first_move, '')), '') as first_move, " + CONDITION + ", "
                 + FIGURES.stream().map(name -> "sum(" + name + ") as " + name).collect(Collectors.joining(", "))
@@ -148,7 +163,16 @@ final class FleetRows {
                 + " group by port, " + CONDITION, row -> new PortReport(row.getString("port"),
                         row.getString("application"), row.getString("destination"), condition(row),
                         row.getString("reason"), row.getString("stall"), row.getBoolean("flows"), figures(row),
-                        row.getInt("servers"), row.getString("first_server")), self);
+                        row.getInt("servers"), row.getString("first_server"), doubts(row)), self);
+    }
+
+    private static Map<String, Doubt> doubts(ResultSet row) throws SQLException {
+        Array names = row.getArray("doubted");
+        if (names == null) {
+            return Map.of();
+        }
+        Doubt doubt = Doubt.named(FactsColumn.read(row.getString("facts")).get(DOUBT));
+        return Stream.of((String[]) names.getArray()).distinct().collect(Collectors.toMap(name -> name, name -> doubt));
     }
 
     static List<ServerPort> ofPort(Connection connection, String port) throws SQLException {

@@ -42,7 +42,7 @@ public final class Flow {
      */
     private record Track(long commits, long ownCommits, long ended, Instant progressedAt,
             Optional<Instant> waitingSince, Optional<Instant> runningSince, Optional<QueueSignal> input,
-            long active, long overtaken, StallClock clock) {
+            long active, long overtaken, StallClock clock, DoubtClock doubt) {
     }
 
     private final Ports ports;
@@ -63,8 +63,16 @@ public final class Flow {
 
     PortReport report(PortView port) {
         FlowEvidence seen = evidence.get(port.name());
-        PortReport report = PortReport.of(port, stall(port), seen != null && seen.flows());
+        PortReport report = PortReport.of(port, stall(port), seen != null && seen.flows(), doubt(port));
         return holdsExpiringMessage(report) ? report.with(Trait.EXPIRING) : report;
+    }
+
+    private Doubt doubt(PortView port) {
+        if (DoubtClock.isPausedForFailures(port)) {
+            return Doubt.PAUSED;
+        }
+        Track track = tracks.get(port.name());
+        return track == null ? Doubt.OPEN : track.doubt().doubt();
     }
 
     /** The port itself sees an expiry only while it retries. One that waits at a message also knows for how long. */
@@ -152,7 +160,7 @@ public final class Flow {
         PortView view = port.view();
         long ended = view.committed() + view.rolledBack();
         Track last = tracks.getOrDefault(view.name(), new Track(commits, view.committed(), ended, now,
-                Optional.empty(), Optional.empty(), port.input(), 0, 0, StallClock.first(now)));
+                Optional.empty(), Optional.empty(), port.input(), 0, 0, StallClock.first(now), DoubtClock.first(now)));
         // The sum falls when a server goes, which is no progress.
         boolean progressed = commits > last.commits() || (commits < last.commits() && ended < last.ended())
                 || (view.standby() && hasMoved(last.input(), port.input()));
@@ -170,7 +178,7 @@ public final class Flow {
                                 && view.longestDelivery().toSeconds() >= Duration.between(since, now).toSeconds()))
                 .or(() -> Optional.of(now)).filter(any -> view.activeSessions() > overtaken);
         return new Track(commits, view.committed(), ended, progressedAt, waiting, running, port.input(),
-                view.activeSessions(), overtaken, clock);
+                view.activeSessions(), overtaken, clock, last.doubt().next(view, now));
     }
 
     /** A hung delivery would otherwise be a new stall in each gap between rare messages. */

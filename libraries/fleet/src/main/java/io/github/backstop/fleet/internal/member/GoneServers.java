@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 public final class GoneServers {
     /** The code of the action for a server that locks no message. */
     public static final String WITHOUT_XA = "start-or-retire";
-    private static final String RECONNECT = " or, if there was no crash, restore the connection to the journal";
+    private static final String RECONNECT =
+            " or, if there was no crash, restore the connection to the console's database";
 
     private GoneServers() { }
 

@@ -5,6 +5,7 @@ import io.github.backstop.fleet.internal.ports.EarlierWording;
 import io.github.backstop.fleet.internal.ports.PortStory;
 import io.github.backstop.fleet.internal.ports.PortView;
 import io.github.backstop.port.internal.status.StatusDetails.Trait;
+import java.util.Map;
 
 /**
  * What one server, or several in the same condition, say about a port.
@@ -13,23 +14,24 @@ import io.github.backstop.port.internal.status.StatusDetails.Trait;
  * @param stall  why its messages do not flow; usually empty
  * @param flows  whether each has {@link FlowEvidence}
  * @param server the name of the first; empty for this one
+ * @param doubts by the server's name, which is empty for this one; a server without a doubt may be left out
  */
 record PortReport(String port, String application, String destination, PortCondition condition, String reason,
-        String stall, boolean flows, PortFigures figures, int servers, String server) {
+        String stall, boolean flows, PortFigures figures, int servers, String server, Map<String, Doubt> doubts) {
 
     static PortReport of(PortView port, String stall) {
-        return of(port, stall, false);
+        return of(port, stall, false, Doubt.NONE);
     }
 
-    static PortReport of(PortView port, String stall, boolean flows) {
+    static PortReport of(PortView port, String stall, boolean flows, Doubt doubt) {
         return new PortReport(port.name(), port.application(), port.destination(),
                 PortCondition.of(port, stall), port.isStarted() ? trouble(port) : PortStory.reason(port),
-                stall, flows, PortFigures.of(port), 1, "");
+                stall, flows, PortFigures.of(port), 1, "", Map.of("", doubt));
     }
 
     PortReport with(Trait trait) {
         return new PortReport(port, application, destination, condition.with(trait), reason, stall, flows, figures,
-                servers, server);
+                servers, server, doubts);
     }
 
     private static String trouble(PortView started) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param actions   the codes of all that were sent, the latest first
  */
 record Alert(long messages, boolean mayRepeat, List<String> actions, Witnesses witnesses, Set<Mark> marks) {
-    /** A queue that keeps filling, or an action that returns, is reported no more often than this. */
+    /** A queue that keeps filling, or an action that keeps returning, is reported no more often than this. */
     static final Duration REPEATED = Duration.ofMinutes(15);
     static final Alert NONE = new Alert(0, false, List.of(), Witnesses.NONE, Set.of());
 

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The table of troubles that have been reported. It lets one server report for all. A port's alert names no witnesses,
- * and has its marks in that column, where 0.10.0 keeps them without acting on them.
+ * The table of troubles that have been reported. It lets one server report for all. A port's alert has its marks
+ * in the column of the witnesses, where 0.10.0 keeps them without acting on them.
  */
 final class AlertRows {
     private static final String ONE = " where kind = ? and subject = ?";

@@ -84,7 +84,7 @@ final class Alerts {
         Change change = Change.of(trouble, reported);
         Observation before = observed.get(trouble.key());
         boolean goesOn = before != null && change == before.change()
-                && (change != Change.OTHER_ACTION || trouble.action().equals(before.action()));
+                && (!change.changesAction() || trouble.action().equals(before.action()));
         // In an outage that spares a few messages, each of them ends the pause. No message counts as failing during
         // a pause or the check before it, so without this neither trouble might ever last long enough.
         Kind kind = trouble.key().kind();

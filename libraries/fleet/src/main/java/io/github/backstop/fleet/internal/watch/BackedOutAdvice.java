@@ -39,7 +39,7 @@ record BackedOutAdvice(FleetView view, List<PortSignals> own, String label) {
 
     /** Returns sentences, each after a space. */
     String text() {
-        return " Failed messages stay there, unprocessed, unless they expire."
+        return " Persistent messages stay there, unprocessed, unless they expire."
                 + ports("DEAD_LETTER").flatMap(port -> refusal(port).or(() -> fullQueue(port)).stream())
                         .limit(MOST_NAMED).collect(Collectors.joining())
                 + " Find the causes under Failed messages in the Backstop console, and fix them before you resend.";

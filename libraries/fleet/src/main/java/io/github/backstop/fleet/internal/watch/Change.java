@@ -7,6 +7,8 @@ import java.util.List;
 /** How a trouble differs from what was last reported of it. */
 enum Change {
     NONE, BEGAN, GREW, OTHER_ACTION, ENDED,
+    /** It needs an action again that it has sent before, soon after its last notification. */
+    EARLIER_ACTION,
     /** Its messages expire, which its last notification did not say. */
     EXPIRES,
     /** It is as it was, but a later notification about its port says something else. */
@@ -28,10 +30,11 @@ enum Change {
             return ENDED;
         }
         Change count = ofCount(trouble, reported);
+        Change action = ofAction(trouble, reported);
         if (count == GREW) {
             return GREW;
-        } else if (isActionDue(trouble.action(), reported)) {
-            return OTHER_ACTION;
+        } else if (action != NONE) {
+            return action;
         } else if (trouble.expiring() && reported.isExpiryNews()) {
             return EXPIRES;
         } else if (trouble.restate() && mayRestate(reported)) {
@@ -46,7 +49,11 @@ enum Change {
     }
 
     boolean isRepetition() {
-        return this == EXPIRES || this == RESTATED;
+        return this == EXPIRES || this == RESTATED || this == EARLIER_ACTION;
+    }
+
+    boolean changesAction() {
+        return this == OTHER_ACTION || this == EARLIER_ACTION;
     }
 
     /** Two troubles that take turns must not fill the chat. */
@@ -54,10 +61,17 @@ enum Change {
         return reported.has(Mark.SUPERSEDED) && (reported.mayRepeat() || !reported.has(Mark.REPETITION));
     }
 
-    private static boolean isActionDue(String action, Alert reported) {
+    private static Change ofAction(Trouble trouble, Alert reported) {
+        String action = trouble.action();
         List<String> sent = reported.actions();
-        return !action.isEmpty() && !sent.isEmpty() && !sent.get(0).equals(action)
-                && (reported.mayRepeat() || !sent.contains(action));
+        if (action.isEmpty() || sent.isEmpty() || sent.get(0).equals(action)) {
+            return NONE;
+        }
+        if (reported.mayRepeat() || !sent.contains(action)) {
+            return OTHER_ACTION;
+        }
+        // Only a port's alert stores the mark that keeps two actions from filling the chat.
+        return trouble.key().isOfPort() && !reported.has(Mark.REPETITION) ? EARLIER_ACTION : NONE;
     }
 
     private static Change ofCount(Trouble trouble, Alert reported) {

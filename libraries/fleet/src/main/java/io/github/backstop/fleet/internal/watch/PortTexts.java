@@ -6,17 +6,45 @@ import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetPort.Share;
 import io.github.backstop.fleet.internal.watch.Successes.Success;
 import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.port.internal.status.PortStatus.Wait;
 import io.github.backstop.port.internal.status.StatusDetails.Trait;
+import java.util.List;
 import java.util.StringJoiner;
 
 /**
  * The texts of a port's notifications. Their reader has nothing else, and must learn which queue is read, whether its
- * messages are safe, and whether somebody must act.
+ * messages are safe, and what to do. An end says only what was seen, and what may be lost or still wrong.
  */
 record PortTexts(FleetPort port, Success success) {
     private static final String CHECK = " Check where they went, and that the cause is fixed.";
 
-    /** @param where on how many servers, or empty */
+    /** Names one of these servers, unless all have the trouble. A standby only shows the stall of another. */
+    String where(Share share, String self) {
+        if (port.servers() < 2) {
+            return "";
+        }
+        String count = share.servers() + " of " + port.servers() + " servers";
+        if (share.servers() == port.servers() && !share.condition().status().awaits(Wait.EXCLUSIVE_QUEUE)) {
+            return ", on " + count;
+        }
+        return ", on " + servers(share.first().isEmpty() ? self : share.first(), share.servers()) + " (" + count + ")";
+    }
+
+    private static String servers(String first, int count) {
+        return "server " + first + (count == 1 ? "" : " and " + (count - 1) + " more");
+    }
+
+    static String mayRemainOn(List<String> names) {
+        return "No commit is known on " + servers(names.get(0), names.size()) + " since "
+                + (names.size() == 1 ? "its pause" : "their pauses") + ", so the fault may remain there.";
+    }
+
+    String awaitingCommit(List<String> names) {
+        return subject() + " reads its queue again. " + mayRemainOn(names) + " Check that the cause of the failed "
+                + "deliveries is fixed.";
+    }
+
+    /** @param where on which servers, or empty */
     String firing(Diagnosis diagnosis, Share share, String where) {
         StringJoiner text = new StringJoiner(" ");
         text.add(subject() + where + ": " + diagnosis.brief().get(0) + ".");
@@ -47,7 +75,7 @@ record PortTexts(FleetPort port, Success success) {
     String resumed() {
         String news = subject() + " no longer holds up messages.";
         if (success == Success.SEEN) {
-            return news + firstDelivery() + " If a message was moved to a backout queue, that queue has its own alert.";
+            return news + succeeded();
         }
         return news + faultMayRemain() + " Backstop cannot tell whether messages that waited are safe: they may have "
                 + "been moved or removed, or have expired." + CHECK;
@@ -59,16 +87,14 @@ record PortTexts(FleetPort port, Success success) {
         if (isNonDurable()) {
             return news;
         }
-        return news + " No message was seen waiting or failing, and the queue keeps persistent messages unless they "
-                + "expire.";
+        return news + " No message was seen waiting or failing.";
     }
 
     String noneFailing() {
         String news = subject() + " has no failing messages left on its queue.";
         if (success == Success.SEEN) {
             return news + succeeded() + " The failing ones succeeded, were moved or removed, or have expired; Backstop "
-                    + "cannot tell which. A backout queue that holds one has its own alert. No action is needed unless "
-                    + "the senders set an expiry; if they do, tell them.";
+                    + "cannot tell which. If the senders set an expiry, tell them.";
         }
         return news + faultMayRemain() + " Backstop cannot tell whether those messages are safe: they may have been "
                 + "moved or removed, or have expired." + CHECK;
@@ -76,11 +102,9 @@ record PortTexts(FleetPort port, Success success) {
 
     /** @param before how many servers had the port */
     String unwatched(Trouble.Kind kind, int before) {
-        String waiting = isNonDurable() ? "." : ", and waiting messages stay on the queue for them.";
         return subject() + " has left " + (before - port.servers()) + " of " + before + " servers, and is no longer "
-                + "watched there. On the others it is not " + kind.event() + waiting + " The port needs no action if "
-                + "it was meant to leave. Otherwise, fix the cause that its " + kind.event() + " alert gave, and "
-                + "bring it back.";
+                + "watched there. On the others it is not " + kind.event() + ". Unless it was meant to leave, fix the "
+                + "cause that its " + kind.event() + " alert gave, and bring it back.";
     }
 
     boolean isNonDurable() {
@@ -93,11 +117,7 @@ record PortTexts(FleetPort port, Success success) {
     }
 
     private String firstDelivery() {
-        String news = success == Success.SEEN ? succeeded() : " No successful delivery has been seen yet.";
-        if (isNonDurable()) {
-            return news;
-        }
-        return news + " Any waiting messages stay on the queue until they are delivered or expire.";
+        return success == Success.SEEN ? succeeded() : " No successful delivery has been seen yet.";
     }
 
     private String succeeded() {

@@ -42,8 +42,8 @@ record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueRep
         }
         String user = ports.isEmpty() ? "" : " Port " + names.of(Collections.min(ports)) + " used it.";
         return Optional.of(Trouble.end(key, "Queue " + key.subject() + " is no longer watched, because its ports were "
-                + "retired or use other queues." + user + " Any messages stay on it unless they expire, so check that "
-                + "none is left there."));
+                + "retired or use other queues." + user
+                + " Check that no message is left on it, where it could expire."));
     }
 
     /** On another server, or at a member of a group that is down, a port can have other queues. */
@@ -73,7 +73,7 @@ record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueRep
         }
         String news = fill.isHigh() ? fill.text() + "; " + QueueFill.DANGER + "; " + QueueFill.REMEDY
                 : "has room again: it " + fill.text();
-        String advice = fill.isHigh() ? " The messages on it stay there unless they expire."
+        String advice = fill.isHigh() ? " Persistent messages stay on it unless they expire."
                 : " It may have been full meanwhile, so check whether messages were dead-lettered or senders were "
                         + "refused.";
         return Stream.of(new Trouble(new Trouble.Key(Kind.FILLING, queue.label()), fill.isHigh(), port.name(),
@@ -85,8 +85,8 @@ record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueRep
         Trouble.Key key = new Trouble.Key(Kind.BACKED_OUT, name);
         if (depth == 0) {
             return new Trouble(key, false, port, "Queue " + name + " is empty: its failed messages were taken off it "
-                    + "or have expired. Port " + names.of(port) + " uses it. No action is needed if somebody has "
-                    + "resent or deleted them; otherwise, check whether they are lost.", "", 0);
+                    + "or have expired. Port " + names.of(port) + " uses it. Unless somebody has resent or deleted "
+                    + "them, check whether they are lost.", "", 0);
         }
         String deadline = expiry.map(time -> " The earliest known expiry is at " + FailingMessages.MINUTE.format(time)
                 + ", when MQ discards that message.").orElse("");

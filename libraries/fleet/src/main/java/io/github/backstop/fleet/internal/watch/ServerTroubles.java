@@ -25,17 +25,17 @@ final class ServerTroubles {
     }
 
     private static Trouble returned(FleetServer server) {
-        String outlook = server.mayUseXa() ? "If it has the same transaction log, its recovery releases any locked "
-                + "messages, and no action is needed; otherwise, start it with that log."
-                : "It has locked no messages, and no action is needed.";
-        return Trouble.end(key(server), "Server " + server.name() + " has returned. " + outlook);
+        Trouble end = Trouble.end(key(server), "Server " + server.name() + " has returned.");
+        if (!server.mayUseXa()) {
+            return end;
+        }
+        return end.adding("Check that it has the same transaction log, or messages may stay locked.");
     }
 
     static Trouble unwatched(Trouble.Key key, Alert alert) {
         Trouble end = Trouble.end(key, "Server " + key.subject() + " has not returned, and is no longer watched.");
         if (alert.actions().equals(List.of(GoneServers.WITHOUT_XA))) {
-            return end.adding("After a crash, unfinished messages return to their queues. No action is needed unless a "
-                    + "port has an alert.");
+            return end;
         }
         return end.adding("Messages of its unfinished transactions may stay locked. Unless those were settled by hand, "
                 + "start a server with its transaction log.");

@@ -56,7 +56,8 @@ final class Troubles {
                 .map(Trouble::port).distinct().forEach(port -> ports.pollQueues(port, after.dividedBy(2)));
         List<Trouble> all = new ArrayList<>();
         for (FleetPort port : allPorts) {
-            all.addAll(new PortTroubles(port, reported, successes.of(port), disconnections.contains(port)).seen());
+            all.addAll(new PortTroubles(port, view.self(), reported, successes.of(port), disconnections.contains(port))
+                    .seen());
         }
         all.addAll(ofQueues);
         all.addAll(new RecoveryTroubles(view, ports, run, reported).seen());

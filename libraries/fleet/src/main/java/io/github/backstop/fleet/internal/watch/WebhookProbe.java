@@ -25,8 +25,8 @@ public final class WebhookProbe {
         }
         URI url = settings.webhook().get();
         Trouble test = new Trouble(new Trouble.Key(Trouble.Kind.TEST, server), true, "",
-                "This is a test notification from Backstop on " + server + ". It concerns no queue or message, and "
-                        + "needs no action.", "", 0);
+                "This is a test notification from Backstop on " + server + ". It concerns no queue or message.",
+                "", 0);
         Webhook.Answer answer = new Webhook(url).ask(Notification.json(test, server, settings.console(), now), now);
         return new Result(answer.isAccepted(), "The webhook at " + url.getHost()
                 + (answer.isAccepted() ? " accepted" : " did not accept") + " the test notification: " + answer.text()

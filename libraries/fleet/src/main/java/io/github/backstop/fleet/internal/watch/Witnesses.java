@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /**
  * The ports or servers that showed a trouble. If they disappear, the trouble disappears too, but may not be cured.
  *
- * @param names   the ports that use the troubled queue, or the ids of the server's runs whose recovery had the trouble
+ * @param names   the ports that use the troubled queue, or the ids of the server's runs whose recovery had the trouble,
+ *                or the {@link PausedServers}
  * @param servers how many servers ran the troubled port when the trouble was last seen
  */
 record Witnesses(Set<String> names, int servers) {

@@ -11,6 +11,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     public static final String NAME = "orders";
     private static final int POLL_SECONDS = 60;
     private static final int PAUSES_AFTER = 60;
+    private static final int SHORT_PAUSE = 50;
     private static final int FAILING_AFTER = 70;
     private static final int RARELY_FAILING_AFTER = 240;
     private static final List<Fault> DELIVERING = List.of(Fault.NONE, Fault.OUTAGE, Fault.POISON_IN_ORDER,
@@ -20,7 +21,9 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     public enum Fault {
         NONE, NONE_AND_IDLE, NO_QUEUE_MANAGER("paused"), WRONG_PASSWORD("paused"), OUTAGE("paused"),
         POISON_IN_ORDER("paused"), HANG("stalled"), SOME_FAIL("failing"), SOME_FAIL_WITH_LONG_DELAY("failing"),
-        STOP_AND_BACKLOG("stopped stalled"), STOP_AND_IDLE("stopped"), INITIAL_STOP;
+        STOP_AND_BACKLOG("stopped stalled"), STOP_AND_IDLE("stopped"), INITIAL_STOP, STANDBY, STANDBY_AND_BACKLOG,
+        /** Each delivery fails, and another server commits its retry. So the queue is empty, and pauses are short. */
+        LOST_DIRECTORY("paused");
 
         private final String events;
 
@@ -42,6 +45,8 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     /** Whether it has seen that messages expire in its pause. */
     public boolean expiring;
     public boolean nonDurable;
+    /** The seconds from one short pause to the next. */
+    public int pausesEvery = 300;
     /** The seconds that a poll finds left to the waiting messages; 0 for no limit. */
     public int lifetime;
     /** The class of the exception that pauses it. */
@@ -52,6 +57,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     private long now;
     private long startedAt;
     private long committed;
+    private long rolledBack;
     private long active;
     private long retrying;
     private long failing;
@@ -96,6 +102,8 @@ public final class SimulatedPort implements SimulatedPortMXBean {
             case SOME_FAIL_WITH_LONG_DELAY -> failSome(seconds >= RARELY_FAILING_AFTER);
             case STOP_AND_BACKLOG, STOP_AND_IDLE -> stop("OPERATOR");
             case INITIAL_STOP -> stop("INITIAL_STATE");
+            case STANDBY, STANDBY_AND_BACKLOG -> show("STANDBY", "STARTED", "EXCLUSIVE_QUEUE");
+            case LOST_DIRECTORY -> failAlone(seconds);
         }
     }
 
@@ -110,6 +118,13 @@ public final class SimulatedPort implements SimulatedPortMXBean {
             show("PAUSED", "RECOVERING", "OUTAGE");
             status.put("traits", expiring ? "OUTAGE_CAUSE,EXPIRING" : "OUTAGE_CAUSE");
             status.putAll(Map.of("exception", exception, "cause", exception + ": a secret"));
+        }
+    }
+
+    private void failAlone(long seconds) {
+        rolledBack++;
+        if (seconds % pausesEvery < SHORT_PAUSE) {
+            show("PAUSED", "RECOVERING", "OUTAGE");
         }
     }
 
@@ -139,7 +154,8 @@ public final class SimulatedPort implements SimulatedPortMXBean {
             String expiry = lifetime == 0 ? "" : Instant.ofEpochSecond(now + lifetime).toString();
             polls = switch (fault) {
                 case NO_QUEUE_MANAGER, WRONG_PASSWORD -> List.of();
-                case NONE_AND_IDLE, STOP_AND_IDLE, INITIAL_STOP -> List.of(new Poll("INPUT", "ORDERS", 0, time, ""));
+                case NONE_AND_IDLE, STOP_AND_IDLE, INITIAL_STOP, STANDBY, LOST_DIRECTORY ->
+                        List.of(new Poll("INPUT", "ORDERS", 0, time, ""));
                 default -> List.of(new Poll("INPUT", "ORDERS", 2, time, expiry));
             };
         }
@@ -163,6 +179,11 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     @Override
     public long getCommitted() {
         return committed;
+    }
+
+    @Override
+    public long getRolledBack() {
+        return rolledBack;
     }
 
     @Override

@@ -18,6 +18,8 @@ public interface SimulatedPortMXBean {
 
     long getCommitted();
 
+    long getRolledBack();
+
     long getActiveSessions();
 
     long getFailingCount();

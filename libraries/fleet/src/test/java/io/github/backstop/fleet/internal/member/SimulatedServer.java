@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.management.JMException;
@@ -76,9 +77,15 @@ public final class SimulatedServer {
         reports = ports.list().stream().map(flow::report).toList();
     }
 
+    private PortReport named(PortReport own) {
+        return new PortReport(own.port(), own.application(), own.destination(), own.condition(), own.reason(),
+                own.stall(), own.flows(), own.figures(), 1, name, Map.of(name, own.doubts().get("")));
+    }
+
     public FleetView view() {
         List<PortReport> all = Stream.concat(Stream.of(this), fleet.stream().filter(other -> !other.equals(this)))
-                .filter(server -> server.presence == Presence.PRESENT).flatMap(server -> server.reports.stream())
+                .filter(server -> server.presence == Presence.PRESENT)
+                .flatMap(server -> server.equals(this) ? reports.stream() : server.reports.stream().map(server::named))
                 .toList();
         List<FleetServer> servers = fleet.stream().map(server -> new FleetServer(server.name, server.name,
                 server.presence, Instant.ofEpochSecond(server.seenAt), Releases.stored("", "", ""), List.of()))

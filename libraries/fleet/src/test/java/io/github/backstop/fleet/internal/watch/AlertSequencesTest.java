@@ -9,7 +9,9 @@ import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.SimulatedPort.Fault;
 import io.github.backstop.fleet.internal.watch.AlertSimulation.Sent;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import javax.management.JMException;
@@ -25,6 +27,8 @@ class AlertSequencesTest extends SimulatedAlerts {
     /** The longest that a port needs to find a fault, or that an end waits for a server; and a poll. */
     private static final int SETTLED = 390 + SLOWEST_DELIVERY;
     private static final int REPEATED = 900;
+    private static final int WITHOUT_FAILURE = 900;
+    private static final List<Fault> OF_ANY_SERVER = List.copyOf(EnumSet.range(Fault.NONE, Fault.INITIAL_STOP));
 
     private final List<String> steps = new ArrayList<>();
     private SplittableRandom random;
@@ -61,23 +65,57 @@ class AlertSequencesTest extends SimulatedAlerts {
         }
     }
 
-    /** Either no state lasts for afterSeconds, or two actions of one alert take turns. */
+    /** Either no state lasts for afterSeconds, or two actions of one alert take turns: two in 15 minutes. */
     @ParameterizedTest
     @MethodSource("seeds")
     void flappingSendsABoundedNumber(int seed) throws JMException {
         boot(seed);
-        List<Fault> two = List.of(any(List.of(Fault.values())), any(List.of(Fault.values())));
+        List<Fault> two = List.of(any(OF_ANY_SERVER), any(OF_ANY_SERVER));
         int period = two.get(0).events().equals(two.get(1).events()) ? 100 : any(List.of(10, 20));
         for (int turn = 0; fleet.now < 2 * REPEATED; turn++) {
             fleet.everywhere(two.get(turn % 2));
             fleet.pass(turn == 0 ? SETTLED : period);
         }
 
-        assertThat(fleet.sent).as("%s every %d s", two, period).hasSizeLessThanOrEqualTo(4);
+        assertThat(fleet.sent).as("%s every %d s", two, period).hasSizeLessThanOrEqualTo(5);
+    }
+
+    /** Neither the other's commits, nor restarts, nor a lost connection say anything about its deliveries. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aServerThatPausedKeepsItsAlert(int seed) throws JMException {
+        boot(2 * seed + 1);
+        Fault fault = any(List.of(Fault.LOST_DIRECTORY, Fault.LOST_DIRECTORY, Fault.POISON_IN_ORDER));
+        for (int step = 0; step < STEPS / 2; step++) {
+            fleet.servers.get("b").port.pausesEvery = any(List.of(100, 300, 9999));
+            passWith(fault, any(List.of(60, 200, 2 * SETTLED)));
+            switch (random.nextInt(4)) {
+                case 0 -> fleet.boot("a", 0, any(List.of(0, 60))); // without its port, "b" would be a single server
+                case 1 -> fleet.boot("b", any(List.of(0, 60)), any(List.of(0, 60)));
+                case 2 -> during(Fault.NO_QUEUE_MANAGER, 50);
+                default -> { }
+            }
+            passWith(Fault.NONE_AND_IDLE, any(List.of(130, SETTLED)));
+        }
+        assertThat(fleet.sent).as("after %s", steps).filteredOn(one -> one.event().equals("paused")).isNotEmpty()
+                .allMatch(Sent::firing);
+        assertThat(fleet.lastWord().text()).as("after %s", steps).contains("on server b");
+
+        Fault last = any(List.of(Fault.NONE, Fault.NONE_AND_IDLE, Fault.STANDBY, Fault.INITIAL_STOP));
+        passWith(last, last == Fault.NONE_AND_IDLE ? WITHOUT_FAILURE + 2 * AFTER : 2 * AFTER);
+
+        assertThat(fleet.open()).as("after %s", steps).isEmpty();
+        assertThat(fleet.lastWord().text()).matches(end -> end.contains("may remain there") == (last != Fault.NONE));
+    }
+
+    private void passWith(Fault ofB, int seconds) throws JMException {
+        fleet.faults.putAll(Map.of("a", any(List.of(Fault.NONE, Fault.NONE_AND_IDLE)), "b", ofB));
+        steps.add(fleet.now + " " + fleet.faults);
+        fleet.pass(seconds);
     }
 
     private void changeTheFault() {
-        Fault fault = random.nextInt(5) == 0 ? Fault.NONE : any(List.of(Fault.values()));
+        Fault fault = random.nextInt(5) == 0 ? Fault.NONE : any(OF_ANY_SERVER);
         fleet.everywhere(fault);
         if (List.of(Fault.WRONG_PASSWORD, Fault.STOP_AND_IDLE, Fault.HANG).contains(fault) && random.nextBoolean()) {
             fleet.faults.put("b", Fault.NONE);
@@ -117,7 +155,11 @@ class AlertSequencesTest extends SimulatedAlerts {
                 .toList();
         List<String> events = open.stream().map(Sent::event).toList();
         assertThat(events.containsAll(fault.events())).as("%s are open after %s", events, steps).isTrue();
-        if (List.of(Fault.NONE, Fault.NONE_AND_IDLE, Fault.STOP_AND_IDLE, Fault.SOME_FAIL).contains(fault)) {
+        boolean mayAwaitCommit = fault == Fault.NONE_AND_IDLE && fleet.servers.size() > 1
+                && fleet.now - steadySince < SETTLED + WITHOUT_FAILURE;
+        if (mayAwaitCommit) {
+            assertThat(events).as("at %d after %s", fleet.now, steps).isSubsetOf("paused");
+        } else if (List.of(Fault.NONE, Fault.NONE_AND_IDLE, Fault.STOP_AND_IDLE, Fault.SOME_FAIL).contains(fault)) {
             assertThat(events).as("at %d after %s", fleet.now, steps).isEqualTo(fault.events());
         }
         FleetPort port = fleet.servers.get(server).view().ports().get(0);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import javax.management.JMException;
 
-/** The real alerts of the servers "a" and "b" on one database, with the default times. Time is in virtual seconds. */
+/** The real alerts of several servers on one database, with the default times. Time is in virtual seconds. */
 final class AlertSimulation {
     static final int AFTER = 30;
     private static final int STEP = 10;
@@ -51,6 +51,7 @@ final class AlertSimulation {
         SimulatedServer server = new SimulatedServer(name, servers.values(), database, now + deploying,
                 now + deploying + starting);
         servers.put(name, server);
+        faults.putIfAbsent(name, Fault.NONE);
         restartAlerts(name, WEBHOOK);
         return server;
     }
@@ -66,6 +67,10 @@ final class AlertSimulation {
         return outbox;
     }
 
+    void removeWebhook(String name) {
+        alerts.remove(name);
+    }
+
     void everywhere(Fault fault) {
         faults.replaceAll((server, before) -> fault);
     }
@@ -79,7 +84,7 @@ final class AlertSimulation {
             }
             for (Map.Entry<String, SimulatedServer> server : servers.entrySet()) {
                 server.getValue().advance(now, faults.get(server.getKey()));
-                if (server.getValue().isRunning()) {
+                if (server.getValue().isRunning() && alerts.containsKey(server.getKey())) {
                     alerts.get(server.getKey()).check(server.getValue().view(),
                             server.getValue().ports.readAt(Instant.ofEpochSecond(now)));
                 }

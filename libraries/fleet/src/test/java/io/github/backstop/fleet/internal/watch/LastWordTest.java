@@ -145,7 +145,7 @@ class LastWordTest extends SimulatedAlerts {
     @ParameterizedTest
     @CsvSource({"NONE_AND_IDLE, false, true", "NONE_AND_IDLE, true, false", "POISON_IN_ORDER, false, false",
         "OUTAGE, false, false", "HANG, false, false"})
-    void aReconnectionNeedsNoActionIfNoMessageWasSeen(Fault before, boolean restart, boolean harmless)
+    void aReconnectionAsksForNoSearchIfNoMessageWasSeen(Fault before, boolean restart, boolean harmless)
             throws JMException {
         during(before, 120);
         during(Fault.NO_QUEUE_MANAGER, 120);
@@ -154,7 +154,7 @@ class LastWordTest extends SimulatedAlerts {
         }
 
         assertThat(during(Fault.NONE_AND_IDLE, 120)).isNotEmpty().allSatisfy(end -> assertThat(end)
-                .contains(harmless ? "No action is needed" : "Check where they went").doesNotContain("lost"));
+                .contains(harmless ? "No message was seen" : "Check where they went").doesNotContain("lost"));
     }
 
     @ParameterizedTest
@@ -166,6 +166,24 @@ class LastWordTest extends SimulatedAlerts {
 
         assertThat(during(after, 120)).singleElement().asString().contains("publications that it missed are lost")
                 .doesNotContain("No action", "the queue");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HANG", "SOME_FAIL"})
+    void aNonDurableSubscriptionThatStayedOpenHasMissedNothing(Fault fault) throws JMException {
+        port.nonDurable = true;
+        during(fault, 120);
+
+        assertThat(during(Fault.NONE, 240)).singleElement().asString().contains("A delivery has succeeded")
+                .doesNotContain("lost");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NO_QUEUE_MANAGER", "OUTAGE", "HANG", "SOME_FAIL", "STOP_AND_IDLE"})
+    void anAlertVouchesOnlyForPersistentMessagesAndItsEndForNone(Fault fault) throws JMException {
+        assertThat(during(fault, 120)).singleElement().asString().contains("Persistent messages stay");
+
+        assertThat(during(Fault.NONE, 240)).singleElement().asString().doesNotContainIgnoringCase("no action", "stay");
     }
 
     @Test

@@ -30,14 +30,16 @@ class PortAlertsTest extends SimulatedAlerts {
     }
 
     @Test
-    void aNewActionIsSentSoonAndAnEarlierOneAfterFifteenMinutes() throws JMException {
+    void aNewActionIsSentSoonAndAnEarlierOneOnceAndThenAfterFifteenMinutes() throws JMException {
         fleet.boot("a", 0, 0);
         assertThat(during(Fault.NO_QUEUE_MANAGER, 40)).singleElement().asString().contains("Start the queue manager");
         assertThat(during(Fault.WRONG_PASSWORD, 30)).isEmpty();
         assertThat(texts(10)).singleElement().asString().contains("Correct the password");
 
-        assertThat(during(Fault.NO_QUEUE_MANAGER, 780)).isEmpty();
-        assertThat(texts(180)).singleElement().asString().contains("Start the queue manager");
+        assertThat(during(Fault.NO_QUEUE_MANAGER, 40)).singleElement().asString().contains("Start the queue manager");
+        assertThat(during(Fault.WRONG_PASSWORD, 780)).isEmpty();
+        assertThat(texts(180)).singleElement().asString().contains("Correct the password");
+        assertThat(during(Fault.NO_QUEUE_MANAGER, 40)).singleElement().asString().contains("Start the queue manager");
         assertThat(fleet.sent).allMatch(one -> one.firing() && one.event().equals("paused"));
     }
 
@@ -85,8 +87,8 @@ class PortAlertsTest extends SimulatedAlerts {
 
         assertThat(texts(280)).isEmpty();
         assertThat(texts(40)).singleElement().asString()
-                .contains("has left 1 of 2 servers, and is no longer watched", "its paused alert",
-                        "The port needs no action");
+                .contains("has left 1 of 2 servers, and is no longer watched", "its paused alert")
+                .doesNotContain("no action", "stay on");
     }
 
     @Test

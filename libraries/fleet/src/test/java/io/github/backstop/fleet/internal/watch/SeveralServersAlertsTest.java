@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.internal.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.fleet.internal.member.SimulatedPort.Fault;
+import io.github.backstop.fleet.internal.member.SimulatedServer;
+import javax.management.JMException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The alerts of a port whose servers differ. */
+class SeveralServersAlertsTest extends SimulatedAlerts {
+    private static final String MAY_REMAIN = "on server b since its pause, so the fault may remain there";
+    private static final int NEVER = 99_999;
+
+    private final SimulatedServer serverA = fleet.boot("a", 0, 0);
+    private final SimulatedServer serverB = fleet.boot("b", 0, 0);
+
+    @Test
+    void aServerWhoseDeliveriesKeepFailingGetsNoEndUntilItCommits() throws JMException {
+        serverB.port.pausesEvery = NEVER;
+        fleet.faults.put("b", Fault.LOST_DIRECTORY);
+        assertThat(texts(1200)).singleElement().asString().contains("on server b (1 of 2 servers): paused");
+
+        assertThat(during(Fault.NONE, 60)).singleElement().asString().contains("A delivery has succeeded")
+                .doesNotContain("may remain");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOST_DIRECTORY, NONE, false", "LOST_DIRECTORY, NONE, true", "POISON_IN_ORDER, NONE_AND_IDLE, false"})
+    void anIdleServerGetsItsEndAfterFifteenMinutes(Fault fault, Fault ofA, boolean restart) throws JMException {
+        fleet.faults.put("a", ofA);
+        passWithOnB(fault);
+        if (restart) {
+            fleet.boot("b", 0, 0);
+        }
+        fleet.faults.put("b", Fault.NONE_AND_IDLE);
+
+        assertThat(texts(900)).isEmpty();
+        assertThat(texts(60)).singleElement().asString().contains(MAY_REMAIN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STOP_AND_IDLE", "STANDBY"})
+    void aServerThatTakesNoMessagesGetsItsEndAtOnce(Fault next) throws JMException {
+        passWithOnB(Fault.LOST_DIRECTORY);
+        fleet.faults.put("b", next);
+
+        assertThat(texts(60)).first().asString().contains(MAY_REMAIN);
+    }
+
+    @Test
+    void aLostConnectionNeedsNoCommitEvenAfterAShortPause() throws JMException {
+        during(Fault.POISON_IN_ORDER, 10);
+        during(Fault.NO_QUEUE_MANAGER, 60);
+
+        assertThat(during(Fault.NONE_AND_IDLE, 90)).singleElement().asString().contains("no longer holds up");
+    }
+
+    @Test
+    void aLostConnectionIsNotTheLastWordOfAnAlertThatAwaitsACommit() throws JMException {
+        passWithOnB(Fault.LOST_DIRECTORY);
+        during(Fault.NO_QUEUE_MANAGER, 50);
+
+        assertThat(during(Fault.NONE_AND_IDLE, 120)).singleElement().asString().contains(MAY_REMAIN);
+        assertThat(fleet.lastWord().firing()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HANG", "STOP_AND_IDLE", "WRONG_PASSWORD", "SOME_FAIL"})
+    void aNotificationNamesItsServer(Fault fault) throws JMException {
+        passWithOnB(fault);
+
+        assertThat(fleet.lastWord().text()).startsWith("Port orders (reads ORDERS), on server b (1 of 2 servers): ")
+                .doesNotContain("delivers nothing until");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void itNamesTheServerWhoseRemedyItGivesAndCountsTheOthers(String refused, String other) throws JMException {
+        fleet.boot("c", 0, 0);
+        fleet.faults.put(refused, Fault.WRONG_PASSWORD);
+        fleet.faults.put(other, Fault.NO_QUEUE_MANAGER);
+
+        assertThat(texts(60)).singleElement().asString()
+                .contains("on server " + refused + " and 1 more (2 of 3 servers): ", "Correct the password");
+    }
+
+    /** Messages wait on both, but a thread dump of the standby would show nothing. */
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void aHangNamesItsServerAndNotTheStandby(String hung, String standby) throws JMException {
+        fleet.pass(60); // until the next poll, so that both see the stall at once
+        fleet.faults.put(hung, Fault.HANG);
+        fleet.faults.put(standby, Fault.STANDBY_AND_BACKLOG);
+
+        assertThat(texts(240)).singleElement().asString().contains("on server " + hung, "thread dump");
+    }
+
+    /** It cannot see the queue, so it must not say that no message was there. */
+    @ParameterizedTest
+    @CsvSource({"false, NONE_AND_IDLE, Check where they went", "false, NONE, A delivery has succeeded",
+        "true, NONE_AND_IDLE, that it missed are lost", "true, NONE, that it missed are lost"})
+    void aServerEndsTheAlertOfAPortThatItDoesNotRun(boolean nonDurable, Fault after, String end) throws JMException {
+        fleet.boot("a", NEVER, 0);
+        fleet.removeWebhook("b");
+        serverB.port.nonDurable = nonDurable;
+        during(Fault.NONE_AND_IDLE, 30);
+        during(Fault.NO_QUEUE_MANAGER, 60);
+
+        assertThat(during(after, 90)).singleElement().asString().contains(end).doesNotContain("No message was seen");
+    }
+
+    @Test
+    void aNonDurablePortThatLeavesAServerHasLostPublications() throws JMException {
+        serverA.port.nonDurable = true;
+        serverB.port.nonDurable = true;
+        passWithOnB(Fault.WRONG_PASSWORD);
+        serverB.end(false);
+
+        assertThat(texts(330)).singleElement().asString().contains("no longer watched", "that it missed are lost")
+                .doesNotContain("the queue");
+    }
+
+    @Test
+    void aGoneServersReturnProvesNothingAboutItsLockedMessages() throws JMException {
+        serverB.end(true);
+        assertThat(texts(120)).singleElement().asString().contains("the console's database");
+        fleet.boot("b", 0, 0);
+
+        assertThat(texts(60)).singleElement().asString().contains("may stay locked").doesNotContain("no action");
+    }
+
+    private void passWithOnB(Fault fault) throws JMException {
+        fleet.faults.put("b", fault);
+        fleet.pass(120);
+    }
+}
