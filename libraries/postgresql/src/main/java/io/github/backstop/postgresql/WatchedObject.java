@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
+import org.postgresql.core.BaseConnection;
 
 /** Stands before the driver's connection, statement, result or metadata, and reports the calls that can write. */
 final class WatchedObject implements InvocationHandler {
@@ -34,12 +35,18 @@ final class WatchedObject implements InvocationHandler {
 
     @Override
     public Object invoke(Object self, Method method, Object[] arguments) throws Throwable {
+        if (method.getDeclaringClass() == BaseConnection.class) {
+            BaseConnection physical = ((Connection) target).unwrap(BaseConnection.class);
+            watch.bypassed(); // first, because such a call can write and then throw
+            return new WatchedObject(physical, watch, null, null).call(method, arguments);
+        }
         return switch (method.getName()) {
             case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" ->
                 watched(self, method, execute(method, arguments));
             case "createStatement" -> statement(self, method, arguments, null);
             case "prepareStatement", "prepareCall" -> statement(self, method, arguments, (String) arguments[0]);
-            case "getConnection", "getStatement" -> parent(method);
+            case "getConnection" -> parent(method);
+            case "getStatement" -> withBaseConnection(parent(method));
             case "getAutoCommit", "setAutoCommit" -> autoCommit(method, arguments);
             case "unwrap", "getCopyAPI", "getLargeObjectAPI", "getFastpathAPI" -> bypass(method, arguments);
             case "executeBatch", "executeLargeBatch", "insertRow", "updateRow", "deleteRow", "getBlob", "getClob",
@@ -97,7 +104,24 @@ final class WatchedObject implements InvocationHandler {
         return parent;
     }
 
-    /** Since 42.7.13 the driver reports auto-commit inside a branch, and refuses to turn it off. */
+    /**
+     * With the driver alone, the connection behind a result is a BaseConnection, and applications cast it. The pool's
+     * handle must not be one, or the pool would return it from unwrap in place of the driver's own.
+     */
+    private Object withBaseConnection(Object statement) {
+        if (parent == null) {
+            return statement; // the driver's own
+        }
+        WatchedObject known = (WatchedObject) Proxy.getInvocationHandler(statement);
+        Object connection = new WatchedObject(targetOf(known.parent), watch, null, null).as(BaseConnection.class);
+        return new WatchedObject(known.target, watch, connection, known.preparedSql)
+                .as(statement.getClass().getInterfaces());
+    }
+
+    /**
+     * Since 42.7.13 the driver reports auto-commit inside a branch, and refuses to turn it off. Its real flag stays on,
+     * although large objects then fail, because with it off a second getConnection could roll the branch back.
+     */
     private Object autoCommit(Method method, Object[] arguments) throws Throwable {
         boolean turnsOn = arguments != null && (boolean) arguments[0];
         if (turnsOn || !watch.isInBranch() || ((Connection) target).isClosed()) {

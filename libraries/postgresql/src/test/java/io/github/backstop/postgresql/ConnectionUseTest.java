@@ -28,7 +28,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
+import org.postgresql.copy.CopyManager;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.Oid;
 import org.postgresql.jdbc.PgConnection;
+import org.postgresql.jdbc.PgResultSet;
 import org.postgresql.xa.PGXADataSource;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -111,6 +115,52 @@ class ConnectionUseTest extends BeanFixture {
     }
 
     @Test
+    void theConnectionBehindAResultIsABaseConnectionWhoseWritesCount() throws Exception {
+        Transactions.Work copy = connection ->
+                new CopyManager(behindAResult(connection)).copyIn("copy invoice from stdin", new StringReader("1\n"));
+
+        assertRefused(transactions.run(connection -> {
+            copy.run(connection);
+            catchFailure(connection, DUPLICATE);
+        }), "23505");
+        assertRefused(transactions.run(connection -> duplicateAfter(ROW).run(behindAResult(connection))), "23505");
+        assertRefused(transactions.run(connection -> {
+            // the row is written, and then the driver throws because there is no result
+            assertThatThrownBy(() -> behindAResult(connection).execSQLQuery(ROW)).isInstanceOf(SQLException.class);
+            catchFailure(connection, DUPLICATE);
+        }), "23505");
+        assertThat(transactions.run(connection -> catchFailure(behindAResult(connection), DUPLICATE))).isEmpty();
+        assertThat(transactions.run(copy)).isEmpty();
+
+        assertThat(invoices()).containsExactly("1");
+    }
+
+    private static BaseConnection behindAResult(Connection connection) throws SQLException {
+        try (Statement query = connection.createStatement(); ResultSet rows = query.executeQuery("select 1")) {
+            assertThat(rows.getStatement()).isEqualTo(query);
+            return (BaseConnection) rows.getStatement().getConnection();
+        }
+    }
+
+    @Test
+    void theDriversResultNeedsUnwrapAfterWhichADuplicateNeedsOnConflict() throws Exception {
+        Transactions.Work unwrap = connection -> {
+            try (Statement query = connection.createStatement(); ResultSet rows = query.executeQuery("select 1")) {
+                assertThat(rows.unwrap(PgResultSet.class).getColumnOID(1)).isEqualTo(Oid.INT4);
+            }
+        };
+
+        assertRefused(transactions.run(connection -> {
+            unwrap.run(connection);
+            catchFailure(connection, DUPLICATE);
+        }), "23505");
+        assertThat(transactions.run(connection -> {
+            unwrap.run(connection);
+            execute(connection, DUPLICATE + " on conflict do nothing");
+        })).isEmpty();
+    }
+
+    @Test
     void aReadOnlyConnectionLeavesNoPreparedTransaction() throws Exception {
         transactions.connection().setReadOnly(true);
 
@@ -128,6 +178,7 @@ class ConnectionUseTest extends BeanFixture {
             execute(connection, ROW);
             connection.setAutoCommit(before);
             assertThatThrownBy(() -> connection.setAutoCommit(true)).isInstanceOf(SQLException.class);
+            assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
             assertThat(invoices()).isEmpty();
         })).isEmpty();
         assertThat(transactions.connection().getAutoCommit()).isTrue();
