@@ -13,6 +13,10 @@ import java.util.Optional;
 
 /** Judges whether a server's data sources commit a row together with its message. */
 final class DataSourceFindings {
+    /** Said of every such pool, because the driver of one without XA is not known on all servers. */
+    private static final String LOST_ROWS = "; on PostgreSQL without XA, a bean that catches an SQL error loses the "
+            + "rows of its whole transaction or batch, while the messages commit; only "
+            + JdbcPool.BACKSTOP_POSTGRESQL + " prevents that";
 
     private DataSourceFindings() { }
 
@@ -104,11 +108,11 @@ final class DataSourceFindings {
         return Rule.DATA_SOURCE_NOT_VERIFIED.of(subject, switch (pool.enlistment()) {
             case NONE -> "it takes no part in transactions, so each retry of a message writes its rows again";
             case LOCAL -> "it is not XA, so a crash, a database stop or a broken connection during a commit can leave "
-                    + "a row whose message is retried, and the retry writes it again";
+                    + "a row whose message is retried, and the retry writes it again" + LOST_ROWS;
             case XA_WITHOUT_RECOVERY -> "it has no-recovery=true, so a crash during a commit leaves rows locked";
             case XA -> "the server finishes an interrupted commit only if the driver reports XAER_RMFAIL, which "
                     + "Backstop cannot check";
-            case UNKNOWN -> "its type is not known, so it may not be XA";
+            case UNKNOWN -> "its type is not known, so it may not be XA" + LOST_ROWS;
         }, "if a bean writes to it, it needs XA with recovery, connection validation and a socket timeout");
     }
 }

@@ -62,6 +62,14 @@ class DataSourceFindingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"PAYARA, org.postgresql.ds.PGSimpleDataSource, LOCAL", "WILDFLY, '', LOCAL", "LIBERTY, '', UNKNOWN"})
+    void aPoolWithoutXaCanLoseRowsOnPostgresql(Product server, String className, Enlistment enlistment) {
+        Finding first = DataSourceFindings.of(server, List.of(pool("shop", className, enlistment, true))).get(0);
+
+        assertThat(first.text()).contains("on PostgreSQL without XA", "loses the rows", "only " + BACKSTOP);
+    }
+
+    @ParameterizedTest
     @CsvSource({"PAYARA, com.ibm.db2.jcc.DB2XADataSource, WARNING PLAIN_XA_DATA_SOURCE",
         "LIBERTY, org.mariadb.jdbc.MariaDbDataSource, WARNING PLAIN_XA_DATA_SOURCE",
         "WILDFLY, org.apache.derby.jdbc.ClientXADataSource, WARNING PLAIN_XA_DATA_SOURCE",
