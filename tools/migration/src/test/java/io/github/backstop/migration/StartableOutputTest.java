@@ -106,7 +106,7 @@ class StartableOutputTest {
                 <properties name='NON.ASF.BMT.ROLLBACK.ENABLED' value='%s'/>
                 </services></Server>""".formatted(TestCell.XMI, rollsBack)).migrate();
 
-        assertThat(report).containsPattern("BSTP0515I.*" + (rollsBack ? "good messages are repeated" : "nothing is"));
+        assertThat(report).containsPattern("BSTP0515I.*" + (rollsBack ? "good messages are repeated" : "singly"));
     }
 
     @Stateless

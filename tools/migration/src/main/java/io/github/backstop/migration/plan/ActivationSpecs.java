@@ -61,9 +61,7 @@ final class ActivationSpecs {
         }
         subscription(from, bean, activation);
         Map<String, String> settings = ofAdapter ? adapterSettings(from, concurrency) : settings(from, ownLimit);
-        if (activation.containsKey("nonASFTimeout")) {
-            PortSettingsPlan.batches(settings, activation).ifPresent(text -> from.report(Kind.BATCH, text));
-        }
+        maxMessages(from, settings, activation);
         String factory = factory(from, jndiName, ofAdapter);
         resources.leftBehind.put(bean, from.names("").stream().filter(bean.properties()::containsKey).toList());
         lookups.put(PortPlan.FACTORY, factory);
@@ -71,6 +69,18 @@ final class ActivationSpecs {
         settings.putAll(resources.factories.portSettings(factory));
         return new PortPlan(name, settings, activation, List.of(bean), jndiName, specification.get("description"),
                 lookups);
+    }
+
+    /** Keeps its name, because as maximumMessages it would make messages share a container transaction. */
+    private static void maxMessages(Attributes from, Map<String, String> settings, Map<String, String> activation) {
+        String most = number(from, "maxMessages", 1, "1");
+        if (Integer.parseInt(most) == 1) {
+            return;
+        }
+        activation.put("maxMessages", most);
+        settings.remove("maximumMessages"); // it would override the bean's value
+        from.report(Kind.BATCH, "has maxMessages " + most + ", which has no effect in a container transaction. "
+                + PortSettingsPlan.withoutTransaction(activation));
     }
 
     /** A configuration of IBM's adapter gets no default name, because its edited files would still lack one. */
@@ -165,7 +175,7 @@ final class ActivationSpecs {
             settings.put("maxSequentialDeliveryFailures", number(from, "was_failureDeliveryCount", 0, "0"));
         }
         settings.put("maximumSessions", number(from, "maxPoolDepth", 1, IBM_SESSIONS));
-        settings.put("maximumMessages", number(from, "maxMessages", 1, "1"));
+        settings.put("maximumMessages", "1");
         from.takeIf("WAS_EndpointInitialState", "ACTIVE");
         settings.put("initialState", from.takeIf("WAS_EndpointInitialState", "INACTIVE") ? "STOPPED" : "STARTED");
         reconnection(from, settings);
@@ -179,7 +189,7 @@ final class ActivationSpecs {
         settings.put("maxSequentialDeliveryFailures", number(from, "maxSequentialDeliveryFailures", -1, "-1"));
         settings.put("maximumSessions", String.valueOf(Math.min(poolDepth(from, concurrency),
                 Integer.parseInt(number(from, "maxEndpoints", 1, String.valueOf(Integer.MAX_VALUE))))));
-        settings.put("maximumMessages", number(from, "maxMessages", 1, "1"));
+        settings.put("maximumMessages", "1");
         from.takeIf("autoStart", "true");
         settings.put("initialState", from.takeIf("autoStart", "false") ? "STOPPED" : "STARTED");
         reconnection(from, settings);

@@ -48,15 +48,30 @@ final class PortSettingsPlan {
         return activation;
     }
 
-    /** Says what a failure does to the other messages of a batch. Returns nothing for a port without batches. */
+    /**
+     * Says what the messages of a batch share. Returns nothing for a port without batches. It always warns of JPA,
+     * because a cell need not include its applications' archives.
+     */
     static Optional<String> batches(Map<String, String> settings, Map<String, String> activation) {
+        String most = settings.getOrDefault("maximumMessages", "1");
+        if (most.equals("1")) {
+            return Optional.empty();
+        }
+        return Optional.of("has maxMessages " + most + ", so a bean that uses JPA can silently lose updates: new "
+                + "messages of a queue share a container transaction and its persistence context. For such a bean, "
+                + "set maximumMessages=1, or end each message with flush() and clear(). After a failure, the messages "
+                + "are delivered one by one. " + withoutTransaction(activation));
+    }
+
+    /** Returns a sentence about the batches of a bean without a container transaction. */
+    static String withoutTransaction(Map<String, String> activation) {
         boolean local = !activation.getOrDefault("nonASFTimeout", "0").equals("0")
                 && Boolean.parseBoolean(activation.get("nonASFRollbackEnabled"));
-        return Optional.ofNullable(settings.get("maximumMessages")).filter(most -> !most.equals("1")).map(most ->
-                "has maxMessages " + most + ": only new messages of a queue share a container transaction here, and "
-                + "after a failure they are delivered one by one" + (local ? ". A bean without a container "
-                + "transaction gets its whole batch again, so good messages are repeated and can be moved with a bad "
-                + "one; set maximumMessages=1 for it" : "; nothing is to be done"));
+        if (!local) {
+            return "A bean without a container transaction gets its messages singly";
+        }
+        return "A bean without a container transaction gets its whole batch again after a failure, so good messages "
+                + "are repeated and can be moved with a bad one; set maximumMessages=1 for it";
     }
 
     /** What has no equivalent, once for a server. */
