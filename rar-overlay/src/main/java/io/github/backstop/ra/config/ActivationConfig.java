@@ -104,6 +104,15 @@ public final class ActivationConfig {
         return new ActivationConfig(values, given, adapterOnly, true, Map.copyOf(portValues));
     }
 
+    /** @hidden For a bean on which maxMessages has no effect, so that it does not stand in for maximumMessages. */
+    public ActivationConfig withoutMaxMessages() {
+        Map<String, String> others = new HashMap<>(given);
+        if (others.remove(MAX_MESSAGES.name()) == null) {
+            return this;
+        }
+        return new ActivationConfig(values, others, adapterOnly, true, inherited);
+    }
+
     /**
      * Whether the listener is given the port's session. Its close of a consumer there would wait for IBM's connection
      * consumer, which waits for the session, so such a port never uses that.
@@ -292,7 +301,9 @@ public final class ActivationConfig {
                 settings.set(property.name(), given.get(property.name()), SettingSource.ACTIVATION_SPEC));
         // IBM's name counts only where the listener port's own was not given: one meaning per setting
         alias(settings, PortProperties.MAXIMUM_SESSIONS, MAX_POOL_DEPTH);
-        alias(settings, PortProperties.MAXIMUM_MESSAGES, MAX_MESSAGES);
+        if (given.containsKey(MAX_MESSAGES.name())) {
+            alias(settings, PortProperties.MAXIMUM_MESSAGES, MAX_MESSAGES);
+        }
         settings.set(PortProperties.RECOVERY_RETRIES, adapterOnly.get(RECONNECTION_RETRY_COUNT),
                 SettingSource.RESOURCE_ADAPTER);
         settings.set(PortProperties.RECOVERY_INTERVAL, seconds(adapterOnly.get(RECONNECTION_RETRY_INTERVAL)),

@@ -131,7 +131,9 @@ public final class AdapterProperties {
                     + "WebSphere; IBM's adapter has 10.");
 
     public static final PropertyDefinition<Integer> MAX_MESSAGES = PropertyDefinition
-            .of("maxMessages", Integer.class, null, "IBM's name for maximumMessages, which overrides it.")
+            .of("maxMessages", Integer.class, null, "IBM's batch size, for a bean without a container transaction that "
+                    + "has nonASFTimeout and nonASFRollbackEnabled. It has no effect on other beans, and "
+                    + "maximumMessages overrides it.")
             .withAllowed(AllowedValues.range(1, Integer.MAX_VALUE));
 
     public static final PropertyDefinition<Integer> POOL_TIMEOUT = PropertyDefinition

@@ -51,6 +51,7 @@ public final class DeliveryLoop {
     private final DirectReceiver direct;
     private final Backlog backlog;
     private final UnitsOfWork units;
+    private final int wantedBatchSize;
     private final SessionSupply sessions;
     private final AtomicLong backouts = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -61,7 +62,8 @@ public final class DeliveryLoop {
     private final List<Finder> started = new ArrayList<>();
 
     DeliveryLoop(MessageSource source, ConsumerType type, GatedEndpointFactory factory, Activation activation,
-                 AtomicBoolean localTransaction) {
+                 AtomicBoolean localTransaction, int wantedBatchSize) {
+        this.wantedBatchSize = wantedBatchSize;
         this.source = source;
         this.type = type;
         this.factory = factory;
@@ -241,6 +243,11 @@ public final class DeliveryLoop {
 
     public DirectReceiver direct() {
         return direct;
+    }
+
+    /** Returns the most messages that this bean's settings allow in one unit of work. */
+    public int wantedBatchSize() {
+        return wantedBatchSize;
     }
 
     UnitsOfWork units() {

@@ -35,7 +35,7 @@ final class UnitsOfWork {
             return;
         }
         String port = loop.source().port();
-        int wanted = loop.settings().maximumMessages();
+        int wanted = loop.wantedBatchSize();
         if (xa && wanted > 1) {
             obstacle().or(() -> Optional.of("the server offers no transaction registry")
                             .filter(why -> !loop.factory.hasRegistry()))

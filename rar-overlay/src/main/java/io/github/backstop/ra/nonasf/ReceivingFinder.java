@@ -95,7 +95,7 @@ final class ReceivingFinder implements Finder, Fetch {
     private void receive(PooledSession session, Bean bean) throws JMSException {
         boolean rollsBack = settings.rollbackEnabled();
         int left = session.isLocallyTransacted() && rollsBack && settings.batches()
-                ? loop.settings().maximumMessages() : 1;
+                ? loop.wantedBatchSize() : 1;
         Message message = ContextLoader.callAsAdapter(() -> awaitOrCancel(session));
         idle = message == null;
         if (message != null && session.isLocallyTransacted() && !rollsBack) {

@@ -40,6 +40,7 @@ public final class TestBean implements MessageEndpointFactory {
     private volatile Runnable toBegin = () -> { };
     private volatile Making toMake = () -> { };
     private volatile Runnable toNameClass = () -> { };
+    private volatile Class<?> endpointClass = TestBean.class;
 
     private TestBean(String name, boolean transacted, boolean remembers, Handler handler) {
         this.name = name;
@@ -158,9 +159,13 @@ public final class TestBean implements MessageEndpointFactory {
         return name;
     }
 
+    public void setEndpointClass(Class<?> type) {
+        endpointClass = type;
+    }
+
     @Override
     public Class<?> getEndpointClass() {
         toNameClass.run();
-        return TestBean.class;
+        return endpointClass;
     }
 }

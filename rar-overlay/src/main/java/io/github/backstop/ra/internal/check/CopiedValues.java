@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public record CopiedValues(String bean, ActivationConfig config, Map<String, String> adapter, BootstrapContext server) {
 
-    List<Finding> findings(String subject, PortSettings settings) {
+    public List<Finding> findings(String subject, PortSettings settings) {
         List<Finding> found = new ArrayList<>();
         if (!LibertyServer.isHost()) {
             return found;

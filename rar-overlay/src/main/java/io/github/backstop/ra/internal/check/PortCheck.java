@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.management.JMException;
@@ -46,11 +47,11 @@ import javax.management.StandardMBean;
  * @param transacted   whether the bean has a container transaction
  * @param context      an object of the server's own classes
  * @param unloadable   the exceptions in the port's settings that the bean cannot load
- * @param copies       one for each bean of the port
+ * @param ofBeans      judges each bean of the port
  */
 public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<List<Answer>> surroundings,
         BooleanSupplier transacted, Object context, Supplier<List<String>> unloadable,
-        Supplier<List<CopiedValues>> copies) implements CheckMXBean {
+        Function<PortSettings, List<Finding>> ofBeans) implements CheckMXBean {
 
     static final String NAME = "io.github.backstop:type=Check,name=";
     private static final String ADAPTER_ID = UUID.randomUUID().toString();
@@ -130,7 +131,7 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         } else {
             answers.forEach(answer -> found.addAll(queues(answer)));
             PortFindings.reconnection(subject(), settings).ifPresent(found::add);
-            copies.get().forEach(ofBean -> found.addAll(ofBean.findings(subject(), settings)));
+            found.addAll(ofBeans.apply(settings));
         }
         DestinationFacts facts = new PortValues(port).facts(answers.isEmpty() ? Map.of() : answers.get(0).values());
         PortFindings.pending(subject(), new SettingsChange(port).pending(facts)).ifPresent(found::add);
