@@ -221,8 +221,9 @@ groups:
         annotations:
           summary: "Recovery after a crash is waiting for {{ $labels.resource }}"
           description: >-
-            The server's XA transactions wait too. Make the resource reachable, with a valid login and the recovery
-            grants, or restart the server if its recovery has died. backstop check gives the cause and the way out.
+            The server's XA transactions wait too. Make a database or queue manager reachable, with a valid login and
+            the recovery grants. For a node id, restart with the old name; a copy of a running server must delete its
+            node id file instead. Restart a server whose recovery has died. backstop check gives the details.
 
       - alert: BackstopJournalLosingEntries
         expr: increase(backstop_journal_dropped_entries_total[15m]) > 0

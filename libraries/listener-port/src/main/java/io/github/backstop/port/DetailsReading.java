@@ -8,6 +8,7 @@ import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.MessageStates;
 import io.github.backstop.port.internal.poison.Retry;
 import io.github.backstop.port.internal.poison.Suspect;
+import io.github.backstop.port.internal.recovery.AwaitedResource;
 import io.github.backstop.port.internal.reflection.MqReason;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.ConnectProblem;
@@ -44,9 +45,10 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
      * @param failing the largest group of the messages that keep failing while the port is started
      * @param chain   the cause in the port's status
      */
-    StatusDetails of(Condition condition, List<Retry> failing, String chain) {
+    StatusDetails of(Condition condition, List<Retry> failing, String chain, List<AwaitedResource> waits) {
         FailureCause cause = cause(failing);
-        return new StatusDetails(traits(condition), isDisconnected(condition) ? connectionFault() : Fault.NONE,
+        Fault fault = isDisconnected(condition) ? connectionFault() : recoveryRemedy(waits);
+        return new StatusDetails(traits(condition), fault,
                 failure(condition, cause), guarded.refusedMove, limits(), exception(chain, cause));
     }
 
@@ -102,6 +104,15 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
 
     private String backoutQueue() {
         return RequeueRule.of(guarded.settings(), outages().mode().clientsRule()).backoutQueue();
+    }
+
+    /** It has no problem, which consoles would take for a lost connection. A stop has a remedy of its own. */
+    private Fault recoveryRemedy(List<AwaitedResource> waits) {
+        if (waits.isEmpty() || shown.kind() != PortState.Kind.STARTED) {
+            return Fault.NONE;
+        }
+        // Recovery has one thread, which waits for one thing at a time.
+        return new Fault("", waits.get(0).summary() + "; " + waits.get(0).remedy());
     }
 
     private Fault connectionFault() {

@@ -75,13 +75,13 @@ public final class PortHealth {
         boolean failing = failingCount() > 0;
         List<Retry> group = failing ? new WaitingMessages(guarded, consumer.outages).largestGroup() : List.of();
         String cause = group.isEmpty() ? "" : group.get(0).cause();
-        List<String> waits = recoveryWaits();
+        List<AwaitedResource> waits = recoveryWaits();
         return guarded.read(() -> {
             Condition condition = condition(failing, waits);
             Map<String, String> fields = new HashMap<>(new StatusReading(this, guarded, consumer)
                     .of(condition, !waits.isEmpty() || !awaitedRecovery().isEmpty(), cause).fields());
             StatusDetails details = new DetailsReading(guarded, consumer, state())
-                    .of(condition, group, fields.get("cause"));
+                    .of(condition, group, fields.get("cause"), waits);
             boolean expiring = !condition.isHealthy() && expiry.hasSeenExpiry();
             fields.putAll((expiring ? details.with(StatusDetails.Trait.EXPIRING) : details).fields());
             // Here too, because converting all settings is the largest cost of a console's periodic reading.
@@ -90,7 +90,7 @@ public final class PortHealth {
         });
     }
 
-    private Condition condition(boolean failing, List<String> waits) {
+    private Condition condition(boolean failing, List<AwaitedResource> waits) {
         return guarded.read(() -> switch (state().kind()) {
             case STARTED -> whileStarted(failing, waits);
             case STOPPING -> Condition.STOPPING;
@@ -101,7 +101,7 @@ public final class PortHealth {
         });
     }
 
-    private Condition whileStarted(boolean failing, List<String> waits) {
+    private Condition whileStarted(boolean failing, List<AwaitedResource> waits) {
         if (isStalled()) {
             return Condition.STALLED;
         } else if (!problem(waits).isEmpty()) {
@@ -137,13 +137,13 @@ public final class PortHealth {
     }
 
     /** Call it without the port's lock, because a server's JMX has locks of its own. */
-    private static List<String> recoveryWaits() {
-        return RecoveryWait.all(ManagementFactory.getPlatformMBeanServer()).stream()
-                .map(AwaitedResource::description).toList();
+    private static List<AwaitedResource> recoveryWaits() {
+        return RecoveryWait.all(ManagementFactory.getPlatformMBeanServer());
     }
 
-    private String problem(List<String> waits) {
-        return guarded.read(() -> Stream.of(waits.stream(), obstacles().stream(), hung().map(this::describe),
+    private String problem(List<AwaitedResource> waits) {
+        return guarded.read(() -> Stream.of(waits.stream().map(AwaitedResource::description), obstacles().stream(),
+                hung().map(this::describe),
                 Stream.of(saved.problem(), lockedMessages.get(), waits.isEmpty() ? awaitedRecovery() : ""),
                 Stream.ofNullable(queuedWork.get()), Stream.of(guarded.deliveries.record.putBacks().problem()))
                 .flatMap(problems -> problems).filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));

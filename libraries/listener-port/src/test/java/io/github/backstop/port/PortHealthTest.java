@@ -45,6 +45,9 @@ class PortHealthTest {
             assertThat(health.condition()).isEqualTo("PROBLEM");
             assertThat(health.problem()).containsOnlyOnce("database shop").contains("delete marker,").endsWith("grant")
                     .hasLineCount(1);
+            assertThat(health.status().get("remedy")).contains("database shop", "delete marker,")
+                    .doesNotContain("last attempt");
+            assertThat(health.status().get("fault")).isEmpty();
             assertThat(health.isStalled()).as("which would change the health verdict").isFalse();
         }
         assertThat(health.condition()).isEqualTo("STARTED");

@@ -79,10 +79,7 @@ public final class Diagnoses {
 
     private Diagnosis make() {
         if (status.awaits(Wait.RECOVERY) && (status.isStarted() || status.awaits(Wait.DELIVERIES))) {
-            return new Diagnosis("waiting for transaction recovery",
-                    outlook("the server can hold up deliveries until its recovery ends"),
-                    new Advice("await-recovery", "move no message; if the wait lasts, make all databases and queue "
-                            + "managers reachable, or else restart the server"), ownReason());
+            return awaitingRecovery();
         } else if (details.fault().isKnown()) {
             return disconnected();
         }
@@ -106,6 +103,19 @@ public final class Diagnoses {
             case FAILING -> failures().failing();
             case NOT_FLOWING, STARTED, STANDBY -> notFlowing();
         };
+    }
+
+    /** Other views have the wait's remedy in the cause, which a notification leaves out. */
+    private Diagnosis awaitingRecovery() {
+        Diagnosis diagnosis = new Diagnosis("waiting for transaction recovery",
+                outlook("the server can hold up deliveries until its recovery ends"),
+                new Advice("await-recovery", "move no message; if the wait lasts, follow the remedy that backstop "
+                        + "check gives on that server"), ownReason());
+        String remedy = details.fault().remedy();
+        if (remedy.isEmpty() || !status.isStarted()) {
+            return diagnosis;
+        }
+        return diagnosis.inBrief(diagnosis.problem(), Diagnosis.safety(details), "move no message", remedy);
     }
 
     private Diagnosis missing() {

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.watch;
 
+import static io.github.backstop.port.internal.recovery.AwaitedResource.DATABASE;
+import static io.github.backstop.port.internal.recovery.AwaitedResource.NODE_ID;
+import static io.github.backstop.port.internal.recovery.AwaitedResource.QUEUE_MANAGER;
+
 import io.github.backstop.fleet.internal.member.FleetView;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.watch.Trouble.Kind;
@@ -19,7 +23,7 @@ import java.util.stream.Stream;
  * through which others could see them.
  */
 record RecoveryTroubles(FleetView view, Ports ports, ServerRun run, Map<Trouble.Key, Alert> reported) {
-    private static final String QUEUE_MANAGER = "queue manager ";
+    private static final String LOCKED = "branches may remain, and keep their messages and rows locked; ";
 
     /** The present ones come first, and overrule an end. */
     List<Trouble> seen() {
@@ -27,9 +31,7 @@ record RecoveryTroubles(FleetView view, Ports ports, ServerRun run, Map<Trouble.
         reportedHere(Kind.ORPHANED_BRANCHES).map(Trouble.Key::subject).forEach(subject -> ports.listOrphansAt(
                 subject.substring(QUEUE_MANAGER.length(), subject.length() - on(view.self()).length())));
         return Stream.of(ports.awaitedByRecovery().stream().map(this::waiting),
-                reportedHere(Kind.RECOVERY_WAITING).filter(this::hasGoneOn)
-                        .map(key -> Trouble.end(key, "Recovery no longer waits for " + key.subject() + ". It can now "
-                                + "release locked messages. No action is needed unless another alert follows.")),
+                reportedHere(Kind.RECOVERY_WAITING).filter(this::hasGoneOn).map(this::goneOn),
                 ports.orphans().stream().flatMap(orphans -> of(orphans).stream())).flatMap(some -> some)
                 .map(trouble -> trouble.seenBy(Witnesses.named(run.id()))).toList();
     }
@@ -40,9 +42,35 @@ record RecoveryTroubles(FleetView view, Ports ports, ServerRun run, Map<Trouble.
     }
 
     private static Trouble unwatched(Trouble.Key key, String reason) {
+        // A container that replaces the server has another name, and may have recovered everything.
+        String prepared = key.kind() == Kind.RECOVERY_WAITING
+                ? "Unless a server has since recovered with its transaction log and the old node id, prepared "
+                : "Prepared ";
         return Trouble.end(key, "Recovery's trouble with " + key.subject() + " is no longer watched, because " + reason
-                + ". Prepared branches may remain, and keep their messages locked; settle them before that server's "
-                + "next start.");
+                + ". " + prepared + LOCKED + settle(key));
+    }
+
+    /** Recovery also goes on when somebody gives the wait up, which cures nothing. */
+    private Trouble goneOn(Trouble.Key key) {
+        String subject = key.subject();
+        String news = "Recovery no longer waits for " + subject + ".";
+        if (subject.startsWith(NODE_ID) && sawInThisRun(reported.get(key))) {
+            // its cure takes a restart
+            return Trouble.end(key, news + " The wait was given up, so prepared " + LOCKED + settle(key));
+        }
+        if (Stream.of(NODE_ID, DATABASE, QUEUE_MANAGER).anyMatch(subject::startsWith)) {
+            return Trouble.end(key, news + " If somebody ended the wait by deleting its file, prepared " + LOCKED
+                    + settle(key));
+        }
+        return Trouble.end(key, news);
+    }
+
+    private static String settle(Trouble.Key key) {
+        if (key.subject().startsWith(NODE_ID)) {
+            return "settle them before any server starts with that id. If a server with that id runs, leave its "
+                    + "branches alone.";
+        }
+        return "settle them before that server's next start.";
     }
 
     private Trouble waiting(AwaitedResource resource) {
@@ -73,10 +101,10 @@ record RecoveryTroubles(FleetView view, Ports ports, ServerRun run, Map<Trouble.
                     : Optional.of(unwatched(key, "its crash marker was deleted"));
         }
         boolean restarted = !alert.witnesses().names().equals(Set.of(run.id()));
-        String advice = restarted ? "That server has restarted, which rolls such branches back, so committed work may "
-                + "have been repeated. Check the application's data for duplicates." : "No action is needed.";
+        String advice = restarted ? " That server has restarted, which rolls such branches back, so committed work "
+                + "may have been repeated. Check the application's data for duplicates." : "";
         return Optional.of(Trouble.end(key, "Queue manager " + orphans.queueManager() + " now lists no branch that "
-                + "recovery on server " + view.self() + " has left, so their messages are released. " + advice));
+                + "recovery on server " + view.self() + " has left." + advice));
     }
 
     private boolean sawInThisRun(Alert alert) {

@@ -52,6 +52,17 @@ class DiagnosisCodeTest {
         assertThat(code(report(status, 1))).isNotEmpty().isEqualTo(code(report(status, 500)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"use the old name, use the old name", "'', backstop check"})
+    void aWaitForRecoveryKeepsItsCodeAndGivesItsOwnRemedy(String remedy, String advice) {
+        PortReport report = report(
+                Map.of("condition", "STALLED", "state", "STARTED", "waitsFor", "RECOVERY", "remedy", remedy), 1);
+        FleetPort port = FleetPort.of(List.of(report), Optional.empty(), Optional.empty(), List.of());
+
+        assertThat(code(report)).isEqualTo("await-recovery");
+        assertThat(Diagnoses.of(port, port.worst()).brief()).last().asString().contains(advice);
+    }
+
     /** 0.10.0 stores these codes. Never change them. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -10,6 +10,8 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The life of the alerts about a server's transaction recovery. */
 class RecoveryAlertsTest extends SimulatedAlerts {
@@ -28,7 +30,8 @@ class RecoveryAlertsTest extends SimulatedAlerts {
 
         adapter.listings = "EMPTY QM1";
 
-        assertThat(texts(40)).singleElement().asString().contains("lists no branch").doesNotContain("repeated");
+        assertThat(texts(40)).singleElement().asString().contains("lists no branch")
+                .doesNotContain("repeated", "No action");
         assertThat(fleet.sent).extracting(one -> one.event() + " " + one.subject())
                 .containsOnly("orphaned_branches queue manager QM1 on a");
     }
@@ -89,5 +92,31 @@ class RecoveryAlertsTest extends SimulatedAlerts {
 
         assertThat(texts(40)).hasSize(2).allMatch(text -> text.contains("no longer watched"))
                 .anyMatch(text -> text.contains("may stay locked"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node id old, goes on, 'was given up, so prepared branches may remain', leave its branches alone.",
+        "node id old, restarts, If somebody ended the wait, leave its branches alone.",
+        "node id old, is replaced, Unless a server has since recovered, leave its branches alone.",
+        "database shop, goes on, If somebody ended the wait, next start.",
+        "queue manager QM1, restarts, If somebody ended the wait, next start.",
+        "a restart of the server, restarts, no longer waits, of the server on a. This"})
+    void theEndOfAWaitIsNoAllClear(String awaited, String server, String seen, String next) throws JMException {
+        RecoveryWaitMXBean wait = () -> new AwaitedResource(awaited, "refused", "repair it");
+        MBeanServer jmx = fleet.boot("a", 0, 0).jmx;
+        ObjectName name = new ObjectName("io.github.backstop.recovery:type=Wait,id=a");
+        jmx.registerMBean(wait, name);
+        assertThat(texts(40)).hasSize(1);
+
+        switch (server) {
+            case "goes on" -> jmx.unregisterMBean(name);
+            case "restarts" -> fleet.boot("a", 0, 0);
+            default -> {
+                fleet.servers.remove("a").end(true);
+                fleet.boot("b", 0, 0);
+            }
+        }
+
+        assertThat(texts(90)).singleElement().asString().contains(seen, next).doesNotContain("No action");
     }
 }

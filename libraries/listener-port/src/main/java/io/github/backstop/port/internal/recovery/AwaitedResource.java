@@ -10,6 +10,10 @@ package io.github.backstop.port.internal.recovery;
  */
 public record AwaitedResource(String name, String reason, String remedy) {
     public static final String WAITING = "recovery after a crash is waiting for ";
+    // How a name begins. Stored alerts have these words.
+    public static final String DATABASE = "database ";
+    public static final String QUEUE_MANAGER = "queue manager ";
+    public static final String NODE_ID = "node id ";
 
     static final AwaitedResource RESTART = new AwaitedResource("a restart of the server",
             "an error ended its thread, as happens when the adapter is replaced during recovery",

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -28,26 +29,34 @@ public final class RecoveryWait implements AutoCloseable {
     }
 
     private final String resource;
-    private final String repair;
+    /** Takes the files whose deletion ends the wait. */
+    private final UnaryOperator<String> remedy;
     private final ShownWait shown = new ShownWait();
 
-    private RecoveryWait(String resource, String repair) {
+    private RecoveryWait(String resource, UnaryOperator<String> remedy) {
         this.resource = resource;
-        this.repair = repair;
+        this.remedy = remedy;
     }
 
     public static RecoveryWait forDatabase(String name) {
-        return new RecoveryWait("database " + name, "make it reachable, with a valid login and the recovery grants");
+        return forResource(AwaitedResource.DATABASE + name, "a valid login and the recovery grants");
     }
 
     public static RecoveryWait forQueueManager(String name) {
-        return new RecoveryWait("queue manager " + name, "make it reachable, with a valid login");
+        return forResource(AwaitedResource.QUEUE_MANAGER + name, "a valid login");
+    }
+
+    private static RecoveryWait forResource(String resource, String access) {
+        return new RecoveryWait(resource, files -> "make it reachable, with " + access + "; to go on without it, "
+                + "delete " + files + ", and finish its prepared branches by hand before the next restart");
     }
 
     static RecoveryWait forNodeId(SavedNodeId crashed) {
-        return new RecoveryWait("node id " + crashed.id(), "if this server has replaced that one and has its "
-                + "transaction log, restart it with the old name, or the transaction service's property xa-servername="
-                + crashed.host());
+        return new RecoveryWait(AwaitedResource.NODE_ID + crashed.id(), file -> "if this server has replaced that one "
+                + "and has its transaction log, restart it with the old name, or the transaction service's property "
+                + "xa-servername=" + crashed.host() + "; if it is a copy of a server that still runs, delete " + file
+                + " instead, and leave that server's branches alone; if the log is lost, delete that file, and finish "
+                + "the prepared branches by hand");
     }
 
     /** Repeats the attempt every second, until it succeeds or no marker is left. Then it closes this wait. */
@@ -75,10 +84,9 @@ public final class RecoveryWait implements AutoCloseable {
 
     /** @param markers the files whose deletion ends the wait */
     public void failed(String reason, Collection<Path> markers) {
-        shown.show(new AwaitedResource(SafeText.line(resource), SafeText.line(reason), SafeText.line(repair
-                + "; to go on without it, delete "
-                + markers.stream().map(Path::toString).collect(Collectors.joining(" and "))
-                + ", and finish its prepared branches by hand before the next restart")));
+        String files = markers.stream().map(Path::toString).collect(Collectors.joining(" and "));
+        shown.show(new AwaitedResource(SafeText.line(resource), SafeText.line(reason),
+                SafeText.line(remedy.apply(files))));
     }
 
     @Override
