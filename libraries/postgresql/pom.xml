@@ -126,6 +126,10 @@
                 <relocation>
                   <pattern>io.github.backstop.jdbc</pattern>
                   <shadedPattern>io.github.backstop.postgresql</shadedPattern>
+                  <excludes>
+                    <!-- The jar has only its name, by which it knows that data source among Payara's pools. -->
+                    <exclude>io.github.backstop.jdbc.CompletingXADataSource</exclude>
+                  </excludes>
                 </relocation>
               </relocations>
             </configuration>

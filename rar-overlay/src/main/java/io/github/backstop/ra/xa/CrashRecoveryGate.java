@@ -90,19 +90,41 @@ public final class CrashRecoveryGate {
     /** Repeats an attempt to connect for as long as the queue manager may hold branches of the crashed server. */
     public <T, E extends Exception> T connect(ConnectionSettings settings, Call<T, E> attempt, Function<T, String> qmid)
             throws E {
+        Optional<Set<BranchId>> branches = Optional.empty();
         try {
             T connection = repeat(settings, attempt,
                     () -> unreached.stream().filter(file -> !isOneName(settings) || hasName(file, settings)));
             String reached = qmid.apply(connection);
             if (waits) {
                 listAhead(settings, reached);
+                branches = listedAhead(settings, reached);
             }
             answeredBy(settings, reached).forEach(unreached::remove);
             return connection;
         } finally {
             // Recovery goes on with the other resources even if this one was given up.
-            NodeIdGuard.ofServer().ifPresent(NodeIdGuard::restoreOrWait);
+            Optional<NodeIdGuard> guard = NodeIdGuard.ofServer();
+            if (guard.isPresent()) {
+                guard.get().restoreOrWait(branches);
+            }
         }
+    }
+
+    /** Returns the branches listed so far, or empty if a queue manager of this pool was in use and gave no list. */
+    Optional<Set<BranchId>> listedAhead(ConnectionSettings settings, String reached) {
+        for (Path marker : unscanned) {
+            boolean ofPool = hasName(marker, settings) || answersFor(marker, settings, reached);
+            if (ofPool && listed.keySet().stream().noneMatch(qmid -> lists(qmid, marker, settings, reached))) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(listed.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+    }
+
+    /** Another pool's queue manager has not accepted this pool's name, so it speaks only for itself. */
+    private boolean lists(String qmid, Path marker, ConnectionSettings settings, String reached) {
+        return qmid.equals(reached) ? answersFor(marker, settings, qmid)
+                : marker.equals(markers.orElseThrow().of(qmid));
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import javax.transaction.xa.XAException;
@@ -286,5 +287,22 @@ class GroupRecoveryTest {
             completer.stop(adapter);
             assertThat(directory).isDirectoryNotContaining("glob:**.active");
         }
+    }
+
+    @ParameterizedTest(name = "the second is given up: {0}")
+    @ValueSource(booleans = {false, true})
+    void theNodeIdIsJudgedOnlyByAListOfAllMembers(boolean givenUp) throws Exception {
+        startServer(true);
+        Set<BranchId> both = Set.of(BranchId.of(prepareOn(1).xid()), BranchId.of(prepareOn(2).xid()));
+        crashAndRestart(true);
+        if (givenUp) {
+            group.down(2);
+            Files.delete(directory.resolve("QM2.active"));
+        }
+
+        XAConnection pool = gate.connect(settings(), this::connect, MqConnections::queueManagerId);
+
+        assertThat(gate.listedAhead(settings(), MqConnections.queueManagerId(pool)))
+                .isEqualTo(givenUp ? Optional.empty() : Optional.of(both));
     }
 }

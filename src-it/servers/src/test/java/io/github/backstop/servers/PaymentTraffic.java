@@ -90,6 +90,15 @@ final class PaymentTraffic implements AutoCloseable {
         assertThat(interrupted).isNotEmpty();
     }
 
+    /** Kills the server when the ledger is exact and no branch is prepared, and sends a message for its next start. */
+    void killWhenIdle(ProductionPayara server) throws Exception {
+        shop.site().write("", Payments.END_TIMER);
+        await().until(() -> Files.notExists(shop.file(Payments.END_TIMER)));
+        assertExactLedger();
+        server.kill();
+        send("order " + expected.size());
+    }
+
     /** Notes what commits meanwhile. That fails the test only after the ledger, which shows the harm. */
     void letRecoveryWait(Duration time) throws SQLException {
         List<String> before = shop.rows();
@@ -115,7 +124,7 @@ final class PaymentTraffic implements AutoCloseable {
 
     /** Ends the messages. Each of them, and each of the timer's transactions, must have taken effect once. */
     void assertExactLedger() throws Exception {
-        if (!sending.isCancelled()) {
+        if (sending != null && !sending.isCancelled()) {
             assertThat(thread.submit(() -> sending.cancel(false)).get()).as("the sender has not failed").isTrue();
         }
         await().pollInterval(Duration.ofMillis(700)).untilAsserted(() -> {

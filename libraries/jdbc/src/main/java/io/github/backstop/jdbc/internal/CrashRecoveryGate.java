@@ -53,7 +53,7 @@ public final class CrashRecoveryGate {
                     login::reason, (reason, left) -> LogMessage.RECOVERY_WAITS.log(database, reason, left));
         } finally {
             // Recovery goes on with the other resources even if this one was given up.
-            guardAfterCrash().ifPresent(NodeIdGuard::restoreOrWait);
+            guardAfterCrash().ifPresent(guard -> guard.restoreOrWait(listed));
         }
     }
 

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  * that of the decisions. Nobody tells a data source that the server stops, so it watches for the end of the JVM.
  */
 final class DatabaseMarker {
-    private static final String SUFFIX = ".database";
     private static final int READABLE_LENGTH = 80;
     private static final Map<Path, DatabaseMarker> BY_FILE = new ConcurrentHashMap<>();
 
@@ -52,7 +51,7 @@ final class DatabaseMarker {
     private static String fileName(String database) {
         String readable = database.replaceAll("\\W+", "_");
         return readable.substring(0, Math.min(readable.length(), READABLE_LENGTH)) + "-"
-                + UUID.nameUUIDFromBytes(database.getBytes(UTF_8)).toString().substring(0, 8) + SUFFIX;
+                + UUID.nameUUIDFromBytes(database.getBytes(UTF_8)).toString().substring(0, 8) + CrashMarker.OF_DATABASE;
     }
 
     private static boolean hasMarkerOfEarlierRelease(Path directory) {

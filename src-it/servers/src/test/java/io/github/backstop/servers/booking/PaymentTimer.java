@@ -15,6 +15,8 @@ import java.util.UUID;
 @Singleton
 @Startup
 public class PaymentTimer {
+    private boolean ended;
+
     @PostConstruct
     void start() {
         Path file = Payments.file(Payments.AT_START);
@@ -32,6 +34,9 @@ public class PaymentTimer {
     /** Micro's persistent timers need Hazelcast. */
     @Schedule(hour = "*", minute = "*", second = "*/5", persistent = false)
     void tick() {
-        Payments.book("timer " + UUID.randomUUID());
+        ended |= Payments.file(Payments.END_TIMER).toFile().delete();
+        if (!ended) {
+            Payments.book("timer " + UUID.randomUUID());
+        }
     }
 }

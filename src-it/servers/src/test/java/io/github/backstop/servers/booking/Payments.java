@@ -20,6 +20,8 @@ import javax.sql.DataSource;
 public final class Payments {
     /** While this file is in the installation, the first order of a run waits between its two rows. */
     public static final String SLOW = "slow.hold";
+    /** The timer deletes it, and books nothing more until the next start. */
+    public static final String END_TIMER = "timer.end";
     /** If this file is in the installation, the application's start deletes it and books its text. */
     public static final String AT_START = "start.txt";
     private static final AtomicBoolean FIRST_ORDER = new AtomicBoolean(true);

@@ -50,7 +50,7 @@ final class PayaraSetup {
     }
 
     /** Those of each glassfish-resources.xml. Recovery fails to look up the java:app names of their data sources. */
-    private static Stream<List<?>> resourcesOfApplications() throws ReflectiveOperationException {
+    static Stream<List<?>> resourcesOfApplications() throws ReflectiveOperationException {
         Function<String, Reference> references = references(ofThisServer(Class.forName(SERVER)), "ApplicationRef");
         return ((List<?>) get(get(service(DOMAIN), "Applications"), "Applications")).stream()
                 .filter(one -> references.apply(text(one, "Name")) == Reference.ENABLED)
@@ -112,7 +112,7 @@ final class PayaraSetup {
         return ofKind(resources, "ConnectorConnectionPool").filter(pool -> canRecover(pool, server));
     }
 
-    private static Stream<?> resourcesOf(Object pool, List<?> resources) {
+    static Stream<?> resourcesOf(Object pool, List<?> resources) {
         return ofKind(resources, "ConnectorResource")
                 .filter(resource -> text(resource, "PoolName").equals(text(pool, "Name")));
     }

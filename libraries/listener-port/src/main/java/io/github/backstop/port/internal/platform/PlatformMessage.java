@@ -28,9 +28,10 @@ public enum PlatformMessage {
     RECOVERY_DIED("BSTP0447E", Level.ERROR, "%s"),
     RECOVERY_UNFINISHED("BSTP0448W", Level.WARNING, "%s"),
     NODE_ID_AWAITED("BSTP0451E", Level.ERROR, "recovery and all XA work wait, because the server crashed with the node "
-            + "id %s and now has another host name or xa-servername; if it has replaced that server and has its "
-            + "transaction log, restart it with the old name, or the transaction service's property xa-servername=%s; "
-            + "to go on without recovering that server's branches, delete %s"),
+            + "id %s and now has another host name or xa-servername, and %s; if it has replaced that server and has "
+            + "its transaction log, restart it with the old name, or the transaction service's property "
+            + "xa-servername=%s; if it is a copy of a server that still runs, or to go on without recovering that "
+            + "server's branches, delete %s"),
     NODE_ID_RESTORED("BSTP0452I", Level.INFO, "Backstop has changed Payara's node id from %s to %s, which it had "
             + "before the crash, so that recovery finds its branches"),
     NODE_ID_NOT_KEPT("BSTP0453W", Level.WARNING, "Payara's node id cannot be saved in or restored from %s: %s; remove "

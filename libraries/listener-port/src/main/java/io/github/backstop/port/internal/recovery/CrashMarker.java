@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class CrashMarker {
     public static final String OF_QUEUE_MANAGER = ".active";
+    public static final String OF_DATABASE = ".database";
     /** Up to 0.6.0 a queue manager's marker lacked this line, and stood for the databases too. */
     public static final String STANDS_ALONE = "format=2";
     private static final int LARGEST = 1 << 20;

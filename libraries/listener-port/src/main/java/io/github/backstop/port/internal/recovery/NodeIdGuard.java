@@ -2,6 +2,7 @@
 package io.github.backstop.port.internal.recovery;
 
 import io.github.backstop.port.internal.platform.PayaraNodeId;
+import io.github.backstop.port.internal.platform.PayaraXaPools;
 import io.github.backstop.port.internal.platform.PlatformMessage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import javax.transaction.xa.Xid;
 
 /**
@@ -21,6 +24,7 @@ public final class NodeIdGuard {
     private final PayaraNodeId node;
     private final Path file;
     private final Properties jvm;
+    private final UnseenBranches unseen;
     /**
      * The system property with the id that this run has saved. The copies of the adapter and the data sources share no
      * class, so the interned name is also their lock.
@@ -29,10 +33,11 @@ public final class NodeIdGuard {
     private final Optional<SavedNodeId> atStart;
     private volatile String lastWarning = "";
 
-    NodeIdGuard(PayaraNodeId node, Path file, Properties jvm) {
+    NodeIdGuard(PayaraNodeId node, Path file, Properties jvm, Callable<PayaraXaPools> pools) {
         this.node = node;
         this.file = file;
         this.jvm = jvm;
+        unseen = new UnseenBranches(pools, file.getParent());
         savedProperty = ("io.github.backstop.nodeId:" + file).intern();
         atStart = read();
     }
@@ -44,7 +49,8 @@ public final class NodeIdGuard {
         }
         // An instance with a copy of another's directory must not take that one's id.
         String name = system.getProperty("com.sun.aas.instanceName", "server") + ".node-id";
-        return PayaraNodeId.find().map(node -> new NodeIdGuard(node, Path.of(root, "backstop", name), system));
+        Path file = Path.of(root, "backstop", name);
+        return PayaraNodeId.find().map(node -> new NodeIdGuard(node, file, system, PayaraXaPools::read));
     }
 
     /** Returns empty on other servers. */
@@ -103,13 +109,26 @@ public final class NodeIdGuard {
 
     /**
      * For recovery after a crash, while it connects. Under another host name, this waits until an operator deletes the
-     * file. The directory may be the copy of a running server, whose branches that id would roll back.
+     * file, if a prepared branch may need the saved id. The directory may be the copy of a running server, whose
+     * branches that id would roll back.
+     *
+     * @param listed the prepared branches of the caller's resource; empty if its scan has not succeeded
      */
-    public void restoreOrWait() {
+    public void restoreOrWait(Optional<? extends Set<? extends Xid>> listed) {
         Optional<SavedNodeId> crashed = read();
         if (crashed.isPresent() && !restore(crashed.get())) {
-            awaitDeletion(crashed.get());
+            reasonToWait(crashed.get(), listed).ifPresent(reason -> awaitDeletion(crashed.get(), reason));
         }
+    }
+
+    private Optional<String> reasonToWait(SavedNodeId crashed, Optional<? extends Set<? extends Xid>> listed) {
+        if (listed.isEmpty()) {
+            return Optional.of("a database or queue manager has not listed its branches");
+        }
+        if (listed.get().stream().anyMatch(crashed::owns)) {
+            return Optional.of("a prepared branch has the old id");
+        }
+        return unseen.reason();
     }
 
     /** For that recovery's scans, which must not wait. The ORB may have started since it connected. */
@@ -135,14 +154,14 @@ public final class NodeIdGuard {
         return true;
     }
 
-    private void awaitDeletion(SavedNodeId crashed) {
+    private void awaitDeletion(SavedNodeId crashed, String reason) {
         RecoveryWait.Attempt<Void, IllegalStateException> refusal = () -> {
-            throw new IllegalStateException("another host name in the server's node id");
+            throw new IllegalStateException("another host name in the server's node id, and " + reason);
         };
         try {
             RecoveryWait.forNodeId(crashed).repeat(refusal, () -> Files.notExists(file) ? List.of() : List.of(file),
                     Exception::getMessage,
-                    (reason, left) -> PlatformMessage.NODE_ID_AWAITED.log(crashed.id(), crashed.host(), file));
+                    (failure, left) -> PlatformMessage.NODE_ID_AWAITED.log(crashed.id(), reason, crashed.host(), file));
         } catch (IllegalStateException givenUp) {
             // an operator or an interrupt has ended the wait
         }

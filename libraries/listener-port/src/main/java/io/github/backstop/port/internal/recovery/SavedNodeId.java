@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.recovery;
 
+import io.github.backstop.port.internal.platform.PayaraNodeId;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.Properties;
+import javax.transaction.xa.Xid;
 
 /**
  * The content of a node id file; see docs/design/transactions.md. It uses streams, which work on an interrupted thread.
@@ -37,6 +39,12 @@ record SavedNodeId(String host, String id, String previous) {
             throw new IOException("it is damaged, or has another format");
         }
         return Optional.of(saved);
+    }
+
+    /** Compares as Payara's recovery does. */
+    boolean owns(Xid branch) {
+        String node = PayaraNodeId.in(branch);
+        return node.startsWith(id) || node.startsWith(previous);
     }
 
     /** Payara takes every branch that begins with its id, so a truncated id would claim other servers' branches. */

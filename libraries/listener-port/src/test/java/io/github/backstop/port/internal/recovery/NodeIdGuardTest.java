@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.internal.platform.PayaraNodeId;
+import io.github.backstop.port.internal.platform.PayaraXaPools;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URLEncoder;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
@@ -76,6 +82,7 @@ class NodeIdGuardTest {
     private final Logger log = Logger.getLogger("io.github.backstop.ra");
     private final List<String> logged = new CopyOnWriteArrayList<>();
     private Path file;
+    private Callable<PayaraXaPools> pools = () -> new PayaraXaPools(List.of(), List.of("jdbc:postgresql://db/shop"));
 
     @BeforeEach
     void recordTheLog(@TempDir Path root) {
@@ -94,7 +101,8 @@ class NodeIdGuardTest {
         Configuration.hasManager = false;
         Configuration.host = host;
         Configuration.id = host + ",server,P" + port;
-        return new NodeIdGuard(new PayaraNodeId(Configuration.class, Configuration.class), file, new Properties());
+        return new NodeIdGuard(new PayaraNodeId(Configuration.class, Configuration.class), file, new Properties(),
+                () -> pools.call());
     }
 
     private static Xid newBranch() {
@@ -115,7 +123,7 @@ class NodeIdGuardTest {
     void onTheSameHostRecoveryGetsTheCrashedRunsId(int before, int after, String message) throws Exception {
         start("a = b", before).save(newBranch());
 
-        start("a = b", after).restoreOrWait();
+        start("a = b", after).restoreOrWait(Optional.empty());
 
         assertThat(Configuration.id).isEqualTo("a = b,server,P" + before);
         assertThat(String.join("", logged)).isEqualTo(message);
@@ -124,7 +132,7 @@ class NodeIdGuardTest {
     @Test
     void theFirstTransactionDoesNotResetTheId() throws Exception {
         start("a", 3700).save(newBranch());
-        start("a", 100).restoreOrWait();
+        start("a", 100).restoreOrWait(Optional.empty());
 
         Configuration.getTransactionManagerImpl();
 
@@ -148,7 +156,7 @@ class NodeIdGuardTest {
         startOrb();
         crashing.save(branch);
 
-        start("a", 100).restoreOrWait();
+        start("a", 100).restoreOrWait(Optional.empty());
 
         assertThat(Configuration.id).isEqualTo("a,server,P100");
     }
@@ -166,7 +174,7 @@ class NodeIdGuardTest {
         NodeIdGuard recovering = start("b", 100);
         Configuration.logsInDatabase = true;
 
-        recovering.restoreOrWait();
+        recovering.restoreOrWait(Optional.empty());
 
         assertThat(logged).isEmpty();
     }
@@ -175,7 +183,7 @@ class NodeIdGuardTest {
     void theOrbCanStartBetweenTheConnectionAndTheScan() throws Exception {
         start("a", 100).save(newBranch());
         NodeIdGuard recovering = start("a", 100);
-        recovering.restoreOrWait();
+        recovering.restoreOrWait(Optional.empty());
         startOrb();
 
         recovering.restore();
@@ -188,11 +196,11 @@ class NodeIdGuardTest {
         start("a", 100).save(newBranch());
         NodeIdGuard recovering = start("b", 100);
 
-        CompletableFuture<Void> recovery = CompletableFuture.runAsync(recovering::restoreOrWait);
+        CompletableFuture<Void> recovery = CompletableFuture.runAsync(() -> recovering.restoreOrWait(Optional.empty()));
 
         await().until(() -> logged.contains("BSTP0451E"));
         assertThat(waits()).singleElement().extracting(AwaitedResource::description).asString()
-                .contains("node id a,server,P100", "xa-servername=a;", file.toString());
+                .contains("node id a,server,P100", "xa-servername=a;", "still runs, delete " + file + " instead");
         recovering.restore();
         assertThat(recovery).isNotDone();
         Files.delete(file);
@@ -202,9 +210,50 @@ class NodeIdGuardTest {
         assertThat(Configuration.id).isEqualTo("b,server,P100");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''             | own        | db:5432   | ''
+        c,server,P100  | own        | db        | ''
+        aa,server,P100 | own        | db        | ''
+        a,server,P100  | own        | db        | a prepared branch has the old id
+        a,server,P3700 | own        | db        | a prepared branch has the old id
+                       | own        | db        | has not listed its branches
+        ''             | foreign    | db        | cannot list the branches of pool plain
+        ''             | unreadable | db        | pools cannot be read
+        ''             | own        | localhost | no pool has the database of shop.database
+        """)
+    void anotherHostWaitsOnlyIfABranchMayNeedTheOldId(String listedId, String kind, String oldAddress, String reason)
+            throws Exception {
+        NodeIdGuard crashing = start("a", 100);
+        crashing.save(newBranch());
+        startOrb();
+        crashing.save(newBranch());
+        new CrashMarker(file.resolveSibling("shop.database"), false, new Properties())
+                .write(URLEncoder.encode("jdbc:postgresql://" + oldAddress + "/shop", StandardCharsets.UTF_8));
+        if (kind.equals("foreign")) {
+            pools = () -> new PayaraXaPools(List.of("plain"), List.of());
+        } else if (kind.equals("unreadable")) {
+            pools = PayaraXaPools::read;
+        }
+        Optional<Set<Xid>> listed = Optional.ofNullable(listedId)
+                .map(id -> id.isEmpty() ? Set.of() : Set.of(new Branch(PayaraNodeId.XID_FORMAT, id + ",\0")));
+        NodeIdGuard recovering = start("b", 100);
+
+        Thread recovery = new Thread(() -> recovering.restoreOrWait(listed));
+        recovery.start();
+        await().until(() -> !recovery.isAlive() || !logged.isEmpty());
+        List<AwaitedResource> shown = waits();
+        recovery.interrupt();
+        recovery.join();
+
+        assertThat(shown).hasSize(reason.isEmpty() ? 0 : 1).allMatch(wait -> wait.reason().contains(reason));
+        assertThat(Configuration.id).isEqualTo("b,server,P100");
+        assertThat(file).as("another gate may need it").exists();
+    }
+
     @Test
     void aCrashOfAReleaseWithoutTheFileChangesNothing() throws Exception {
-        start("a", 100).restoreOrWait();
+        start("a", 100).restoreOrWait(Optional.empty());
 
         assertThat(Configuration.id).isEqualTo("a,server,P100");
         assertThat(logged).isEmpty();
@@ -241,7 +290,7 @@ class NodeIdGuardTest {
             Files.write(file, Arrays.copyOf(whole, length));
             logged.clear();
 
-            start("old-host", 3700).restoreOrWait();
+            start("old-host", 3700).restoreOrWait(Optional.empty());
 
             assertThat(Configuration.id).isEqualTo("old-host,server,P3700");
             assertThat(logged).containsExactly("BSTP0453W");
