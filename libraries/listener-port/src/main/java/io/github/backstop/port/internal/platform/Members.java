@@ -31,11 +31,6 @@ record Members<T>(Optional<T> found, String missing) {
         return found.isPresent();
     }
 
-    /** Does not initialise the class, whose container may not have started. */
-    static Class<?> type(String name) throws ClassNotFoundException {
-        return Class.forName(name, false, Members.class.getClassLoader());
-    }
-
     static Method method(Class<?> owner, Class<?> result, String name, Class<?>... parameters)
             throws NoSuchMethodException {
         Method method = owner.getMethod(name, parameters);

@@ -3,7 +3,9 @@ package io.github.backstop.port.internal.platform;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Payara's pools enlist and delist in the transaction that is noted in the component's call, which need not be the
@@ -17,17 +19,19 @@ public final class PayaraCalls {
 
     private final Object manager;
     private final Method currentCall;
+    private final Method allCalls;
     private final Method getTransaction;
     private final Method setTransaction;
     private final Field ejbMethod;
 
     private PayaraCalls() throws ReflectiveOperationException {
-        Class<?> call = Members.type(CALL);
+        Class<?> call = PayaraModules.type(CALL);
         Class<?> calls = PrivateName.PAYARA_INVOCATIONS.type();
         currentCall = Members.method(calls, call, PrivateName.PAYARA_INVOCATIONS.member());
+        allCalls = Members.method(calls, List.class, "getAllInvocations");
         getTransaction = Members.method(call, Object.class, "getTransaction");
         setTransaction = Members.method(call, void.class, "setTransaction", Object.class);
-        ejbMethod = Members.field(Members.type(EJB_CALL), Method.class, "method");
+        ejbMethod = Members.field(PayaraModules.type(EJB_CALL), Method.class, "method");
         manager = Objects.requireNonNull(PayaraInvocation.service(calls), calls.getName());
     }
 
@@ -65,6 +69,13 @@ public final class PayaraCalls {
     /** Null outside a component. */
     static Object current() {
         return FOUND == null ? null : Members.call(FOUND.currentCall, FOUND.manager);
+    }
+
+    /** The running call, and those of its callers that have this transaction. */
+    static Stream<?> sharing(Object transaction) {
+        Object running = current();
+        return running == null ? Stream.empty() : ((List<?>) Members.call(FOUND.allCalls, FOUND.manager)).stream()
+                .filter(call -> call == running || Members.call(FOUND.getTransaction, call) == transaction);
     }
 
     /** A life-cycle callback has no method, and is meant to stay out of its caller's transaction. */

@@ -23,7 +23,7 @@ public final class PayaraLists {
     static final Members<PayaraLists> MEMBERS = Members.resolve(PayaraLists::new);
 
     private final Object manager;
-    private final Class<?> allocator = Members.type(RESOURCES + "allocator.ResourceAllocator");
+    private final Class<?> allocator = PayaraModules.type(RESOURCES + "allocator.ResourceAllocator");
     private final Constructor<?> newEntry;
     private final Method connectionOfEntry;
     private final Method allocatorOfEntry;
@@ -31,6 +31,7 @@ public final class PayaraLists {
     private final Method componentEnds;
     private final Method listOfCall;
     private final Method instanceOfCall;
+    private final Method ownListOfCall;
     private final Field contextOfCall;
     private final Method beanOfContext;
     private final Method enlist;
@@ -44,7 +45,7 @@ public final class PayaraLists {
      */
     public record Unlisted(Object entry, Set<Runnable> atOwnersEnd) { }
 
-    /** An EJB instance, or one call of another component. */
+    /** The owner of a list: an EJB instance, or one call of a singleton, a task or a servlet. */
     public record Component(Object identity, boolean isEjb) {
         @Override
         public boolean equals(Object other) {
@@ -61,8 +62,8 @@ public final class PayaraLists {
         if (PayaraCalls.MEMBERS.found().isEmpty()) {
             throw new NoSuchMethodException(PayaraCalls.MEMBERS.missing());
         }
-        Class<?> entry = Members.type(RESOURCES + "ResourceHandle");
-        Class<?> pool = Members.type(RESOURCES + "ResourceSpec");
+        Class<?> entry = PayaraModules.type(RESOURCES + "ResourceHandle");
+        Class<?> pool = PayaraModules.type(RESOURCES + "ResourceSpec");
         newEntry = constructor(entry, pool);
         connectionOfEntry = Members.method(entry, Object.class, "getResource");
         allocatorOfEntry = Members.method(entry, allocator, "getResourceAllocator");
@@ -70,27 +71,29 @@ public final class PayaraLists {
         componentEnds = Members.method(allocator, void.class, "closeUserConnection", entry);
         Members.method(allocator, boolean.class, "isTransactional"); // by which a marker stays out of transactions
 
-        Class<?> call = Members.type(PayaraCalls.CALL);
-        Class<?> context = Members.type("com.sun.ejb.ComponentContext");
+        Class<?> call = PayaraModules.type(PayaraCalls.CALL);
+        Class<?> context = PayaraModules.type("com.sun.ejb.ComponentContext");
         instanceOfCall = Members.method(call, Object.class, "getInstance");
-        contextOfCall = Members.field(Members.type(PayaraCalls.EJB_CALL), context, "context");
+        ownListOfCall = Members.method(call, Object.class, "getResourceHandler");
+        contextOfCall = Members.field(PayaraModules.type(PayaraCalls.EJB_CALL), context, "context");
         beanOfContext = Members.method(context, Object.class, "getEJB");
 
-        Class<?> transactions = Members.type(TRANSACTIONS + "api.JavaEETransactionManager");
-        Class<?> resource = Members.type(TRANSACTIONS + "spi.TransactionalResource");
+        Class<?> transactions = PayaraModules.type(TRANSACTIONS + "api.JavaEETransactionManager");
+        Class<?> resource = PayaraModules.type(TRANSACTIONS + "spi.TransactionalResource");
         listOfCall = Members.method(transactions, List.class, "getExistingResourceList", Object.class, call);
         enlist = Members.method(transactions, boolean.class, "enlistResource",
-                Members.type("jakarta.transaction.Transaction"), resource);
-        localResource = Members.method(Members.type(TRANSACTIONS + "api.JavaEETransaction"), resource,
+                PayaraModules.type("jakarta.transaction.Transaction"), resource);
+        localResource = Members.method(PayaraModules.type(TRANSACTIONS + "api.JavaEETransaction"), resource,
                 "getNonXAResource");
         manager = Objects.requireNonNull(PayaraInvocation.service(transactions), transactions.getName());
     }
 
     private Constructor<?> constructor(Class<?> entry, Class<?> pool) throws ReflectiveOperationException {
         try {
-            return entry.getConstructor(Members.type("jakarta.resource.spi.ManagedConnection"), pool, allocator);
+            return entry.getConstructor(PayaraModules.type("jakarta.resource.spi.ManagedConnection"), pool, allocator);
         } catch (NoSuchMethodException notGlassFish) {
-            return entry.getConstructor(Object.class, pool, allocator, Members.type(RESOURCES + "ClientSecurityInfo"));
+            return entry.getConstructor(Object.class, pool, allocator,
+                    PayaraModules.type(RESOURCES + "ClientSecurityInfo"));
         }
     }
 
@@ -160,9 +163,18 @@ public final class PayaraLists {
 
     /** Outside a component, the result equals none that has taken a connection. */
     public Component runningComponent() {
-        Object call = PayaraCalls.current();
+        return componentOf(PayaraCalls.current());
+    }
+
+    /** The running component, and its callers in the same transaction. */
+    public List<Component> componentsIn(Object transaction) {
+        return PayaraCalls.sharing(transaction).map(this::componentOf).toList();
+    }
+
+    private Component componentOf(Object call) {
         Object context = Members.read(contextOfCall, call);
-        return context == null ? new Component(call, false) : new Component(context, true);
+        boolean isEjb = context != null && Members.call(ownListOfCall, call) == null;
+        return new Component(isEjb ? context : call, isEjb);
     }
 
     /** Only a session bean shows that. */
