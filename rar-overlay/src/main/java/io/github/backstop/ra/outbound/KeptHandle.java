@@ -11,28 +11,33 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An open handle that the adapter enlists, in one transaction at a time. It ends with the component that took it. */
 final class KeptHandle implements Synchronization {
-    private final Lease lease;
+    private final ManagedMqConnection connection;
+    /** The lease that has taken it, and pinned ones that share its connection. The last one returns it. */
+    private final List<Lease> holders = new CopyOnWriteArrayList<>();
     private final Unlisted unlisted;
     private final PayaraLists lists;
     private final KeptHandles pool;
     private final Component owner;
-    private final Runnable closeLease;
-    private volatile boolean lent;
+    private final Runnable closeHolders = () -> holders.forEach(Lease::close);
+    private volatile boolean reliedOnElsewhere;
+    private volatile boolean pinned;
     // guarded by this
     private Object joined; // the key of a transaction that has not completed; may be null
     private Runnable postponed; // tells the pool that the handle is closed; may be null
 
     KeptHandle(Lease lease, Unlisted unlisted, PayaraLists lists, KeptHandles pool) {
-        this.lease = lease;
+        connection = lease.managed();
+        holders.add(lease);
         this.unlisted = unlisted;
         this.lists = lists;
         this.pool = pool;
         owner = lists.runningComponent();
-        closeLease = lease::close;
-        unlisted.atOwnersEnd().add(closeLease);
+        unlisted.atOwnersEnd().add(closeHolders);
     }
 
     // ---- its owner
@@ -44,44 +49,57 @@ final class KeptHandle implements Synchronization {
     /** The caller reads or does local work, which must not end with a stateless bean that only opened the session. */
     void noteReliance() {
         if (!owner.equals(lists.runningComponent())) {
-            lent = true;
+            reliedOnElsewhere = true;
         }
     }
 
-    void closeUnlessLent() {
-        if (!lent) {
-            lease.close();
+    void closeUnlessReliedOn() {
+        if (!reliedOnElsewhere) {
+            closeHolders.run();
         }
     }
 
-    void forgetOwner() {
-        unlisted.atOwnersEnd().remove(closeLease);
-        pool.forget(this);
+    void forgetOwnerIfOver() {
+        if (!isOpen()) {
+            unlisted.atOwnersEnd().remove(closeHolders);
+            pool.forget(this);
+        }
+    }
+
+    // ---- its holders
+
+    private boolean isOpen() {
+        return holders.stream().anyMatch(Lease::isUsable);
+    }
+
+    /** A lease of this connection has a browser or a subscriber, which would end with the pool's clean-up. */
+    synchronized void pinFor(Lease lease) {
+        pinned = true;
+        if (hasXa() && isOpen() && !holders.contains(lease)) {
+            holders.add(lease);
+            lease.keep(this);
+        }
+    }
+
+    boolean isPinned() {
+        return pinned;
     }
 
     // ---- its transactions
 
     boolean hasXa() {
-        return lease.physical().isInXaPool();
+        return connection.physical().isInXaPool();
     }
 
     synchronized boolean canJoin(ThreadTransaction transaction) {
-        boolean idle = joined == null && lease.physical().mode() == Mode.NONE;
-        if (!idle || !lease.hasHandle() || !lease.isUsable()) {
+        boolean idle = joined == null && connection.physical().mode() == Mode.NONE;
+        if (!idle || !isOpen()) {
             return false;
         }
-        if (!(transaction.key() instanceof Transaction running) || !isActive(running)) {
+        if (!(transaction.key() instanceof Transaction running) || !transaction.hasStatus(Status.STATUS_ACTIVE)) {
             return false;
         }
         return PayaraCalls.enlistsIn(running) && (hasXa() || lists.takesLocalResource(running));
-    }
-
-    private static boolean isActive(Transaction transaction) {
-        try {
-            return transaction.getStatus() == Status.STATUS_ACTIVE;
-        } catch (SystemException unknown) {
-            return false;
-        }
     }
 
     /** Returns false if the session needs another lease for this transaction. */
@@ -95,19 +113,21 @@ final class KeptHandle implements Synchronization {
         try {
             lists.enlist(unlisted, transaction.key());
         } catch (ReflectiveOperationException e) {
-            lease.managed().retire(e); // its branch may have begun without the pool's knowledge
+            if (connection.physical().mode() != Mode.NONE) {
+                connection.retire(e); // its branch has begun without the pool's knowledge
+            }
             leave();
-            lease.close();
+            closeHolders.run();
             return false;
         }
         watch(transaction);
-        return lease.physical().mode() != Mode.NONE;
+        return connection.physical().mode() != Mode.NONE;
     }
 
     /** Call it after the enlistment, so that the pool hears of the completion first. */
     void watch(ThreadTransaction transaction) {
         if (!(transaction.key() instanceof Transaction running)) {
-            lease.returnHandle();
+            returnNow();
             return;
         }
         synchronized (this) {
@@ -129,8 +149,8 @@ final class KeptHandle implements Synchronization {
 
     @Override
     public void afterCompletion(int status) {
-        if (lease.hasHandle() && lease.isUsable()) {
-            lease.managed().closeUnusedLeases();
+        if (isOpen()) {
+            connection.closeUnusedLeases();
         }
         leave();
     }
@@ -148,9 +168,14 @@ final class KeptHandle implements Synchronization {
     // ---- its return
 
     /** Payara frees a connection twice if one thread closes it while another completes its transaction. */
-    void returnSafely(Runnable report) {
-        forgetOwner();
-        Object callers = lease.physical().threadsTransaction().key();
+    void returnSafely(Lease holder, Runnable report) {
+        synchronized (this) {
+            if (!holders.remove(holder) || !holders.isEmpty()) {
+                return;
+            }
+        }
+        forgetOwnerIfOver();
+        Object callers = connection.physical().threadsTransaction().key();
         synchronized (this) {
             if (joined != null && !joined.equals(callers)) {
                 postponed = report;
@@ -162,7 +187,7 @@ final class KeptHandle implements Synchronization {
 
     /** Only for the thread whose transaction the handle has joined. */
     void returnNow() {
-        lease.returnHandle();
+        holders.forEach(Lease::returnHandle);
         reportPostponed();
     }
 

@@ -53,7 +53,7 @@ final class KeptHandles {
     void closeOrphans() {
         byOwner.forEach((owner, handles) -> {
             if (lists.isDestroyed(owner)) {
-                handles.forEach(KeptHandle::closeUnlessLent);
+                handles.forEach(KeptHandle::closeUnlessReliedOn);
             }
         });
     }
@@ -61,12 +61,17 @@ final class KeptHandles {
     /** Lets an allocation share a kept connection. A second one would need two phases, and could empty the pool. */
     void offerTo(ThreadTransaction transaction) {
         KeptHandle local = byTransaction.get(transaction.key());
-        if (local != null) {
+        if (local != null && !local.isPinned()) {
             local.returnNow(); // without XA, Payara shares only a connection that has no open handle
         }
-        for (KeptHandle kept : byOwner.getOrDefault(lists.runningComponent(), List.of())) {
-            if (kept.hasXa()) {
-                kept.join(transaction);
+        if (byOwner.isEmpty()) {
+            return;
+        }
+        for (Component component : lists.componentsIn(transaction.key())) {
+            for (KeptHandle kept : byOwner.getOrDefault(component, List.of())) {
+                if (kept.hasXa() || kept.isPinned()) {
+                    kept.join(transaction);
+                }
             }
         }
     }

@@ -46,6 +46,7 @@ final class Lease implements AutoCloseable {
 
     void keep(KeptHandle handleToKeep) {
         kept = handleToKeep;
+        handle.set(true);
     }
 
     /** Empty unless the adapter enlists the connection for this lease, in place of the server. */
@@ -53,7 +54,7 @@ final class Lease implements AutoCloseable {
         return Optional.ofNullable(kept);
     }
 
-    /** Whether the server counts this lease as an open handle. */
+    /** Whether this lease keeps one of the server's handles open. */
     boolean hasHandle() {
         return handle.get();
     }
@@ -126,7 +127,7 @@ final class Lease implements AutoCloseable {
         expendable.add(resource);
     }
 
-    /** A kept session must not collect a producer or consumer for each message. Use it only under that lock too. */
+    /** A kept session must not collect a producer or consumer in each transaction. Use it only under that lock. */
     void closeSurplus() {
         while (expendable.size() > MOST_EXPENDABLE) {
             discard(expendable.removeFirst());
@@ -162,8 +163,8 @@ final class Lease implements AutoCloseable {
 
     /** Ends the lease without waiting: for a connection that is about to close with all that it has. */
     void invalidate() {
-        kept().ifPresent(KeptHandle::forgetOwner);
         valid = false;
+        kept().ifPresent(KeptHandle::forgetOwnerIfOver);
     }
 
     void closeResources() {
@@ -174,7 +175,6 @@ final class Lease implements AutoCloseable {
 
     /** Ends the lease and closes its resources, after the call in progress. */
     void revoke() {
-        kept().ifPresent(KeptHandle::forgetOwner);
         if (valid) {
             physical().exclusively(() -> {
                 valid = false;
@@ -182,6 +182,7 @@ final class Lease implements AutoCloseable {
                 return null;
             });
         }
+        kept().ifPresent(KeptHandle::forgetOwnerIfOver);
     }
 
     @Override

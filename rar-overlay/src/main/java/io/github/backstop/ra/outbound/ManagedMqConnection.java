@@ -20,6 +20,7 @@ import jakarta.resource.spi.ManagedConnectionMetaData;
 import jakarta.resource.spi.ResourceAdapterInternalException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -110,6 +111,10 @@ final class ManagedMqConnection implements ManagedConnection {
         if (leases.remove(lease)) {
             lease.returnHandle();
         }
+    }
+
+    Optional<KeptHandle> keptHandle() {
+        return leases.stream().filter(Lease::hasHandle).flatMap(lease -> lease.kept().stream()).findAny();
     }
 
     /** A kept handle prevents the pool's clean-up, so unclosed sessions that shared the connection would pile up. */

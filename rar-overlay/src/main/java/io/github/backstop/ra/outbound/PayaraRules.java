@@ -15,6 +15,9 @@ import java.util.Optional;
  * the lease closes or that component ends, but never before the transaction that it has joined.
  * <li>Any other lease in a transaction returns its handle at once, and the connection returns with that transaction.
  * So does a first one that shares the transaction's connection, or that no component has taken.
+ * <li>With XA, a pinned lease that shares a kept connection holds that handle too. Without XA, a kept handle returns
+ * as soon as its transaction needs a second session, unless it is pinned.
+ * <li>A stateless bean's end shows at the pool's next allocation. Its handle stays if another component reads on it.
  * <li>If a private name is missing, there are no kept handles. A lease outside a transaction then closes after each
  * call, before Payara could enlist it, unless it is pinned or has local work.
  * </ul>
@@ -55,7 +58,7 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
     @Override
     public void returnHandle(Lease lease, Runnable event) {
         Runnable report = () -> report(lease, event);
-        lease.kept().ifPresentOrElse(kept -> kept.returnSafely(report), report);
+        lease.kept().ifPresentOrElse(kept -> kept.returnSafely(lease, report), report);
     }
 
     /** The pool must not delist a connection that the lease goes on using, or that is in another transaction. */
@@ -69,6 +72,14 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
             event.run();
         } finally {
             restore.run();
+        }
+    }
+
+    @Override
+    public void pin(Lease lease) {
+        lease.managed().keptHandle().ifPresent(kept -> kept.pinFor(lease));
+        if (!lease.isUsable()) {
+            lease.returnHandle(); // another thread may have closed it just before it became a holder
         }
     }
 

@@ -21,7 +21,7 @@ interface PoolRules {
      * What a session has taken a lease for.
      *
      * @param first  whether the session has no other lease
-     * @param pinned whether it has created a browser or a non-durable subscriber
+     * @param pinned whether it needs the handle, as a browser or a non-durable subscriber does
      */
     record Purpose(ThreadTransaction transaction, boolean first, boolean pinned) { }
 
@@ -61,6 +61,9 @@ interface PoolRules {
     default boolean canPin(Lease lease) {
         return true;
     }
+
+    /** A session's only lease has got such a reader. */
+    default void pin(Lease lease) { }
 
     /** Whether a connection stays enlisted while its transaction is suspended. */
     default boolean staysEnlisted() {

@@ -3,6 +3,7 @@ package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
+import jakarta.transaction.Status;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -72,10 +73,15 @@ final class SessionLeases {
 
     void moveTo(ThreadTransaction transaction) throws JMSException {
         Held next = findOrJoin(transaction);
+        if (next == null && pinned && present().kept().isPresent()
+                && transaction.hasStatus(Status.STATUS_MARKED_ROLLBACK)) {
+            // a move would end the subscription, for work that cannot commit
+            throw new JMSException("this thread's transaction is marked for rollback");
+        }
         if (!present.equals(next)) {
             present().closeResources();
         }
-        for (Held held : all) {
+        for (Held held : List.copyOf(all)) {
             if (!held.equals(next) && !servesAnotherTransaction(held.lease())) {
                 all.remove(held);
                 held.lease().close();
@@ -125,6 +131,9 @@ final class SessionLeases {
 
     /** A call has ended, and left no local work. */
     void rest() {
+        if (pinned && all.size() == 1) {
+            factory.rules().pin(present());
+        }
         if (!factory.rules().keepsHandleBetweenCalls() && !pinned && present().hasHandle()) {
             present().close();
         }

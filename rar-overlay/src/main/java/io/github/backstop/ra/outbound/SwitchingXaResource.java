@@ -43,7 +43,7 @@ final class SwitchingXaResource implements XAResource, Loan.Joiner {
         physical.enter(Mode.GLOBAL, branch, transactionOf(xid));
     }
 
-    /** Payara resumes a branch while the thread is still in a nested bean's transaction. */
+    /** Payara resumes a listed connection's branch while the thread is still in a nested bean's transaction. */
     private ThreadTransaction transactionOf(Xid xid) {
         Started known = last;
         if (known == null || !DeferredBranch.same(known.xid(), xid)) {

@@ -2,6 +2,8 @@
 package io.github.backstop.ra.outbound;
 
 import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Objects;
 
@@ -29,6 +31,15 @@ record ThreadTransaction(State state, Object key) {
 
     boolean exists() {
         return state == State.RUNNING || state == State.ROLLED_BACK;
+    }
+
+    /** False unless the server's key is the transaction itself. */
+    boolean hasStatus(int status) {
+        try {
+            return key instanceof Transaction running && running.getStatus() == status;
+        } catch (SystemException unknown) {
+            return false;
+        }
     }
 
     boolean isSameAs(ThreadTransaction other) {

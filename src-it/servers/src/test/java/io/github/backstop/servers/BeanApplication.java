@@ -6,21 +6,24 @@ import io.github.backstop.servers.sequences.Attempt;
 import io.github.backstop.servers.sequences.CarelessServlet;
 import io.github.backstop.servers.sequences.Ending;
 import io.github.backstop.servers.sequences.KeptObjectsBean;
+import io.github.backstop.servers.sequences.LocalSequenceBean;
 import io.github.backstop.servers.sequences.NestedEjb;
 import io.github.backstop.servers.sequences.NestedService;
 import io.github.backstop.servers.sequences.OwnTransactionEjb;
 import io.github.backstop.servers.sequences.Pool;
-import io.github.backstop.servers.sequences.PoolBeans;
 import io.github.backstop.servers.sequences.Scope;
 import io.github.backstop.servers.sequences.ScopedSender;
 import io.github.backstop.servers.sequences.Sender;
 import io.github.backstop.servers.sequences.Senders;
 import io.github.backstop.servers.sequences.Sequence;
 import io.github.backstop.servers.sequences.SequenceBean;
+import io.github.backstop.servers.sequences.SessionlessSequenceBean;
 import io.github.backstop.servers.sequences.SingletonEjb;
 import io.github.backstop.servers.sequences.SpringSender;
 import io.github.backstop.servers.sequences.StatefulEjb;
 import io.github.backstop.servers.sequences.Step;
+import io.github.backstop.servers.sequences.SubscribingBean;
+import io.github.backstop.servers.sequences.UnsharedSequenceBean;
 import io.github.backstop.servers.sequences.UntransactedSequenceBean;
 import io.github.backstop.servers.sequences.Work;
 import io.github.backstop.servers.styles.InterceptedBean;
@@ -59,8 +62,9 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
                 .classes(CLASSES, Attempt.class, Ending.class, NestedEjb.class, NestedService.class,
                         OwnTransactionEjb.class, Scope.class, Sender.class, Sequence.class, SequenceBean.class,
                         StatefulEjb.class, Step.class, UntransactedSequenceBean.class, Work.class, Pool.class,
-                        PoolBeans.class, Senders.class, ScopedSender.class, SingletonEjb.class, SpringSender.class,
-                        KeptObjectsBean.class, CarelessServlet.class)
+                        Senders.class, ScopedSender.class, SingletonEjb.class, SpringSender.class,
+                        KeptObjectsBean.class, CarelessServlet.class, SessionlessSequenceBean.class,
+                        UnsharedSequenceBean.class, LocalSequenceBean.class, SubscribingBean.class)
                 .text("WEB-INF/beans.xml", "")
                 .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
                 .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports()))

@@ -42,6 +42,7 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
             List<String> violations = new ArrayList<>(sequences.play(sequencePorts, sequencesPerPort));
             if (product.isPayara() && !lacksName) {
                 new KeptObjects(queues, additions.httpPort()).verify();
+                violations.addAll(new SeveralSessions(queues, server).play());
             }
             violations.addAll(sequences.countConnections(sequencePorts));
             BeanLedger ledger = new BeanLedger(queues, ports);

@@ -23,7 +23,7 @@ final class FurtherPools {
             cd /subsystem=resource-adapters
             ./resource-adapter=local:add(archive=backstop.rar, transaction-support=LocalTransaction)
             cd resource-adapter=local
-            ./config-properties=profile:add(value=production)
+            ./config-properties=channel:add(value="${env.MQ_CHANNEL}")
             ./config-properties=connectionNameList:add(value="${env.MQ_ADDRESSES}")
             ./connection-definitions=local:add(jndi-name=java:/jms/local, use-ccm=false, tracking=false, \
             class-name=io.github.backstop.ra.outbound.BackstopManagedConnectionFactory)
@@ -32,8 +32,8 @@ final class FurtherPools {
             <jmsConnectionFactory jndiName="jms/unshared">
               <properties.backstop shareDeliverySession="false" applicationSessions="WEBSPHERE"/>
             </jmsConnectionFactory>
-            <jmsConnectionFactory jndiName="jms/local">
-              <properties.backstop transactionSupport="LocalTransaction"/>
+            <jmsConnectionFactory jndiName="jms/local" transactionSupport="LocalTransaction">
+              <properties.backstop/>
             </jmsConnectionFactory>
             """;
 

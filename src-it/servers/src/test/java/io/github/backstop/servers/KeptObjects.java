@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.qmgr.record.Recorder;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.servers.sequences.KeptObjectsBean;
+import io.github.backstop.servers.sequences.SubscribingBean;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -18,11 +19,12 @@ record KeptObjects(ClientQueues queues, int httpPort) {
 
     private static final String CONTAINER = "KEPT_CONTAINER";
     private static final String OWN = "KEPT_OWN";
-    static final List<String> PORTS = List.of(CONTAINER, OWN);
+    static final List<String> PORTS = List.of(CONTAINER, OWN, SeveralSessions.PORT);
 
     static Stream<String> descriptors() {
         return Stream.of(BeanDescriptors.bean(CONTAINER, KeptObjectsBean.class, "Container", "redeliveryDelay=50"),
-                BeanDescriptors.bean(OWN, KeptObjectsBean.class, "Bean", "redeliveryDelay=50"));
+                BeanDescriptors.bean(OWN, KeptObjectsBean.class, "Bean", "redeliveryDelay=50"),
+                BeanDescriptors.bean(SeveralSessions.PORT, SubscribingBean.class, "Container", "redeliveryDelay=50"));
     }
 
     void verify() throws IOException, InterruptedException {
@@ -52,7 +54,7 @@ record KeptObjects(ClientQueues queues, int httpPort) {
         assertThat(queues.openInputCount(KeptObjectsBean.LEFT)).as("dropped consumers").isLessThan(60);
         queues.send(KeptObjectsBean.READ, List.of("still"));
         assertThat(ask(CONTAINER, "receive", 1)).containsExactly("still");
-        for (String port : PORTS) {
+        for (String port : List.of(CONTAINER, OWN)) {
             assertThat(ask(port, "discard", 1)).containsExactly("redelivered");
             awaitNothingLeft();
             assertThat(ask(port, "close", 1)).containsExactly("closed");

@@ -37,7 +37,7 @@ final class PayaraEmbedded implements Server {
     static ServerProcess startGlassFish(Site site, Path commands, int httpPort, List<String> libraries)
             throws IOException {
         // With all the tests on its class path, the server would not load an application's classes from its archive.
-        Path main = new Archive().classes("", PayaraEmbedded.class, Server.class)
+        Path main = new Archive().classes("", PayaraEmbedded.class, Server.class, Site.class, ServerProcess.class)
                 .write(site.directory().resolve("main.jar"));
         return start(site, Site.server("glassfish-embedded.jar") + ":" + main + ":" + String.join(":", libraries),
                 DOMAIN.resolveSibling("glassfish-domain.xml"), commands, httpPort,

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import io.github.backstop.servers.sequences.LocalSequenceBean;
 import io.github.backstop.servers.sequences.Pool;
-import io.github.backstop.servers.sequences.PoolBeans;
 import io.github.backstop.servers.sequences.SequenceBean;
+import io.github.backstop.servers.sequences.SessionlessSequenceBean;
+import io.github.backstop.servers.sequences.UnsharedSequenceBean;
 import io.github.backstop.servers.sequences.UntransactedSequenceBean;
 
 /** The ports whose beans take the steps that their messages list. Each reads the queue of its name. */
@@ -35,9 +37,9 @@ enum SequencePort {
     String descriptor() {
         Class<?> bean = switch (this) {
             case NOT_SUPPORTED -> UntransactedSequenceBean.class;
-            case SHARED_SESSIONS -> PoolBeans.WithoutSession.class;
-            case UNSHARED -> PoolBeans.Unshared.class;
-            case WITHOUT_XA, LOCAL_BATCHES -> PoolBeans.Local.class;
+            case SHARED_SESSIONS -> SessionlessSequenceBean.class;
+            case UNSHARED -> UnsharedSequenceBean.class;
+            case WITHOUT_XA, LOCAL_BATCHES -> LocalSequenceBean.class;
             default -> SequenceBean.class;
         };
         return BeanDescriptors.bean(name(), bean, this == OWN_TRANSACTIONS ? "Bean" : "Container",

@@ -163,6 +163,7 @@ public final class Attempt implements AutoCloseable {
             case HELD -> {
                 Sender further = Sender.ofContext(pool);
                 held.add(further);
+                further.browseToken(); // or an adapter that keeps no handles would return the connection
                 further.send(text);
             }
         }

@@ -19,4 +19,8 @@ public class SingletonEjb {
     public void send(Pool pool, String text) throws JMSException, NamingException {
         senders.of(pool).send(text);
     }
+
+    public void run(Runnable work) {
+        work.run();
+    }
 }
