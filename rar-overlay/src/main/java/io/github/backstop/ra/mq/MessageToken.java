@@ -2,11 +2,10 @@
 package io.github.backstop.ra.mq;
 
 import com.ibm.msg.client.jakarta.provider.ProviderMessage;
+import io.github.backstop.port.internal.platform.IbmProviderMessage;
 import io.github.backstop.port.internal.platform.PlatformMessage;
-import io.github.backstop.port.internal.platform.PrivateName;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
-import java.lang.reflect.Method;
 import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,7 +21,7 @@ public final class MessageToken {
     private static final String NAME = "JMS_IBM_MsgToken";
 
     private final AtomicBoolean warned = new AtomicBoolean();
-    private volatile Method accessor;
+    private volatile IbmProviderMessage accessor;
 
     MessageToken() { }
 
@@ -41,17 +40,9 @@ public final class MessageToken {
 
     ProviderMessage contentsOf(Message message) throws ReflectiveOperationException {
         if (accessor == null) {
-            PrivateName name = PrivateName.IBM_PROVIDER_MESSAGE;
-            Class<?> type = Class.forName(name.className(), false, ProviderMessage.class.getClassLoader());
-            Method found = type.getDeclaredMethod(name.member());
-            found.setAccessible(true);
-            accessor = found;
+            accessor = new IbmProviderMessage(ProviderMessage.class.getClassLoader());
         }
-        Object inner = message;
-        if (!accessor.getDeclaringClass().isInstance(message)) {
-            inner = message.getClass().getMethod("getDelegate").invoke(message);
-        }
-        return (ProviderMessage) accessor.invoke(inner);
+        return (ProviderMessage) accessor.of(message);
     }
 
     /** The client has no call that removes one property. */
