@@ -53,12 +53,14 @@ record JmsForm(PoisonedMessage message, JmsView view, long now) {
         return new Form(Format.RF_HEADER_2.text(), CLIENT, out.toByteArray());
     }
 
-    /** Returns whether the message has a folder besides the first mcd, jms and usr of its first MQRFH2. */
-    static boolean dropsFolderOf(PoisonedMessage message) {
-        List<RulesAndFormattingHeader2> headers = JmsView.propertyHeaders(message.unchanged())
-                .map(header -> RulesAndFormattingHeader2.read(header.in(message.data()))).toList();
-        return headers.size() > 1 || headers.stream().anyMatch(header -> header.folders().size()
-                > Stream.of("mcd", "jms", "usr").filter(name -> header.folder(name).isPresent()).count());
+    /** Returns whether this form lacks a header of the message, or a folder besides its first mcd, jms and usr. */
+    boolean dropsSomething() {
+        long headers = JmsView.headers(message.unchanged()).count();
+        if (view.header() == null) {
+            return headers > 0;
+        }
+        long written = Stream.of("mcd", "jms", "usr").filter(name -> view.folder(name).isPresent()).count();
+        return headers > 1 || view.header().folders().size() > written;
     }
 
     private String mcd() {

@@ -55,9 +55,13 @@ record JmsView(RulesAndFormattingHeader2 header, String bodyFormat, DataRepresen
 
     /** Returns each MQRFH2 that is not part of the body. */
     static Stream<HeaderWalk.Header> propertyHeaders(Form form) {
+        return headers(form).filter(header -> header.format().equals(Format.RF_HEADER_2.text()));
+    }
+
+    /** Returns each header that is not part of the body. */
+    static Stream<HeaderWalk.Header> headers(Form form) {
         return HeaderWalk.of(form.format(), form.representation(), form.data()).headers().stream()
-                .takeWhile(header -> header.format().startsWith(CHAINED))
-                .filter(header -> header.format().equals(Format.RF_HEADER_2.text()));
+                .takeWhile(header -> header.format().startsWith(CHAINED));
     }
 
     int bodyLength() {

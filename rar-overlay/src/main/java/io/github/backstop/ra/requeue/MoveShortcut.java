@@ -83,7 +83,7 @@ final class MoveShortcut {
         }
     }
 
-    /** Leaves out every message for which docs/reference/poison-messages.md lists a difference from IBM's client. */
+    /** Leaves out every message that IBM's client moves differently, except one whose header it would only drop. */
     private static boolean isOrdinary(PoisonedMessage message) {
         MQMessage descriptor = message.descriptor();
         return (descriptor.messageFlags & (CMQC.MQMF_SEGMENT | CMQC.MQMF_LAST_SEGMENT)) == 0

@@ -29,6 +29,7 @@ final class Rewriting implements Writing {
     private final Optional<JmsView> view;
     private final Form form;
     private final Reading reading;
+    private final boolean lossy;
     private final boolean unchanged;
     private final String destination;
     private final String queueManager;
@@ -45,8 +46,8 @@ final class Rewriting implements Writing {
         this.clock = clock;
         this.reading = reading;
         view = JmsView.of(message);
-        unchanged = reading != Reading.USUAL
-                || (view.filter(jms -> !jms.isComplete()).isPresent() && JmsForm.dropsFolderOf(message));
+        lossy = view.isPresent() && !view.get().isComplete() && jms(view.get()).dropsSomething();
+        unchanged = reading != Reading.USUAL || lossy;
         form = view.filter(jms -> !jms.isComplete() && !jms.isTiny())
                 .map(jms -> jms(jms).write(destination, jms(jms).correlationId(), jms.bodyLength()))
                 .orElseGet(message::unchanged);
@@ -104,8 +105,9 @@ final class Rewriting implements Writing {
     private ReportMessage build(int feedback, ExceptionReport strength) {
         ReportData included = Writing.included(strength);
         Optional<JmsForm> jms = view.filter(read -> !read.isTiny()).map(this::jms);
+        Form whole = lossy ? message.unchanged() : form; // with MQRO_DISCARD_MSG, the report is the only copy
         // A smaller report names the id that it correlates by in its MQRFH2, too.
-        Form reported = included == ReportData.FULL ? form : jms.map(this::correlated).orElse(form);
+        Form reported = included == ReportData.FULL ? whole : jms.map(this::correlated).orElse(form);
         return ReportBuilder.about(message.describe(reported), reported.data(), new ClientExceptionReport(queueManager,
                 jms.map(this::fields))).feedback(feedback).including(included).build();
     }
