@@ -78,7 +78,7 @@ class JBossHabitsTest {
         assertThat(input.written("wildfly.cli")).containsPattern("connection-definitions=.*, use-ccm=false");
 
         input.migrate(new TestCell(directory).profile);
-        assertThat(input.written("wildfly.cli")).containsPattern("# .*use-ccm=false");
+        assertThat(input.written("wildfly.cli")).containsPattern("connection-definitions=.*, use-ccm=false");
     }
 
     private Path injecting(String type, String members) throws IOException {

@@ -2,7 +2,6 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.internal.ServerSetup;
 import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.plan.DestinationPlan;
@@ -21,11 +20,9 @@ final class WildFlyCommands {
     private final Set<String> objectNames = new HashSet<>();
 
     private final Dialect dialect;
-    private final boolean ofCell;
 
     private WildFlyCommands(ServerPlan plan) {
         dialect = new Dialect(TargetServer.WILDFLY, plan);
-        ofCell = plan.origin().type() == Origin.Type.CELL;
     }
 
     static String script(ServerPlan plan) {
@@ -80,14 +77,10 @@ final class WildFlyCommands {
             script.append("# If the queue manager checks passwords, set MQ_RECOVERY_USER and MQ_RECOVERY_PASSWORD.\n");
         }
         // With use-ccm, a bean-managed transaction takes over the sessions that are open.
-        String ccm = ", use-ccm=false";
-        if (ofCell) {
-            script.append("# Add use-ccm=false if a bean keeps a session open across its own transactions.\n");
-            ccm = "";
-        }
         line(at + ":add(class-name=io.github.backstop.ra.outbound.BackstopManaged" + pool.type() + ", jndi-name="
                 + jndi(pool.jndiName()) + ", enabled=true"
-                + (pool.maximum().isEmpty() ? "" : ", max-pool-size=" + pool.maximum()) + recovery + ccm + ")");
+                + (pool.maximum().isEmpty() ? "" : ", max-pool-size=" + pool.maximum()) + recovery
+                + ", use-ccm=false)");
         properties(at, properties);
     }
 
