@@ -4,9 +4,12 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.MQQueue;
+import io.github.backstop.formats.StructureOutput;
 import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.servers.migrated.CopyBean;
 import io.github.backstop.servers.migrated.DefaultFactoryBean;
+import io.github.backstop.servers.migrated.HostBean;
 import io.github.backstop.servers.migrated.jboss.Lookup;
 import io.github.backstop.servers.migrated.jboss.Named;
 import io.github.backstop.servers.migrated.jboss.Patient;
@@ -16,6 +19,10 @@ import io.github.backstop.servers.migrated.jboss.Spelling;
 import io.github.backstop.servers.migrated.jboss.Starter;
 import io.github.backstop.servers.migrated.jboss.Variables;
 import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.ByteOrder;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,11 +37,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Archives from GlassFish and JBoss are migrated alone, and installed with only the steps in their reports. */
+/** Archives from other servers are migrated alone, and installed with only the steps in their reports. */
 @Tag("tools")
 class ArchiveMigrationIT {
     private static final String OUTPUT = "out/copy/";
-    private static final String DEPLOYMENTS = Stream.of("copy.jar", "reply.war", "jboss.jar", "shop.jar")
+    private static final String DEPLOYMENTS = Stream.of("copy.jar", "reply.war", "jboss.jar", "shop.jar", "host.war")
             .map(name -> "deploy " + OUTPUT + "apps/" + name + "\n").collect(Collectors.joining());
     private static final String BEANS = "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0' "
             + "bean-discovery-mode='annotated'/>";
@@ -53,12 +60,13 @@ class ArchiveMigrationIT {
     private static final List<String> ORDERS = IntStream.range(0, 30).mapToObj(i -> "order " + i).toList();
 
     private final List<String> poisonedQueues = new ArrayList<>();
+    private final List<ClientEar> clients = new ArrayList<>(List.of(ClientEar.UNBOUND, ClientEar.ANNOTATED));
     private ClientQueues queues;
     private Site site;
 
     @BeforeEach
     void prepare() throws IOException {
-        queues = new ClientQueues("QM1", Stream.of("REQUESTS", "REPLIES", "ORDERS", "COPIES")
+        queues = new ClientQueues("QM1", Stream.of("REQUESTS", "REPLIES", "ORDERS", "COPIES", "TEXTS", "HOST")
                 .map(name -> "DEFINE QLOCAL(" + name + ")\n").collect(Collectors.joining()));
         site = Site.prepare("ArchiveMigrationIT", "", queues.port(), List.of());
         site.write("""
@@ -75,24 +83,34 @@ class ArchiveMigrationIT {
                 MQ_LP_NAMED_FACTORY_HOSTNAME=127.0.0.1
                 MQ_JMS_NAMED_BASEQUEUENAME=Named
                 MQ_JMS_LOOKUP_BASEQUEUENAME=Lookup
+                MQ_QUEUE_HOST=HOST
                 """.formatted(queues.port()), "server.env");
+        queues.mqsc("DEFINE QLOCAL(TEXTS.BACKOUT)\nALTER QLOCAL(TEXTS) BOQNAME(TEXTS.BACKOUT)");
         queues.send("ORDERS?priority=9", List.of("for another bean"));
         queues.send("ORDERS", ORDERS);
         queues.send("REQUESTS", List.of("request"));
     }
 
-    private void migrate(Path... others) throws IOException {
+    private void migrate(Path... others) throws IOException, URISyntaxException {
         Path jboss = withMessagesWaiting(JBOSS_BEANS).write(site.directory().resolve("jboss.jar"));
+        Path host = new Archive().classes("WEB-INF/classes/", HostBean.class).libraries("WEB-INF/lib/", MQQueue.class)
+                .write(site.directory().resolve("host.war"));
+        List<Path> archives = new ArrayList<>(List.of(replyWar(), jboss, host));
+        for (ClientEar ear : clients) {
+            archives.add(ear.write(site.directory()));
+        }
         assertThat(new CommandLine(new MigrateCommand()).execute(Stream.concat(
                 Stream.of(copyJar().toString(), site.directory().resolve("out").toString()),
-                Stream.concat(Stream.of(replyWar(), jboss), Stream.of(others)).map(archive -> "--ear=" + archive))
+                Stream.concat(archives.stream(), Stream.of(others)).map(archive -> "--ear=" + archive))
                 .toArray(String[]::new))).isZero();
         assertThat(output("report.txt")).contains("BSTP2400I copy.jar runs on Payara, WildFly, Liberty",
+                        "BSTP2400I host.war runs on Payara, WildFly, Liberty", "targetClient and CCSID",
+                        "unbound.ear runs on WildFly, Liberty", "annotated.ear runs on WildFly, Liberty",
                         "BSTP2400I jboss.jar runs on Payara, WildFly, Liberty")
                 .doesNotContain("BSTP2400I reply.war").doesNotContainPattern("reply.war .*cannot start");
     }
 
-    private void migrateWithShop() throws IOException {
+    private void migrateWithShop() throws IOException, URISyntaxException {
         migrate(withMessagesWaiting(SHOP_BEANS)
                 .text("META-INF/persistence.xml", BeanDescriptors.persistence("java:" + DATA_SOURCE))
                 .write(site.directory().resolve("shop.jar")));
@@ -123,6 +141,7 @@ class ArchiveMigrationIT {
 
     @Test
     void onPayara() throws Exception {
+        clients.addAll(ClientEar.variants());
         migrateWithShop();
         Payara payara = new Payara();
         try (ServerProcess server = payara.launch(site)) {
@@ -131,6 +150,9 @@ class ArchiveMigrationIT {
                             .map(line -> line.substring("asadmin ".length()) + "\n")
                             .collect(Collectors.joining())
                     + "create-jdbc-resource --connectionpoolid H2Pool " + DATA_SOURCE + "\n"
+                    + "create-system-properties " + textProperty() + "\n"
+                    + "set resources.admin-object-resource.jms/host.property.targetClient=MQ\n"
+                    + "set resources.admin-object-resource.jms/host.property.CCSID=500\n"
                     + "restart-domain --domaindir " + site.directory().resolve("domains") + " domain1\n",
                     "install.asadmin"));
             // Payara accepts a deployment while it is still loading the adapter, and then fails it.
@@ -138,6 +160,9 @@ class ArchiveMigrationIT {
             payara.configure(site, site.write(DEPLOYMENTS, "deploy.asadmin"));
             assertRoutes(server);
             assertPoisonMoves(server);
+            assertHostGetsItsBytes(server);
+            assertMoveKeepsSapHeader(server);
+            assertClientVerdicts(payara);
         }
     }
 
@@ -147,7 +172,7 @@ class ArchiveMigrationIT {
         WildFly wildFly = new WildFly();
         try (ServerProcess server = wildFly.launch(site)) {
             wildFly.configure(site, site.write("deploy backstop.rar\n" + output("wildfly.cli") + step("WildFly")
-                    + "\nreload\n" + DEPLOYMENTS, "install.cli"));
+                    + "\nreload\n" + DEPLOYMENTS + clientDeployments(), "install.cli"));
             assertRoutes(server);
             assertPoisonMoves(server);
         }
@@ -156,8 +181,10 @@ class ArchiveMigrationIT {
     @Test
     void onLiberty() throws Exception {
         migrate();
-        site.write(output("liberty-server.xml").replace("id=\"jms/defaultFactory\"", step("Liberty")),
+        site.write(output("liberty-server.xml").replace("id=\"jms/defaultFactory\"", step("Liberty"))
+                .replaceFirst("baseQueueName=\"[^\"]*MQ_QUEUE_HOST", "targetClient='MQ' CCSID='500' $0"),
                 Liberty.SERVER + "server.xml");
+        site.write(textProperty(), Liberty.SERVER + "bootstrap.properties");
         site.move(OUTPUT + "apps", Liberty.SERVER + "apps");
         Stream.of("server.env", "backstop.rar").forEach(file -> site.move(file, Liberty.SERVER + file));
         site.write("<server><httpEndpoint id='defaultHttpEndpoint' httpPort='-1' httpsPort='-1'/></server>",
@@ -165,7 +192,56 @@ class ArchiveMigrationIT {
         try (ServerProcess server = new Liberty().launch(site)) {
             assertRoutes(server);
             assertPoisonMoves(server);
+            assertHostGetsItsBytes(server);
+            assertMoveKeepsSapHeader(server);
+            clients.forEach(ear -> server.awaitOutput("Application " + ear.name() + " started"));
         }
+    }
+
+    private String textProperty() throws IOException {
+        return Pattern.compile("BSTP2420I .* system property (\\S+)").matcher(output("report.txt")).results()
+                .findFirst().orElseThrow().group(1);
+    }
+
+    private void assertHostGetsItsBytes(ServerProcess server) {
+        queues.send("TEXTS", List.of("ok", "5 €", "да"));
+        queues.sendRaw("TEXTS", "MQSTR", "Müller".getBytes(StandardCharsets.ISO_8859_1));
+        await().untilAsserted(() -> assertThat(queues.depth("HOST")).as(server::output).isEqualTo(4));
+        assertThat(queues.data("HOST", Charset.forName("IBM500"))).map(text -> text.replace('\u001a', '?'))
+                .containsExactlyInAnyOrder("ok", "5 ?", "??", "M?ller");
+    }
+
+    /** The bean refuses a body that is no text, which stops its port. */
+    private void assertMoveKeepsSapHeader(ServerProcess server) throws Exception {
+        byte[] idoc = StructureOutput.create(ByteOrder.BIG_ENDIAN, StandardCharsets.UTF_8).text("SAPH", 4).int32(1)
+                .int32(108).int32(273).int32(1208).text("", 8).int32(0).text("100", 76).text("EDI_DC40", 8)
+                .toByteArray();
+        queues.sendRaw("TEXTS", "MQHSAP", idoc);
+        try (ServerPorts ports = ServerPorts.of(server.java())) {
+            ServerPort port = ports.port("HostBean");
+            await().until(port::state, "STOPPED"::equals);
+            port.invoke("handleMessage", "move", "INPUT", port.text("LastFailedMessageId"), "the test");
+        }
+        assertThat(queues.data("TEXTS.BACKOUT", StandardCharsets.ISO_8859_1))
+                .containsExactly(new String(idoc, StandardCharsets.ISO_8859_1));
+    }
+
+    private String clientDeployments() {
+        return clients.stream().map(ear -> "deploy " + OUTPUT + "apps/" + ear.fileName() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private void assertClientVerdicts(Payara payara) throws IOException {
+        String answers = payara.multimode(site,
+                site.write(clientDeployments() + "list-applications\n", "clients.asadmin"));
+        String report = output("report.txt");
+        assertThat(answers).contains("JNDI lookup failed", "deployed with name DESTINATION-host-bound.");
+        assertThat(clients).as(answers).allSatisfy(ear -> {
+            boolean deployed = answers.contains("deployed with name " + ear.name() + ".");
+            String verdict = deployed ? " runs on Payara" : " needs these changes on Payara: it cannot start";
+            assertThat(report.lines().filter(line -> line.contains(" " + ear.fileName() + " ")))
+                    .anySatisfy(line -> assertThat(line).contains(verdict));
+        });
     }
 
     private void assertRoutes(ServerProcess server) throws Exception {

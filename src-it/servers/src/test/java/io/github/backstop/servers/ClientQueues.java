@@ -11,6 +11,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Enumeration;
@@ -67,6 +68,20 @@ final class ClientQueues implements AutoCloseable {
             texts.forEach(text -> context.createProducer().send(context.createQueue("queue:///" + queue), text));
             context.commit();
         }
+    }
+
+    /** Sends the bytes without an MQRFH2 and labelled as UTF-8, whatever they are. */
+    void sendRaw(String queue, String format, byte[] bytes) {
+        try (Client client = new Client(factory.createContext())) {
+            JMSContext context = client.context();
+            context.createProducer().setProperty(WMQConstants.JMS_IBM_FORMAT, format)
+                    .send(context.createQueue("queue:///" + queue + "?targetClient=1"), bytes);
+        }
+    }
+
+    /** Returns each message's data with its headers, as a receiver without JMS reads it. */
+    List<String> data(String queue, Charset charset) {
+        return queueManager.queue(queue).browse().stream().map(message -> new String(message.data(), charset)).toList();
     }
 
     void publish(String topic, String text) {

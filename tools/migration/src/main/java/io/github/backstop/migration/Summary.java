@@ -43,6 +43,7 @@ final class Summary {
                 .put("target", plan.namespace().toString())
                 .put("verdicts", plan.verdicts().stream().map(Summary::verdict).toList())
                 .put("suggestions", Advice.suggestions(plan)).put("outages", Advice.outages(plan))
+                .put("clientChanges", Advice.clientChanges(plan))
                 .put("edited", plan.setup().edits().stream().flatMap(edits -> edits.files().keySet().stream())
                         .map(Path::toString).toList())
                 .put("findings", plan.findings().stream().map(finding -> message(finding.kind().id(), finding.text())

@@ -27,6 +27,8 @@ final class ArchiveAlone {
 
     private final ServerInput server;
     private final Set<String> variables = new HashSet<>();
+    /** The destinations of which nothing is known but the JNDI name. */
+    private final Set<String> derived = new HashSet<>();
     private final Set<String> topics = new HashSet<>();
     private final Map<String, ArchiveContents> contents = new HashMap<>();
 
@@ -48,6 +50,7 @@ final class ArchiveAlone {
         boolean forAdapter = applications.stream().allMatch(ArchiveAlone::isForIbmAdapter);
         noteDefaults(ofAdapter, !forAdapter
                 || !bound.stream().flatMap(ArchiveAlone::beans).allMatch(ArchiveAlone::namesIbmAdapter));
+        noteReceivers(bound);
         RuntimeSettings runtime = new RuntimeSettings();
         if (ofAdapter.isEmpty()) {
             runtime.timeout("", "", WebSphereRuntime.DEFAULT_TIMEOUT, "WebSphere's default, as the cell was not given",
@@ -90,6 +93,16 @@ final class ArchiveAlone {
         }
     }
 
+    /** A destination that only a port reads has no receivers. */
+    private void noteReceivers(List<Application> applications) {
+        if (applications.stream().flatMap(application -> application.modules().stream())
+                .flatMap(module -> module.components().types().keySet().stream()).anyMatch(derived::contains)) {
+            server.note(server.source, "uses destinations whose targetClient and CCSID are not known, so messages to "
+                    + "them get an MQRFH2 and UTF-8 text; set both as the old server had them, or receivers may get "
+                    + "other bytes");
+        }
+    }
+
     private void declarations(Application application) {
         contents.put(application.name(), application.contents());
         application.contents().defined().inServer().forEach(one -> server.add(
@@ -106,6 +119,7 @@ final class ArchiveAlone {
         } else if (type.matches("(Queue|Topic)?ConnectionFactory")) {
             server.add("MQ" + type, jndiName, CONNECTION, server.source);
         } else if (type.matches("Queue|Topic|Destination")) {
+            derived.add(jndiName);
             boolean topic = type.equals("Topic");
             String variable = EnvironmentVariable.nameFor((topic ? "MQ_TOPIC_" : "MQ_QUEUE_")
                     + jndiName.replaceFirst("^jms/", ""));

@@ -43,12 +43,15 @@ final class ArchiveReader {
     private final byte[] buffer = new byte[65_536];
     /** The modules whose own code is in a framework's package, as that of the servers' samples is. */
     private final Set<String> likeFrameworks;
+    /** The nested archives that the copy will not have, so that nothing in them counts. */
+    private final Set<String> removed;
     private long unpacked;
     private int entries;
 
-    private ArchiveReader(Path shown, Set<String> names, Set<String> likeFrameworks) {
+    private ArchiveReader(Path shown, Set<String> names, Set<String> likeFrameworks, Set<String> removed) {
         this.shown = shown;
         this.likeFrameworks = likeFrameworks;
+        this.removed = removed;
         contents = new ArchiveContents(names);
     }
 
@@ -56,10 +59,11 @@ final class ArchiveReader {
     static Packed read(Path shown, Path file, boolean isModule, Set<String> names, Origin.Type origin)
             throws UnreadableCellException {
         Set<String> likeFrameworks = new HashSet<>();
-        Packed packed = new ArchiveReader(shown, names, likeFrameworks).read(file, isModule, origin);
-        // only its beans tell such a module from a library, and other classes may have come before them
-        return likeFrameworks.isEmpty() ? packed
-                : new ArchiveReader(shown, names, likeFrameworks).read(file, isModule, origin);
+        Packed packed = new ArchiveReader(shown, names, likeFrameworks, Set.of()).read(file, isModule, origin);
+        Set<String> removed = packed.contents().removedClients();
+        // only its whole contents tell such a module or client from a library
+        return likeFrameworks.isEmpty() && removed.isEmpty() ? packed
+                : new ArchiveReader(shown, names, likeFrameworks, removed).read(file, isModule, origin);
     }
 
     private Packed read(Path file, boolean isModule, Origin.Type origin) throws UnreadableCellException {
@@ -113,6 +117,9 @@ final class ArchiveReader {
     private int file(Path archive, String prefix, String name, InputStream in, String module, int depth)
             throws IOException, UnreadableCellException {
         contents.entry(archive, prefix, name);
+        if (removed.contains(prefix)) {
+            return 0;
+        }
         Matcher descriptor = ModuleFiles.DESCRIPTOR.matcher(name);
         boolean isDescriptor = descriptor.matches() && depth == (descriptor.group(1) == null ? 1 : 0);
         boolean isClass = depth > 0 && name.endsWith(".class");

@@ -59,6 +59,8 @@ public final class ArchiveContents {
     private final ApiUsage apis = new ApiUsage();
     private final DatabaseSignOn signOn = new DatabaseSignOn();
     private final SessionCommits sessionCommits = new SessionCommits();
+    private final FactoryLookups factoryLookups = new FactoryLookups();
+    private final ClientModules clientModules = new ClientModules();
     private final SkippedBeans skippedBeans = new SkippedBeans();
     private final Libraries libraries = new Libraries();
     private final DeclaredClasses declared = new DeclaredClasses();
@@ -109,6 +111,7 @@ public final class ArchiveContents {
     }
 
     public void add(Path file, String prefix, String entry, byte[] bytes) {
+        clientModules.add(file, prefix + entry, bytes);
         try {
             if (entry.equals(MANIFEST)) {
                 manifest = prefix.isEmpty() ? new Manifest(new ByteArrayInputStream(bytes)) : manifest;
@@ -117,6 +120,7 @@ public final class ArchiveContents {
             apis.add(file, entry, bytes);
             signOn.add(entry, bytes);
             sessionCommits.add(file, entry, bytes);
+            factoryLookups.add(file, prefix, entry, bytes);
             strings.add(file, entry, bytes);
             if (prefix.isEmpty() && entry.endsWith(".xml")) {
                 unread.addPossibleAlternative(entry, bytes);
@@ -193,6 +197,9 @@ public final class ArchiveContents {
                 defined.add(file, root);
                 unread.addAlternatives(file, root);
             }
+            if (path.equals("META-INF/application.xml")) {
+                clientModules.addApplicationXml(root);
+            }
             descriptors.add(new Descriptor(prefix, path, file, root, new ArrayList<>(DescriptorRepair.apply(root))));
             DescriptorRepair.invalidUrlPatterns(root).forEach(pattern -> changes.add(new Change(
                     Set.of(TargetServer.PAYARA), file, "has the url-pattern " + ClassFile.oneLine(pattern)
@@ -237,6 +244,7 @@ public final class ArchiveContents {
     public void add(String prefix, ClassFile.Declarations type) {
         classes.computeIfAbsent(moduleOf(prefix), key -> new ModuleClasses()).add(type);
         defined.add(type);
+        clientModules.add(type);
         jakartaChanges.addAll(type.jakartaChanges());
         if (type.signsOnToDatabase()) {
             signOn.annotated(type.file());
@@ -352,6 +360,15 @@ public final class ArchiveContents {
         return sessionCommits.changes();
     }
 
+    public ClientModules clientModules() {
+        return clientModules;
+    }
+
+    /** Returns a file that expects a connection factory from the server. */
+    public Optional<Path> factoryLookup() {
+        return factoryLookups.firstOutside(clientModules.paths());
+    }
+
     public ApiUsage apis() {
         return apis;
     }
@@ -390,6 +407,11 @@ public final class ArchiveContents {
                     "added the dependency on Backstop that WildFly needs for the application's own destinations"));
         }
         return all;
+    }
+
+    /** Returns the prefixes of the copies of IBM MQ's client that are removed. */
+    public Set<String> removedClients() {
+        return mqClients.keySet().stream().filter(this::isRemovable).collect(Collectors.toSet());
     }
 
     private boolean isRemovable(String prefix) {

@@ -1,18 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.internal;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.apache.bcel.classfile.ClassParser;
-import org.apache.bcel.classfile.ConstantInterfaceMethodref;
-import org.apache.bcel.classfile.ConstantPool;
 
 /** Finds code that ends a JMS session's transaction itself, or has Spring do so. By default there is none. */
 final class SessionCommits {
@@ -37,7 +31,7 @@ final class SessionCommits {
     void add(Path file, String entry, byte[] bytes) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         boolean code = entry.endsWith(".class");
-        if (code && text.contains("/jms/") && hasCall(entry, bytes)) {
+        if (code && text.contains("/jms/") && MethodCalls.anyMatch(entry, bytes, CALL)) {
             findings.put(file, "commits or rolls back a JMS session itself, which the new factories refuse after they "
                     + "have sent or received its messages; if it does so" + REMEDY);
         } else if (usesSpring(code ? text : ApiUsage.withoutComments(text), code)) {
@@ -55,16 +49,6 @@ final class SessionCommits {
             return !code || text.contains("springframework"); // any class may have a field of that name
         }
         return SPRING_SCHEMA.matcher(text).find() && LISTENER_ELEMENT.matcher(text).find();
-    }
-
-    private static boolean hasCall(String entry, byte[] classFile) {
-        try {
-            ConstantPool pool = new ClassParser(new ByteArrayInputStream(classFile), entry).parse().getConstantPool();
-            return Stream.of(pool.getConstantPool()).filter(ConstantInterfaceMethodref.class::isInstance)
-                    .map(pool::constantToString).anyMatch(CALL.asMatchPredicate());
-        } catch (IOException | RuntimeException damaged) {
-            return false; // the conversion reports that
-        }
     }
 
     List<Change> changes() {

@@ -35,9 +35,15 @@ final class UnsettledMessaging {
     }
 
     private List<Change> find(Map<BeanBinding, PortPlan> ports) {
-        List<Use> uses = application.jmsUses();
+        List<Use> uses = application.jmsUses().stream()
+                .filter(use -> !application.contents().clientModules().isMainClass(use.file())).toList();
         changes.addAll(new DefaultFactory(resources).changes(uses));
         uses.forEach(this::name);
+        if (!accountsForAFactory(uses)) {
+            application.contents().factoryLookup().ifPresent(file -> changes.add(new Change(resources.origin.others(),
+                    file, "uses a connection factory, but none was found for it; create the factory and the "
+                    + "destinations under the names that it looks up, or pass the configuration that has them")));
+        }
         application.modules().forEach(module -> module.beans().forEach(bean -> properties(bean, ports.get(bean),
                 module.components().messaging().propertyFiles().getOrDefault(bean.bean(), Map.of()))));
         application.resources().stream().filter(resource -> !resource.isDataSource()).forEach(resource -> changes.add(
@@ -55,6 +61,23 @@ final class UnsettledMessaging {
             otherServersFiles(beans);
         }
         return changes.stream().map(Change::whenCalled).toList();
+    }
+
+    /** Returns whether the code has a factory in the plan, or names one that other rules judge. */
+    private boolean accountsForAFactory(List<Use> uses) {
+        if (resources.origin.type() != Origin.Type.ARCHIVE && !resources.factories.all().isEmpty()) {
+            return true; // each factory of a known server keeps its name
+        }
+        boolean declared = application.modules().stream()
+                .flatMap(module -> module.components().types().values().stream())
+                .anyMatch(type -> type.matches(".*\\.jms\\..*ConnectionFactory"));
+        return declared || uses.stream().anyMatch(use -> !isDestination(JndiNames.plain(use.name())))
+                || application.contents().strings().files().keySet().stream().anyMatch(resources.factories::has);
+    }
+
+    private boolean isDestination(String name) {
+        return name.isEmpty() || resources.destinations.has(name)
+                || application.contents().defined().destination(name).isPresent();
     }
 
     /** A known server read none of these files. */

@@ -67,6 +67,7 @@ final class Verdicts {
         modules.stream().flatMap(module -> module.module().components().changes().stream()).forEach(changes::add);
         changes.addAll(UnsettledMessaging.of(resources, application, ports));
         changes.addAll(strings(application));
+        changes.addAll(application.contents().clientModules().changes(this::isCreated));
         if (resources.origin.isIbmAdapter()) { // its factories do not get WebSphere's sessions
             changes.addAll(application.contents().sessionCommits());
         }
@@ -113,6 +114,8 @@ final class Verdicts {
         if (!application.contents().unitsOnServersProvider().isEmpty()) {
             all.add("whether another JPA provider accepts its mappings (" + Kind.PERSISTENCE_PROVIDER.id() + ")");
         }
+        application.contents().clientModules().paths()
+                .forEach(path -> all.add("whether its application client " + path + " runs"));
         Stream<Kind> ofModules = application.modules().stream().filter(module -> !module.notes().isEmpty())
                 .map(module -> Kind.APPLICATION);
         List<String> ids = Stream.concat(ofModules, used.stream().flatMap(name -> resources.findings.about(name)
@@ -220,12 +223,19 @@ final class Verdicts {
             changes.addAll(resources.dataSources.refusals(jndiName));
             dataSource.get().jars().stream().filter(jar -> jar.original().isEmpty()).forEach(jar -> changes.add(
                     new Change(file, "needs the driver of " + jndiName + "; copy it to " + jar.path())));
-        } else if (JndiNames.isGlobal(jndiName) && !resources.destinations.has(jndiName)
-                && !resources.factories.has(jndiName) && !runtime.names().containsKey(jndiName)) {
+        } else if (JndiNames.isGlobal(jndiName) && !isCreated(jndiName)) {
             changes.add(new Change(resources.origin.lacking(jndiName), file, "needs the resource " + jndiName
                     + "; create it on the new server"));
         }
         return changes;
+    }
+
+    private boolean isCreated(String jndiName) {
+        if (resources.destinations.has(jndiName) || resources.factories.has(jndiName)) {
+            return true;
+        }
+        return runtime.names().containsKey(jndiName)
+                || resources.dataSources.all().stream().anyMatch(one -> one.jndiName().equals(jndiName));
     }
 
     /** Notes that the application uses a resource, and returns the findings that keep that from working. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 
 /** The verdicts and suggestions, as the report and the terminal show them. */
 public final class Advice {
+    private static final String UNMAPPABLE_ACTION = "com.ibm.mq.cfg.jmqi.UnmappableCharacterAction";
 
     private Advice() { }
 
@@ -61,6 +62,7 @@ public final class Advice {
             application.verdicts().stream().findFirst().ifPresent(verdict -> lines.add("BSTP2411I not checked for "
                     + application.name() + ": " + String.join("; ", verdict.notChecked())));
         }
+        clientChanges(plan).forEach(text -> lines.add("BSTP2420I " + text));
         if (plan.namespace() == Namespace.JAVAX) {
             lines.add("BSTP2406I the files are for javax: install backstop-javax.rar on Open Liberty or WildFly 26, "
                     + "with Java 17; for Jakarta EE, migrate with --target jakarta");
@@ -72,6 +74,19 @@ public final class Advice {
                         : ". On Liberty, first raise " + old + " to the level of its features"));
         suggestions(plan).forEach(text -> lines.add("BSTP2405I " + text));
         return lines;
+    }
+
+    /** Returns how IBM's client may differ from WebSphere's. The property is not set, because it alters text. */
+    public static List<String> clientChanges(ServerPlan plan) {
+        boolean hasMessaging = !plan.pools().isEmpty()
+                || plan.applications().stream().anyMatch(one -> one.contents().factoryLookup().isPresent());
+        boolean decided = plan.setup().runtime().properties().containsKey(UNMAPPABLE_ACTION);
+        if (!hasMessaging || decided || plan.origin().isIbmAdapter()) {
+            return List.of();
+        }
+        return List.of("WebSphere before 9.0 replaced characters that a message's CCSID lacks, such as a euro sign in "
+                + "CCSID 500; reading or sending them now throws JMSCMQ1049. If you relied on that, set the system "
+                + "property " + UNMAPPABLE_ACTION + "=REPLACE");
     }
 
     private static List<String> verdict(String application, List<Change> changes, String servers) {
