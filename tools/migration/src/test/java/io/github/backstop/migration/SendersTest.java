@@ -141,6 +141,14 @@ class SendersTest {
     }
 
     @Test
+    void backstopsLibrariesAndAMereNameOfSpringsAreNoSenders() throws IOException {
+        assertThat(migrate(Order.class, Locator.class,
+                "io/github/backstop/ejb/Any.class", TestInput.classNaming("javax/jms/ConnectionFactory"),
+                "a/Any.class", TestInput.classWithStrings("org.springframework.jms.listener.")))
+                .doesNotContain(NO_FACTORY);
+    }
+
+    @Test
     void springsTemplateNeedsAFactoryToo() throws IOException {
         assertThat(migrate(Order.class, "context.xml", "<beans><jee:jndi-lookup id='cf' jndi-name='amq/Factory'/>"
                 + "<bean class='org.springframework.jms.core.JmsTemplate'/></beans>"))

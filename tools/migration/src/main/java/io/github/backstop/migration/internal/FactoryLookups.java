@@ -12,7 +12,11 @@ import java.util.regex.Pattern;
 /** Finds code that expects a connection factory from its server, also where the factory's name cannot be seen. */
 final class FactoryLookups {
     private static final Pattern USE = Pattern.compile("(javax|jakarta|com/ibm/mq)/jms/\\w{0,12}ConnectionFactory"
-            + "|springframework[./]jms[./](core|listener)[./]");
+            + "|springframework/jms/(core|listener)/");
+    private static final Pattern SPRING_BEAN = Pattern.compile("springframework\\.jms\\.(core|listener)\\.");
+    /** An application may contain the interceptor or the console, which can run without a factory. */
+    private static final Pattern BACKSTOP = Pattern.compile(
+            "(WEB-INF/classes/)?io/github/backstop/(connector|console|ejb|fleet|port|ra|requeue|spring)/.*");
     private static final Pattern LOOKUP = Pattern.compile("javax/naming/|lookup|[jJ]ndi");
     private static final Pattern PROVIDERS_OWN = Pattern.compile("(com[./]ibm|org[./]apache[./](activemq|qpid))"
             + "[\\w./]{1,80}(Connection|JmsFactory)Factory");
@@ -24,10 +28,13 @@ final class FactoryLookups {
     private boolean createsItsOwn;
 
     void add(Path file, String prefix, String entry, byte[] bytes) {
+        if (BACKSTOP.matcher(entry).matches()) {
+            return;
+        }
         String all = new String(bytes, StandardCharsets.ISO_8859_1);
         boolean code = entry.endsWith(".class");
         String text = code ? all : ApiUsage.withoutComments(all);
-        if (text.contains("jms") && USE.matcher(text).find()) {
+        if (text.contains("jms") && (code ? USE : SPRING_BEAN).matcher(text).find()) {
             users.putIfAbsent(prefix, file);
         }
         looksUp = looksUp || LOOKUP.matcher(text).find();
