@@ -90,6 +90,26 @@ class AlertTablesTest {
         }
     }
 
+    /** Every delivery on "shop-b" had failed, and it was between two pauses. */
+    @Test
+    void anotherServerWaitsForTheCommitOfTheOneThatPaused() throws Exception {
+        try (TestServer later = open("0.12.0/postgres.sql", "shop-b", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            POSTGRES.sql("update backstop_server set seen_at = now() + interval '1 hour' where name = 'shop-a'; "
+                    + "update backstop_port set flows = true");
+            await().until(() -> later.fleet.view().ports().get(0), port -> port.flows() && port.servers() == 2);
+            IntStream.range(0, 5).forEach(more -> look(watch));
+            assertThat(chat.events()).isEmpty();
+
+            POSTGRES.sql("update backstop_port set facts = replace(facts, 'doubt=OPEN', 'doubt=LAPSED')");
+
+            await().untilAsserted(() -> {
+                look(watch);
+                assertThat(chat.accepted).singleElement().asString().contains("on server shop-b", "may remain there");
+            });
+        }
+    }
+
     @Test
     void theyKeepTheirActionsAndWitnessesOnH2() throws Exception {
         try (TestServer later = TestServer.onReleasedH2(FILES.resolve("0d389039"), directory)) {
