@@ -31,8 +31,11 @@ enum BeanServer {
         return this == PAYARA_6 || this == PAYARA_7 || this == PAYARA_CHANGED || this == GLASSFISH;
     }
 
-    /** The server's default. */
+    /** The server's default, except on GlassFish, which keeps more idle beans, each with its session. */
     int poolSize() {
+        if (this == GLASSFISH) {
+            return 80;
+        }
         if (isPayara()) {
             return 32;
         }
@@ -78,7 +81,8 @@ enum BeanServer {
 
     /** GlassFish has another form of variables, and its embedded edition takes neither quotes nor JVM options. */
     private static ServerProcess glassFish(Site site, List<String> libraries, Additions additions) throws IOException {
-        String commands = payaraCommands(additions).replaceAll("'|create-jvm-options.*\n|:keepOrder=\\S+", "");
+        String commands = payaraCommands(additions).replaceAll("'|create-jvm-options.*\n|:keepOrder=\\S+", "")
+                .replace("--transactionsupport", "--maxpoolsize " + GLASSFISH.poolSize() + " --transactionsupport");
         for (String variable : Files.readAllLines(site.directory().resolve("server.env"))) {
             String[] parts = variable.split("=", 2);
             commands = commands.replace("${ENV\\=" + parts[0] + "}", parts[1]);

@@ -20,7 +20,9 @@ record SeveralSessions(ClientQueues queues, ServerProcess server) {
     /** Returns what is wrong. */
     List<String> play() {
         for (Pool pool : Pool.values()) {
-            for (String opening : List.of("subscribe", "kept subscribe", "fresh subscribe", "kept,kept,subscribe")) {
+            // Payara has never followed a session whose connection was enlisted by one that is closed or has no XA.
+            String second = pool == Pool.LOCAL ? "kept,subscribe" : "kept subscribe";
+            for (String opening : List.of("subscribe", second, "kept,kept,subscribe")) {
                 deliver(pool, opening + ",fresh,kept,kept,receive,receive fresh,fresh receive,kept receive,"
                         + "receive kept,nested-fresh receive,doomed,receive,close");
             }

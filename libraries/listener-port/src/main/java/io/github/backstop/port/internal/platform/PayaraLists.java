@@ -31,7 +31,7 @@ public final class PayaraLists {
     private final Method componentEnds;
     private final Method listOfCall;
     private final Method instanceOfCall;
-    private final Method ownListOfCall;
+    private final Method keeperOfList;
     private final Field contextOfCall;
     private final Method beanOfContext;
     private final Method enlist;
@@ -74,7 +74,7 @@ public final class PayaraLists {
         Class<?> call = PayaraModules.type(PayaraCalls.CALL);
         Class<?> context = PayaraModules.type("com.sun.ejb.ComponentContext");
         instanceOfCall = Members.method(call, Object.class, "getInstance");
-        ownListOfCall = Members.method(call, Object.class, "getResourceHandler");
+        keeperOfList = Members.method(call, Object.class, "getResourceHandler");
         contextOfCall = Members.field(PayaraModules.type(PayaraCalls.EJB_CALL), context, "context");
         beanOfContext = Members.method(context, Object.class, "getEJB");
 
@@ -173,7 +173,7 @@ public final class PayaraLists {
 
     private Component componentOf(Object call) {
         Object context = Members.read(contextOfCall, call);
-        boolean isEjb = context != null && Members.call(ownListOfCall, call) == null;
+        boolean isEjb = context != null && Members.call(keeperOfList, call) == context;
         return new Component(isEjb ? context : call, isEjb);
     }
 
