@@ -104,6 +104,9 @@ final class KeptHandle implements Synchronization {
 
     /** Returns false if the session needs another lease for this transaction. */
     boolean join(ThreadTransaction transaction) {
+        if (!hasXa() && !pinned) {
+            pool.joinForCallers(transaction); // the one place without XA goes to a handle that cannot move
+        }
         synchronized (this) {
             if (!canJoin(transaction)) {
                 return false;

@@ -64,6 +64,11 @@ final class KeptHandles {
         if (local != null && !local.isPinned()) {
             local.returnNow(); // without XA, Payara shares only a connection that has no open handle
         }
+        joinForCallers(transaction);
+    }
+
+    /** Enlists what the running component and its callers keep. Without XA, that is only a pinned handle. */
+    void joinForCallers(ThreadTransaction transaction) {
         if (byOwner.isEmpty()) {
             return;
         }
