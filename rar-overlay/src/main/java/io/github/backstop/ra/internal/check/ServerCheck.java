@@ -52,12 +52,20 @@ final class ServerCheck {
         Properties system = System.getProperties();
         sharedQueues();
         certificates();
+        Product.server(system).ifPresent(server -> privateNames(server, system));
         Optional<ServerSetup> setup = read(context);
         setup.ifPresent(read -> judge(read, context));
         found.addAll(BranchCompleter.shared().orphanedBranches());
         ports.stream().map(port -> port.config().stateDirectory().orElseGet(() -> StateDirectory.ofServer(system)))
                 .distinct().forEach(directory -> found.addAll(ServerFindings.storage(directory, system)));
         return new ServerReport(setup.flatMap(read -> NodeId.of(read, system)), List.copyOf(found));
+    }
+
+    private void privateNames(Product server, Properties system) {
+        for (String risk : server.risks(system)) {
+            found.add(Rule.PRIVATE_NAME_MISSING.of(ServerFindings.SERVER, risk,
+                    "use a version of the server that docs/reference/compatibility.md lists, and report this one"));
+        }
     }
 
     private Optional<ServerSetup> read(Object context) {

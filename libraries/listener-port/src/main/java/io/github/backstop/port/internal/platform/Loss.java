@@ -3,7 +3,8 @@ package io.github.backstop.port.internal.platform;
 
 /** What stops working when a private name has changed, and what to do meanwhile. */
 enum Loss {
-    DATABASE_WAIT("recovery after a crash does not wait for PostgreSQL; start the database first"),
+    DATABASE_WAIT("recovery after a crash does not wait for PostgreSQL or another database, so rows can be lost; "
+            + "start the database first"),
     RECOVERY_WAIT("recovery after a crash no longer waits for the queue manager, so a committed "
             + "transaction can be rolled back; start the queue manager before the server"),
     PAYARA_SERVICES("ports do not drain before a shutdown or an undeployment, and nothing warns if "
@@ -12,9 +13,11 @@ enum Loss {
     RECOVERY_PROGRESS("nothing shows a recovery that has died, and Payara needs the JVM option "
             + RecoveryLimit.OPTION),
     NODE_ID("recovery after a crash can miss the server's branches; look for branches that stay prepared"),
+    DEFINED_DATA_SOURCES("nothing warns of an XA data source that an application defines, whose rows a crash can leave "
+            + "uncommitted; define each as a pool of the server"),
     ADAPTER_NAME("nothing warns of an adapter inside an EAR; deploy backstop.rar on its own"),
     BEAN_CHECK("a good message can count as poison if a bean without a container transaction cannot "
-            + "be created"),
+            + "be created, and can be lost if the bean leaves its own transaction open"),
     REMOVED_USERS("removing a user may not end a password login at the console; shorten "
             + "backstop.login.passwordLoginSeconds"),
     ROLE_GROUPS("a user who leaves a group without a role must also log in to the console again"),
@@ -59,5 +62,13 @@ enum Loss {
 
     String text() {
         return text;
+    }
+
+    /** Returns whether messages, rows or logins are at risk on a server that has this loss, which fails the check. */
+    boolean isRisk() {
+        return switch (this) {
+            case ROLE_GROUPS, LISTED_GROUPS, TIMEOUTS, STOP_SCOPE, EMPTY_POOL, BEAN_NAMES, BEANS_OF_A_CLASS -> false;
+            default -> true;
+        };
     }
 }

@@ -24,8 +24,8 @@ public final class PayaraDefinitions {
             + "a crash during a commit can leave a row uncommitted and locked although its message is consumed";
     public static final String REMEDY = "define it with asadmin create-jdbc-connection-pool and create-jdbc-resource "
             + "instead, or add such a pool and resource with the same class and properties";
-    private static final List<String> PARTS =
-            List.of("BundleDescriptors", "ExtensionsDescriptors", "Ejbs", "Interceptors", "ManagedBeans");
+    private static final List<PrivateName> PARTS = List.of(PrivateName.PAYARA_MODULES, PrivateName.PAYARA_EXTENSIONS,
+            PrivateName.PAYARA_EJBS, PrivateName.PAYARA_INTERCEPTORS, PrivateName.PAYARA_MANAGED_BEANS);
 
     private PayaraDefinitions() { }
 
@@ -40,10 +40,10 @@ public final class PayaraDefinitions {
     }
 
     static List<JdbcPool> read() throws ReflectiveOperationException {
-        Object registry = PayaraSetup.service("org.glassfish.internal.data.ApplicationRegistry");
-        Class<?> descriptor = Class.forName("com.sun.enterprise.deployment.Application");
+        Object registry = PayaraSetup.service(PrivateName.PAYARA_APPLICATIONS.className());
+        Class<?> descriptor = PrivateName.PAYARA_MODULES.type();
         List<JdbcPool> found = new ArrayList<>();
-        for (Object name : all(registry, "AllApplicationNames").toList()) {
+        for (Object name : all(registry, PrivateName.PAYARA_APPLICATIONS).toList()) {
             Object info = registry.getClass().getMethod("get", String.class).invoke(registry, name);
             Object application = info == null || get(info, "AppClassLoader") == null ? null
                     : info.getClass().getMethod("getMetaData", Class.class).invoke(info, descriptor);
@@ -55,10 +55,10 @@ public final class PayaraDefinitions {
     }
 
     private static Stream<JdbcPool> within(Object part, ClassLoader outer) {
-        ClassLoader loader = has(part, "ManagedBeans") && get(part, "ClassLoader") instanceof ClassLoader ofModule
-                ? ofModule : outer;
-        return Stream.concat(all(part, "AllResourcesDescriptors")
-                        .filter(one -> one.getClass().getSimpleName().equals("DataSourceDefinitionDescriptor"))
+        ClassLoader loader = has(part, PrivateName.PAYARA_MANAGED_BEANS)
+                && get(part, "ClassLoader") instanceof ClassLoader ofModule ? ofModule : outer;
+        return Stream.concat(all(part, PrivateName.PAYARA_DEFINITIONS)
+                        .filter(PrivateName.PAYARA_DATA_SOURCE::isClassOf)
                         .map(definition -> pool(definition, loader)),
                 PARTS.stream().flatMap(kind -> all(part, kind)).flatMap(inner -> within(inner, loader)));
     }
@@ -91,13 +91,14 @@ public final class PayaraDefinitions {
     }
 
     /** Each kind of descriptor has only some of the collections. */
-    private static Stream<?> all(Object part, String attribute) {
-        return has(part, attribute) && get(part, attribute) instanceof Collection<?> items
+    private static Stream<?> all(Object part, PrivateName getter) {
+        String attribute = getter.member().substring("get".length());
+        return has(part, getter) && get(part, attribute) instanceof Collection<?> items
                 ? List.copyOf(items).stream() : Stream.empty();
     }
 
-    private static boolean has(Object part, String attribute) {
+    private static boolean has(Object part, PrivateName getter) {
         return Arrays.stream(part.getClass().getMethods())
-                .anyMatch(method -> method.getName().equals("get" + attribute) && method.getParameterCount() == 0);
+                .anyMatch(method -> method.getName().equals(getter.member()) && method.getParameterCount() == 0);
     }
 }

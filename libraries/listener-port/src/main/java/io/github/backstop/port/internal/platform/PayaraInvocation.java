@@ -2,12 +2,15 @@
 package io.github.backstop.port.internal.platform;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Payara's record of a bean's call. Why the commit failed is written there and to the log, but never thrown. */
 public record PayaraInvocation(Object invocation) {
+    static final Members<Field> FAILURE = Members.resolve(
+            () -> Members.field(PayaraModules.type(PayaraCalls.EJB_CALL), Throwable.class, "exception"));
     private static final Callable<Object> UNKNOWN = () -> null;
     /** Looked up once, because each delivery asks. */
     private static final Callable<Object> CURRENT = lookUp();
@@ -45,12 +48,8 @@ public record PayaraInvocation(Object invocation) {
         }
     }
 
-    /** Ask after {@code afterDelivery}. The field is in a module that cannot be checked at the start. */
+    /** Ask after {@code afterDelivery}. */
     public Optional<Throwable> failure() {
-        try {
-            return Optional.ofNullable((Throwable) invocation.getClass().getField("exception").get(invocation));
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError changed) {
-            return Optional.empty();
-        }
+        return FAILURE.found().map(field -> (Throwable) Members.read(field, invocation));
     }
 }

@@ -27,7 +27,8 @@ public final class PlatformCheck {
             boolean api = product.check(SeenFrom.ADAPTER, adapter);
             boolean connectors = product.check(SeenFrom.CONTEXT, context.getClass());
             boolean pools = product != Product.PAYARA || payaraPoolsStart();
-            namesMissing = !api || !connectors || !pools;
+            boolean causes = product != Product.PAYARA || PayaraInvocation.FAILURE.check(Loss.COMMIT_CAUSE);
+            namesMissing = !api || !connectors || !pools || !causes;
         });
     }
 

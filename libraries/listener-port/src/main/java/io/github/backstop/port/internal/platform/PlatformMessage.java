@@ -9,7 +9,7 @@ import java.util.Locale;
 public enum PlatformMessage {
     NAME_MISSING("BSTP2100W", Level.WARNING, "this version of %s has no %s, so %s; use a tested version, and report "
             + "this one"),
-    NAMES_FOUND("BSTP2101I", Level.INFO, "%s has the internals that Backstop uses"),
+    NAMES_FOUND("BSTP2101I", Level.INFO, "%s has the internals that Backstop checks at its start"),
     NOT_REMOVED("BSTP2102W", Level.WARNING, "a listener for Payara's events could not be removed: %s; it keeps the "
             + "adapter's classes in memory until the server restarts"),
     UNKNOWN_ACTIVEMQ("BSTP2103W", Level.WARNING, "this version of ActiveMQ's adapter does not deliver through %s, so "

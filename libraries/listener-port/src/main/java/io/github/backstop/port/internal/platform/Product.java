@@ -2,7 +2,9 @@
 package io.github.backstop.port.internal.platform;
 
 import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
+import io.github.backstop.port.text.SafeText;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -16,6 +18,8 @@ public enum Product {
     LIBERTY("Liberty", "server.output.dir"),
     ACTIVEMQ("ActiveMQ's adapter", ""),
     IBM_CLIENT("IBM's client", "");
+
+    private static final String MISSING = "io.github.backstop.missingName:";
 
     private final String label;
     private final String property;
@@ -51,6 +55,18 @@ public enum Product {
 
     void warn(String missing, Loss loss) {
         PlatformMessage.NAME_MISSING.log(label, missing, loss.text());
+        boolean isServer = !property.isEmpty();
+        if (isServer && loss.isRisk()) {
+            // The adapters, the console and the data sources each have a copy of this class.
+            System.setProperty(MISSING + name() + ':' + loss.name(),
+                    SafeText.line("this version of " + label + " has no " + missing + ", so " + loss.text()));
+        }
+    }
+
+    /** Returns the risks of which any part of Backstop has warned since this server started. */
+    public List<String> risks(Properties system) {
+        return system.stringPropertyNames().stream().filter(key -> key.startsWith(MISSING + name() + ':')).sorted()
+                .map(system::getProperty).toList();
     }
 
     public void logComplete() {
