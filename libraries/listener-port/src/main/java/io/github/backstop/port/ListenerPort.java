@@ -291,7 +291,10 @@ public final class ListenerPort implements AutoCloseable {
      * {@link StoppedBy#INITIAL_STATE}, so it raises no alert and does not survive a restart.
      */
     public CompletableFuture<PortState> hold() {
-        return guarded.change(() -> stop(StoppedBy.INITIAL_STATE, HELD)).copy();
+        return guarded.change(() -> {
+            guarded.deliveries.record.states().applicationStops();
+            return stop(StoppedBy.INITIAL_STATE, HELD);
+        }).copy();
     }
 
     CompletableFuture<PortState> stop(StoppedBy by, String reason) {

@@ -47,7 +47,7 @@ final class Simulation {
     }
 
     private enum Fault { NONE, POISON, TOTAL, LONG_TOTAL, PARTIAL, HANG, REFUSED_PUTS, FULL, SUSPENSION, RESTART, CRASH,
-        KILLER }
+        KILLER, STOP }
 
     private static final class Sent {
         final QueueModel queue;
@@ -83,6 +83,8 @@ final class Simulation {
     private boolean partial;
     private Duration hang = Duration.ZERO;
     private boolean crashed;
+    private boolean stopsAtNextFailure;
+    private Instant stoppedAt;
     private long trace;
 
     Simulation(long seed, Path directory) {
@@ -151,6 +153,9 @@ final class Simulation {
             if (thrown == outage) {
                 failedInOutage.computeIfAbsent(server, first -> new HashSet<>()).add(id);
             }
+            if (stopsAtNextFailure) {
+                stopPorts();
+            }
             return thrown;
         }
         if (ordered) {
@@ -170,7 +175,7 @@ final class Simulation {
     void run() {
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
         if (!timed) { // counts cannot tell these from poison
-            faults.removeAll(List.of(Fault.PARTIAL, Fault.CRASH, Fault.KILLER));
+            faults.removeAll(List.of(Fault.PARTIAL, Fault.CRASH, Fault.KILLER, Fault.STOP));
         }
         for (int phase = 0; phase < 5; phase++) {
             Fault fault = faults.get(random.nextInt(faults.size()));
@@ -236,7 +241,43 @@ final class Simulation {
                 crashed = true;
                 catchUp();
             }
+            case STOP -> fail(cause(), true, () -> {
+                pass(random.nextInt(20), 3);
+                stopsAtNextFailure = true;
+                while (stopsAtNextFailure) {
+                    pass(1, 1);
+                }
+                pass((int) RETRY_FOR.toSeconds() + random.nextInt(100), 60);
+                startPorts();
+                pass(90, 2);
+            });
         }
+    }
+
+    /** An operator or the application stops every port while a delivery is about to fail. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the next steps do the ports' work
+    private void stopPorts() {
+        stopsAtNextFailure = false;
+        stoppedAt = time.instant();
+        for (SimulatedServer server : servers) {
+            if (random.nextBoolean()) {
+                server.latestPort().stop();
+            } else {
+                server.latestPort().hold();
+            }
+        }
+    }
+
+    /** Takes the stop out of the time for which each message has failed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the next steps do the ports' work
+    private void startPorts() {
+        for (Sent message : sent.values()) {
+            if (message.firstFailure != null) {
+                Duration before = Duration.between(message.firstFailure, stoppedAt);
+                message.firstFailure = before.isNegative() ? time.instant() : time.instant().minus(before);
+            }
+        }
+        servers.forEach(server -> server.latestPort().start());
     }
 
     private Throwable cause() {

@@ -113,7 +113,10 @@ public enum PortMessage {
     CRASH_NOTE_FAILED("BSTP1725W", "%s cannot be read or written: %s; a message that kills the JVM is not recognised; "
             + "let the server's user write there, or set stateDirectory"),
     PROFILE_VALUE_LEFT_OUT("BSTP1726W", "the inherited %s is left out, because %s; failures are counted instead, so "
-            + "the port needs a backout threshold to move a poison message");
+            + "the port needs a backout threshold to move a poison message"),
+    KEPT_BY_STOPS("BSTP1743W", "message %s keeps failing, and will not be moved while the application keeps stopping "
+            + "the port, because a stop does not count towards retryFor; remove the circuit breaker or error handler "
+            + "that stops it, since the port pauses in an outage by itself");
 
     private final String id;
     private final String pattern;

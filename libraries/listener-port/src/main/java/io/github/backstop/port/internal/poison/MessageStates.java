@@ -34,6 +34,7 @@ public final class MessageStates {
     private static final long LISTED_AFTER_MILLIS = 1_000;
     /** For alerts, a message is assumed to be still on its queue for this long after it was last seen. */
     private static final long FRESH_MILLIS = 10_000;
+    private static final int STOPS_BEFORE_WARNING = 3;
 
     private static final class Entry {
         MessageKey message; // null if the entry only holds a pending move
@@ -45,6 +46,8 @@ public final class MessageStates {
         /** For the first message of an ordered port: the failed trials of later ones, and when the next is due. */
         int failedTrials;
         long nextTrialMillis = Long.MIN_VALUE;
+        long applicationStops; // the port's count at its last failure
+        int stopsWithoutProgress; // failures that followed such a stop, since its clock last advanced
         final Sightings seen = new Sightings();
     }
 
@@ -58,6 +61,8 @@ public final class MessageStates {
     private final Set<String> hurriedIds = new LinkedHashSet<>();
     private int pendingMoves;
     private long period;
+    private long applicationStops;
+    private MessageKey keptByStops; // the last that was reported; null before that
 
     /** @param millis a monotonic clock */
     MessageStates(LongSupplier millis, InstantSource clock) {
@@ -223,6 +228,12 @@ public final class MessageStates {
         entry.uncountedMillis = 0;
         Retry retry = new Retry(before.since(), failure, cause, before.tries() + 1,
                 before.failedFor().plusMillis(countsTime && before.period() == period ? gap : 0), now, period);
+        if (retry.tries() == 1 || retry.failedFor().compareTo(before.failedFor()) > 0) {
+            entry.stopsWithoutProgress = 0;
+        } else if (entry.applicationStops != applicationStops) {
+            entry.stopsWithoutProgress++;
+        }
+        entry.applicationStops = applicationStops;
         record(failure.message(), count -> count.retrying(retry));
         Sightings seen = entry.seen;
         seen.seen(now);
@@ -240,6 +251,24 @@ public final class MessageStates {
     /** The port pauses, stops or has lost its connection, so no time counts until a message has failed again. */
     public synchronized void stopClocks() {
         period++;
+    }
+
+    public synchronized void applicationStops() {
+        applicationStops++;
+    }
+
+    /**
+     * Returns true once for a message whose clock stands still, because the application keeps stopping the port. No
+     * other is reported while that one is known, since an outage can make all of them fail.
+     */
+    public synchronized boolean reportKeptByStops(MessageKey message) {
+        Entry entry = entries.get(message.text());
+        boolean isKept = entry != null && entry.move == null && entry.stopsWithoutProgress >= STOPS_BEFORE_WARNING;
+        if (!isKept || (keptByStops != null && isRetrying(keptByStops))) {
+            return false;
+        }
+        keptByStops = message;
+        return true;
     }
 
     /** Returns the most failures that a message with this id has had here. */
