@@ -13,7 +13,8 @@ public interface PortListener {
      * The port commits the session when this returns, and rolls it back when it throws. The listener may also do either
      * itself. After its own commit, an exception only undoes what it has sent since.
      *
-     * @param session the locally transacted session that got the message, valid until this returns
+     * @param session the locally transacted session that got the message. If the listener keeps it or one of its
+     *                producers, they work in the delivery of the calling thread, and throw outside a delivery.
      */
     void onMessage(Message message, Session session) throws JMSException;
 

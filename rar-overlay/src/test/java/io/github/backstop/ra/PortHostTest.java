@@ -14,13 +14,18 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.testing.KeptDir;
 import io.github.backstop.testing.Undeclared;
+import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +180,95 @@ class PortHostTest {
         port.stop().join();
 
         assertThatThrownBy(kept.get()::commit).hasMessageContaining("has ended");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop, 1", "another, 0"})
+    void aKeptProducerServesAnotherPortOnlyWithTheSameConnectionAndNeverCommitsIt(String application, int sent)
+            throws JMSException {
+        host(Map.of());
+        send("first");
+        AtomicReference<Session> keptSession = new AtomicReference<>();
+        AtomicReference<MessageProducer> kept = new AtomicReference<>();
+        HostedPort first = start(Map.of("applicationName", "shop"), (message, session) -> {
+            keptSession.set(session);
+            kept.set(session.createProducer(session.createQueue("OUT")));
+        });
+        await().until(() -> first.management().getCommitted() == 1);
+        first.close();
+
+        send("commit", "send");
+        start(Map.of("listenerPort", "second", "applicationName", application), (message, session) -> {
+            kept.get().send(message);
+            if (message.getBody(String.class).equals("commit")) {
+                keptSession.get().commit();
+            }
+        });
+        await().until(() -> queueManager.queue("IN").isSettledAt(0));
+        assertThat(depth("OUT")).isEqualTo(sent);
+        assertThat(depth("BOQ")).isEqualTo(2 - sent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OUT", "queue://QM1/OUT"})
+    void anUnclosedProducerLeavesNeitherItsHandleNorItsOptions(String queue) throws JMSException {
+        host(Map.of());
+        queueManager.mqsc("ALTER QMGR MAXHANDS(10)");
+        send(Collections.nCopies(15, "good").toArray(String[]::new));
+        start(Map.of(), (message, session) -> {
+            MessageProducer producer = session.createProducer(session.createQueue(queue));
+            int before = producer.getPriority();
+            producer.setPriority(7);
+            producer.send(message);
+            seen.add(before + " " + message.getJMSPriority() + " " + message.getJMSDestination().getClass().getName());
+        });
+
+        await().until(() -> queueManager.queue("IN").isSettledAt(0));
+        assertThat(seen).hasSize(15).containsOnly("4 7 com.ibm.mq.jakarta.jms.MQQueue");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue:///OUT", "queue://QM1/OUT", "queue:///OUT?priority=-1&persistence=-1",
+        "queue://QM1/OUT?priority=-1&persistence=-1", "queue:///OUT?priority=2&persistence=2&expiry=0",
+        "queue://QM1/OUT?priority=2&persistence=2&expiry=0"})
+    void settersAndADestinationsOptionsCombineAsOnTheClient(String queue) throws JMSException {
+        host(Map.of());
+        PortListener sending = (message, session) -> {
+            MessageProducer producer = session.createProducer(session.createQueue(queue));
+            producer.setPriority(7);
+            producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+            producer.setTimeToLive(600_000);
+            producer.send(session.createMessage());
+        };
+        try (Connection connection = factory.createConnection()) {
+            Session session = connection.createSession();
+            sending.onMessage(null, session);
+            send("good");
+            start(Map.of(), sending);
+            await().until(() -> queueManager.queue("OUT").isSettledAt(2));
+
+            connection.start();
+            MessageConsumer replies = session.createConsumer(session.createQueue("OUT"));
+            assertThat(options(replies.receive())).isEqualTo(options(replies.receive()));
+        }
+    }
+
+    private static String options(Message message) throws JMSException {
+        return message.getJMSPriority() + " " + message.getJMSDeliveryMode() + " " + (message.getJMSExpiration() > 0);
+    }
+
+    @Test
+    void aRefusedSendWithoutADestinationThrowsToo() throws JMSException {
+        host(Map.of());
+        queueManager.mqsc("ALTER QLOCAL(OUT) MAXDEPTH(0)");
+        send("good");
+        HostedPort port = start(Map.of(), (message, session) -> {
+            session.createProducer(null).send(session.createQueue("OUT"), message);
+            seen.add("sent");
+        });
+
+        await().until(() -> port.management().getRolledBack() == 3);
+        assertThat(seen).isEmpty();
     }
 
     @Test

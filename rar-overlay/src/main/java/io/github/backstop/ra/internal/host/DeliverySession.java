@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.host;
 
+import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.sending.Loan;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -13,10 +14,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The port's session as a listener sees it during one delivery. */
-final class DeliverySession implements InvocationHandler {
+/** The port's session as a listener sees it. One that the listener keeps stands for the delivery of its thread. */
+public final class DeliverySession implements InvocationHandler {
 
     /** What the listener itself has done with its message. Only its first commit or rollback concerns that. */
     enum Fate { OPEN, COMMITTED, ROLLED_BACK }
@@ -31,11 +33,61 @@ final class DeliverySession implements InvocationHandler {
         }
     };
 
+    private static final Set<String> ENDINGS = Set.of("commit", "rollback", "recover");
+    private static final ThreadLocal<DeliverySession> CURRENT = new ThreadLocal<>();
+
     private final Loan loan;
+    private final String port;
+    private final ConnectionSettings connection;
+    private volatile boolean owesRollback;
     private volatile Fate fate = Fate.OPEN;
 
-    DeliverySession(Loan loan) {
+    private DeliverySession(Loan loan, String port, ConnectionSettings connection) {
         this.loan = loan;
+        this.port = port;
+        this.connection = connection;
+    }
+
+    /** The same thread must call {@link #leave}. */
+    static DeliverySession enter(Loan loan, String port, ConnectionSettings connection) {
+        DeliverySession session = new DeliverySession(loan, port, connection);
+        CURRENT.set(session);
+        return session;
+    }
+
+    static void leave() {
+        CURRENT.remove();
+    }
+
+    /**
+     * Runs an error handler as if this thread's delivery had been rolled back, and commits what it sends. Unless it
+     * uses the session, the message stays locked until the port rolls it back.
+     */
+    public static void afterRollback(Runnable handler) throws JMSException {
+        DeliverySession session = CURRENT.get();
+        session.owesRollback = true;
+        handler.run();
+        if (!session.owesRollback) {
+            session.end(Fate.COMMITTED);
+        }
+    }
+
+    /** Returns this thread's delivery, unless it has none or that has another address or login. */
+    DeliverySession present() {
+        DeliverySession current = CURRENT.get();
+        return current != null && current.connection.equals(connection) ? current : this;
+    }
+
+    /** Makes a rollback that is owed, so that new work does not join the failed message's. */
+    Loan loanForWork() throws JMSException {
+        if (loan.isOver()) {
+            throw new jakarta.jms.IllegalStateException("the session belongs to a delivery that has ended");
+        }
+        if (owesRollback) {
+            end(Fate.ROLLED_BACK);
+            owesRollback = false;
+        }
+        return loan;
     }
 
     /** Has all interfaces of the client's session, to which listeners cast. */
@@ -54,16 +106,20 @@ final class DeliverySession implements InvocationHandler {
             return identity(proxy, method, arguments);
         } else if (method.getName().equals("close")) {
             return null; // it is the port's
-        } else if (loan.isOver()) {
-            throw new jakarta.jms.IllegalStateException("the session belongs to a delivery that has ended");
         }
+        DeliverySession present = present();
+        if (!present.port.equals(port) && ENDINGS.contains(method.getName())) {
+            throw new jakarta.jms.IllegalStateException("the session belongs to port " + port
+                    + ", and cannot end a delivery of port " + present.port);
+        }
+        Session session = present.loanForWork().session();
         return switch (method.getName()) {
-            case "createProducer" -> DeliveryProducer.of(loan, (Destination) arguments[0]);
+            case "createProducer" -> DeliveryProducer.of(present, (Destination) arguments[0]);
             case "createSender", "createPublisher", "createReceiver", "createSubscriber" ->
                     DomainView.create((Session) proxy, method, arguments);
-            case "commit" -> end(Fate.COMMITTED);
-            case "rollback", "recover" -> end(Fate.ROLLED_BACK);
-            default -> call(loan.session(), method, arguments);
+            case "commit" -> present.end(Fate.COMMITTED);
+            case "rollback", "recover" -> present.end(Fate.ROLLED_BACK);
+            default -> call(session, method, arguments);
         };
     }
 

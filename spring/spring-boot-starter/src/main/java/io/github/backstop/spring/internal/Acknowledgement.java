@@ -21,14 +21,23 @@ import org.springframework.util.ReflectionUtils;
 
 /** Makes {@code acknowledge()} commit the port's session during one delivery. A transacted session ignores the call. */
 final class Acknowledgement implements MethodInterceptor, AutoCloseable {
+    private static final ThreadLocal<Acknowledgement> CURRENT = new ThreadLocal<>();
+
     private final ConnectionFactory connections;
     private Session session; // guarded by this; null once the delivery is over
     private boolean acknowledged; // guarded by this
     private volatile boolean holdsMessage; // from a consumer that the listener has opened
 
-    Acknowledgement(Session session, ConnectionFactory connections) {
+    private Acknowledgement(Session session, ConnectionFactory connections) {
         this.connections = connections;
         this.session = session;
+    }
+
+    /** The same thread must close it. */
+    static Acknowledgement begin(Session session, ConnectionFactory connections) {
+        Acknowledgement begun = new Acknowledgement(session, connections);
+        CURRENT.set(begun);
+        return begun;
     }
 
     /** The subclass is defined beside IBM's class, which a servlet container may have among its own libraries. */
@@ -62,12 +71,24 @@ final class Acknowledgement implements MethodInterceptor, AutoCloseable {
     public Object invoke(MethodInvocation call) throws Throwable {
         switch (call.getMethod().getName()) {
             case "acknowledge" -> acknowledge();
-            case "send", "publish" -> send(call);
+            case "send", "publish" -> present().send(call);
+            case "getAcknowledgeMode" -> {
+                return Session.CLIENT_ACKNOWLEDGE;
+            }
+            case "getTransacted" -> {
+                return false;
+            }
             default -> {
-                return follow(call.getThis(), call.proceed());
+                return present().follow(call.getThis(), call.proceed());
             }
         }
         return null;
+    }
+
+    /** A session or producer that the listener has kept works in the delivery of its thread. */
+    private Acknowledgement present() {
+        Acknowledgement current = CURRENT.get();
+        return current != null && current.connections.equals(connections) ? current : this;
     }
 
     private Object follow(Object source, Object result) {
@@ -118,5 +139,6 @@ final class Acknowledgement implements MethodInterceptor, AutoCloseable {
     @Override
     public synchronized void close() {
         session = null;
+        CURRENT.remove();
     }
 }

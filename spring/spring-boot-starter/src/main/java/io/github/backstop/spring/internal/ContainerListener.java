@@ -3,6 +3,7 @@ package io.github.backstop.spring.internal;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.PortListener;
+import io.github.backstop.ra.internal.host.DeliverySession;
 import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -12,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.commons.logging.Log;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.transaction.TransactionDefinition;
 
 /** Calls a container's listener for its port, within the container's observation and transaction. Thread safe. */
@@ -26,6 +28,7 @@ final class ContainerListener implements PortListener {
     private final Log logger;
     private final ListenerTransaction transaction;
     private final boolean acknowledges;
+    private final boolean cachesSessions;
 
     ContainerListener(PortContainer container, ListenerPorts ports, ListenerThreads threads, Log logger) {
         this.container = container;
@@ -37,15 +40,21 @@ final class ContainerListener implements PortListener {
         transaction = new ListenerTransaction(container.getConnectionFactory(), container.isTransacted(),
                 container.manager(), (TransactionDefinition) SpringFields.TRANSACTION.of(container), this::awaitRetry);
         acknowledges = container.acknowledgesByHand();
+        cachesSessions = container.getCacheLevel() >= DefaultMessageListenerContainer.CACHE_SESSION;
     }
 
     @Override
     public void onMessage(Message message, Session ofPort) throws JMSException {
         Session session = transaction.factory() instanceof CachingConnectionFactory ? CachedSession.of(ofPort) : ofPort;
         threads.enter();
-        try (Acknowledgement acknowledgement = new Acknowledgement(session, transaction.factory())) {
-            observe(acknowledges ? acknowledgement.watch(message) : message,
-                    acknowledges ? acknowledgement.watch(session) : session);
+        try {
+            if (acknowledges) {
+                try (Acknowledgement acknowledgement = Acknowledgement.begin(session, transaction.factory())) {
+                    observe(acknowledgement.watch(message), acknowledgement.watch(session));
+                }
+            } else {
+                observe(message, session);
+            }
         } finally {
             threads.leave();
         }
@@ -65,12 +74,25 @@ final class ContainerListener implements PortListener {
     }
 
     private boolean call(Message message, Session session, Observation observation) throws JMSException {
+        SessionBinding binding = new SessionBinding(session, transaction.factory(), cachesSessions);
         try {
-            return transaction.run(session, () -> container.callListener(session, message));
+            return transaction.run(binding, () -> container.callListener(session, message));
         } catch (Throwable failure) {
             observation.error(failure);
-            container.handle(failure);
+            handle(failure, binding);
             throw failure;
+        }
+    }
+
+    private void handle(Throwable failure, SessionBinding binding) {
+        if (binding.isOpenToErrorHandler()) {
+            container.handle(failure);
+            return;
+        }
+        try {
+            DeliverySession.afterRollback(() -> container.handle(failure));
+        } catch (JMSException also) {
+            failure.addSuppressed(also);
         }
     }
 

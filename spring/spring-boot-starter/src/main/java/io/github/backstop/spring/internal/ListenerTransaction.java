@@ -3,14 +3,11 @@ package io.github.backstop.spring.internal;
 
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
-import jakarta.jms.Session;
 import java.util.function.Predicate;
-import org.springframework.jms.connection.JmsResourceHolder;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Spring's part of one delivery. It ends before the port commits the session, so a database commits first.
@@ -29,16 +26,25 @@ record ListenerTransaction(ConnectionFactory factory, boolean joins, PlatformTra
     }
 
     /** Returns false if the transaction was marked for rollback, so that the message must come again. */
-    boolean run(Session session, Call call) throws JMSException {
+    boolean run(SessionBinding binding, Call call) throws JMSException {
         if (!joins) {
             managed(call);
             return true;
         }
-        TransactionSynchronizationManager.bindResource(factory, new JmsResourceHolder(session));
+        binding.bind();
         try {
-            return managed(call);
+            return managed(() -> {
+                if (manager != null) {
+                    binding.follow(manager);
+                }
+                call.run();
+                binding.listenerReturned();
+            });
+        } catch (Throwable failure) {
+            binding.commitIfDatabaseHas();
+            throw failure;
         } finally {
-            TransactionSynchronizationManager.unbindResourceIfPossible(factory);
+            binding.unbind();
         }
     }
 

@@ -10,8 +10,6 @@ import io.github.backstop.spring.internal.Scenario.Listener;
 import io.github.backstop.spring.internal.Scenario.Mode;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,11 +23,8 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.BeanUtils;
-import org.springframework.jms.config.MethodJmsListenerEndpoint;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
-import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
 
 /** One application with all {@link Scenario}s side by side runs on Spring's container, and then on ports. */
 @Tag("spring")
@@ -81,10 +76,10 @@ class ContainerDifferentialTest {
 
     @Test
     void withTheDefaultsEachDifferenceIsARowOfTheManual() throws Exception {
-        Map<String, List<String>> manual = Files.readAllLines(Path.of("../../docs/reference/spring-boot.md")).stream()
-                .dropWhile(line -> !line.endsWith("| May differ |")).skip(2).takeWhile(line -> line.startsWith("|"))
-                .map(line -> line.split(" ?\\| ?"))
-                .collect(Collectors.toMap(cells -> cells[1], cells -> List.of(cells[3].split(", "))));
+        // SequenceDifferentialTest has the listeners for the other rows.
+        Map<String, List<String>> manual = StatedDifference.all().stream()
+                .filter(row -> !row.withConservative() && !row.when().equals(StatedDifference.CACHED_SESSION))
+                .collect(Collectors.toMap(StatedDifference::when, StatedDifference::mayDiffer));
         Set<String> needed = new HashSet<>();
         SoftAssertions all = new SoftAssertions();
         run(Map.of(), scenario -> true).forEach((scenario, outcome) -> {
@@ -107,9 +102,9 @@ class ContainerDifferentialTest {
             return "none";
         } else if (!scenario.mode().isTransacted()
                 && (fault == Fault.ASKS || (fault == Fault.REJECTS && scenario.mode() == Mode.CLIENT))) {
-            return "A listener that is not transacted sends on its `Session`";
+            return StatedDifference.UNTRANSACTED_SEND;
         } else if (scenario.mode() == Mode.AUTO || scenario.mode() == Mode.DUPS_OK) {
-            return "A listener with `AUTO_ACKNOWLEDGE` or `DUPS_OK_ACKNOWLEDGE` fails";
+            return StatedDifference.AUTO_FAILS;
         }
         return looksLikeAnOutage(scenario) ? "Failures look like an outage" : "One message fails";
     }
@@ -163,15 +158,7 @@ class ContainerDifferentialTest {
     private static Listener listen(Site site, Scenario scenario) {
         ConnectionFactory connections = site.application.getBean(ConnectionFactory.class);
         Listener listener = new Listener(scenario, site, new JmsTemplate(connections), new ConcurrentHashMap<>());
-        DefaultMessageHandlerMethodFactory methods = new DefaultMessageHandlerMethodFactory();
-        methods.afterPropertiesSet();
-        MethodJmsListenerEndpoint endpoint = new MethodJmsListenerEndpoint();
-        endpoint.setId(scenario.queue());
-        endpoint.setDestination(scenario.queue());
-        endpoint.setBean(listener);
-        endpoint.setMethod(BeanUtils.resolveSignature("receive", Listener.class));
-        endpoint.setMessageHandlerMethodFactory(methods);
-        site.registry().registerListenerContainer(endpoint, scenario.containers(connections), true);
+        site.listen(scenario.queue(), listener, scenario.containers(connections));
         return listener;
     }
 

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.ra.server.Wire;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSProducer;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.messaging.handler.annotation.SendTo;
 
 /** Counts at a proxy what a message costs on a port and on Spring's container, from the 20th to the 80th. */
@@ -44,7 +45,7 @@ class RoundTripTest {
             if (number == FIRST || number == FIRST + COUNTED) {
                 roundTrips.addAndGet(number == FIRST ? -wire.roundTrips() : wire.roundTrips());
             }
-            return text.equals("reply") ? text : null;
+            return text.startsWith("reply") ? text : null;
         }
     }
 
@@ -54,12 +55,18 @@ class RoundTripTest {
             // on a shared socket, the proxy would count overlapping round trips as one
             site.queueManager.mqsc("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1)");
             int all = 2 * FIRST + COUNTED;
-            site.send("ORDERS", Collections.nCopies(backlog ? all : 0, text).toArray(String[]::new));
+            JMSProducer requests = sender.createProducer()
+                    .setJMSReplyTo(text.equals("reply to sender") ? sender.createQueue("ORDERS.OUT") : null);
+            for (int sent = 0; backlog && sent < all; sent++) {
+                requests.send(sender.createQueue("ORDERS"), text);
+            }
             Counting.wire = wire;
-            site.start(Site.factory(wire.port()), Map.of("sessions", String.valueOf(sessions), "backstop.profile",
-                    profile, "backstop.enabled", String.valueOf(!profile.equals("spring"))), Counting.class);
+            ConnectionFactory plain = Site.factory(wire.port());
+            site.start(profile.equals("spring, caching") ? new CachingConnectionFactory(plain) : plain,
+                    Map.of("sessions", String.valueOf(sessions), "backstop.profile", profile,
+                            "backstop.enabled", String.valueOf(!profile.startsWith("spring"))), Counting.class);
             for (int sent = 0; !backlog && sent < all; sent++) {
-                sender.createProducer().send(sender.createQueue("ORDERS"), text);
+                requests.send(sender.createQueue("ORDERS"), text);
                 await().pollInterval(Duration.ofMillis(1)).until(() -> site.depth("ORDERS") == 0);
             }
             Counting listener = site.application.getBean(Counting.class);
@@ -79,6 +86,15 @@ class RoundTripTest {
         for (String profile : backlog ? List.of("none", "production") : List.of("none")) {
             assertThat(cost(profile, sessions, backlog, text)).isLessThan(calls + 0.9)
                     .isLessThan(text.equals("reply") ? onSpring : 3);
+        }
+    }
+
+    @Tag("spring")
+    @ParameterizedTest
+    @CsvSource({"nothing, 2", "reply, 3", "reply to sender, 3"})
+    void aCachingFactoryCostsTheSame(String text, double calls) {
+        for (String profile : List.of("spring, caching", "none", "production")) {
+            assertThat(cost(profile, 1, true, text)).as(profile).isBetween(calls - 0.1, calls + 0.9);
         }
     }
 }

@@ -23,13 +23,16 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.beans.BeanUtils;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.config.MethodJmsListenerEndpoint;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
 
 /** A queue manager, and one application at a time. The application has the starter and no other auto-configuration. */
 final class Site implements AutoCloseable {
@@ -99,6 +102,19 @@ final class Site implements AutoCloseable {
         application.registerBean("connections", ConnectionFactory.class, () -> connections);
         application.register(Listening.class, beans, AutoConfigurations.class);
         application.refresh();
+    }
+
+    /** Starts a listener that calls the bean's method {@code receive}, and has the queue's name as its id. */
+    void listen(String queue, Object bean, DefaultJmsListenerContainerFactory containers) {
+        DefaultMessageHandlerMethodFactory methods = new DefaultMessageHandlerMethodFactory();
+        methods.afterPropertiesSet();
+        MethodJmsListenerEndpoint endpoint = new MethodJmsListenerEndpoint();
+        endpoint.setId(queue);
+        endpoint.setDestination(queue);
+        endpoint.setBean(bean);
+        endpoint.setMethod(BeanUtils.resolveSignature("receive", bean.getClass()));
+        endpoint.setMessageHandlerMethodFactory(methods);
+        registry().registerListenerContainer(endpoint, containers, true);
     }
 
     JmsListenerEndpointRegistry registry() {
