@@ -3,6 +3,8 @@ package io.github.backstop.ra;
 
 import io.github.backstop.port.PortScheduler;
 import io.github.backstop.port.PortWork;
+import io.github.backstop.port.internal.platform.PayaraInvocation;
+import io.github.backstop.port.internal.threads.DaemonThreads;
 import io.github.backstop.port.internal.threads.PortTime;
 import io.github.backstop.ra.delegate.BrokerWatches;
 import io.github.backstop.ra.inbound.FinderThreads;
@@ -44,8 +46,8 @@ final class ServerThreads implements AutoCloseable {
         timer.setRemoveOnCancelPolicy(true);
         workTimer.setRemoveOnCancelPolicy(true);
         queueWatches = new QueueWatches(time.clock(), task -> OwnThreads.start("poll", "queues", task), scheduler());
-        wrappedQueueWatches = new QueueWatches(time.clock(), work(), workScheduler());
-        brokerWatches = new BrokerWatches(work(), workScheduler());
+        wrappedQueueWatches = new QueueWatches(time.clock(), wrappedWork(), workScheduler());
+        brokerWatches = new BrokerWatches(wrappedWork(), workScheduler());
     }
 
     BrokerWatches brokerWatches() {
@@ -90,6 +92,21 @@ final class ServerThreads implements AutoCloseable {
                 throw new RejectedExecutionException(e);
             }
         };
+    }
+
+    /**
+     * For tasks that use a wrapped adapter's connection factory. A thread of Payara can inherit the call that deploys
+     * a bean. It stays in that call for ever, and gets no connection from a factory that the bean refers to. Such a
+     * thread hands its task on, since Payara's global names work on any.
+     */
+    PortWork wrappedWork() {
+        return task -> work().execute(() -> {
+            if (PayaraInvocation.current().isPresent()) {
+                DaemonThreads.detached("backstop-provider-call", task).start();
+            } else {
+                task.run();
+            }
+        });
     }
 
     /**

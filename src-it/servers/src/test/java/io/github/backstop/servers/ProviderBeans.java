@@ -46,7 +46,7 @@ record ProviderBeans(Provider provider) {
         }
     }
 
-    private static String property(Map.Entry<String, String> property) {
+    static String property(Map.Entry<String, String> property) {
         return "<activation-config-property><activation-config-property-name>" + property.getKey()
                 + "</activation-config-property-name><activation-config-property-value>" + property.getValue()
                 + "</activation-config-property-value></activation-config-property>";
