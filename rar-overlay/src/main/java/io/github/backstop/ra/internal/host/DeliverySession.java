@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class DeliverySession implements InvocationHandler {
 
     /** What the listener itself has done with its message. Only its first commit or rollback concerns that. */
-    enum Fate { OPEN, COMMITTED, ROLLED_BACK }
+    public enum Fate { OPEN, COMMITTED, ROLLED_BACK }
 
     private static final ClassValue<Class<?>[]> INTERFACES = new ClassValue<>() {
         @Override
@@ -39,7 +39,7 @@ public final class DeliverySession implements InvocationHandler {
     private final Loan loan;
     private final String port;
     private final ConnectionSettings connection;
-    private volatile boolean owesRollback;
+    private volatile Fate owed = Fate.OPEN;
     private volatile Fate fate = Fate.OPEN;
 
     private DeliverySession(Loan loan, String port, ConnectionSettings connection) {
@@ -60,14 +60,22 @@ public final class DeliverySession implements InvocationHandler {
     }
 
     /**
+     * Ends this thread's delivery in that way before the application next uses its session. If it never does, the port
+     * ends it as usual, which saves a round trip. {@code OPEN} withdraws an ending that has not been made.
+     */
+    public static void endBeforeNextUse(Fate how) {
+        CURRENT.get().owed = how;
+    }
+
+    /**
      * Runs an error handler as if this thread's delivery had been rolled back, and commits what it sends. Unless it
      * uses the session, the message stays locked until the port rolls it back.
      */
     public static void afterRollback(Runnable handler) throws JMSException {
         DeliverySession session = CURRENT.get();
-        session.owesRollback = true;
+        session.owed = Fate.ROLLED_BACK;
         handler.run();
-        if (!session.owesRollback) {
+        if (session.owed == Fate.OPEN) {
             session.end(Fate.COMMITTED);
         }
     }
@@ -78,14 +86,14 @@ public final class DeliverySession implements InvocationHandler {
         return current != null && current.connection.equals(connection) ? current : this;
     }
 
-    /** Makes a rollback that is owed, so that new work does not join the failed message's. */
+    /** Makes an ending that is owed, so that new work does not join the message's. */
     Loan loanForWork() throws JMSException {
         if (loan.isOver()) {
             throw new jakarta.jms.IllegalStateException("the session belongs to a delivery that has ended");
         }
-        if (owesRollback) {
-            end(Fate.ROLLED_BACK);
-            owesRollback = false;
+        if (owed != Fate.OPEN) {
+            end(owed);
+            owed = Fate.OPEN;
         }
         return loan;
     }

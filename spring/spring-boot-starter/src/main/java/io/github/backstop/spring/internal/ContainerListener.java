@@ -4,6 +4,7 @@ package io.github.backstop.spring.internal;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.PortListener;
 import io.github.backstop.ra.internal.host.DeliverySession;
+import io.github.backstop.ra.internal.host.DeliverySession.Fate;
 import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -86,6 +87,7 @@ final class ContainerListener implements PortListener {
 
     private void handle(Throwable failure, SessionBinding binding) {
         if (binding.isOpenToErrorHandler()) {
+            DeliverySession.endBeforeNextUse(Fate.OPEN);
             container.handle(failure);
             return;
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.internal;
 
+import io.github.backstop.ra.internal.host.DeliverySession;
+import io.github.backstop.ra.internal.host.DeliverySession.Fate;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -83,6 +85,14 @@ final class SessionBinding implements TransactionSynchronization {
     @Override
     public void afterCommit() {
         databaseCommitted = true; // a commit here, and the port's after it, would cost each message a round trip
+        DeliverySession.endBeforeNextUse(Fate.COMMITTED);
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+        if (status != STATUS_COMMITTED) {
+            DeliverySession.endBeforeNextUse(Fate.ROLLED_BACK); // or a later callback could commit the message
+        }
     }
 
     /** After a failure in a later callback, the database has the message's work, so it must not come again. */

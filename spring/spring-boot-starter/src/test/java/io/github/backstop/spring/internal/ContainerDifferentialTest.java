@@ -86,6 +86,9 @@ class ContainerDifferentialTest {
             Set<String> differences = outcome.differences(onSpring.get(scenario));
             all.assertThat(differences).as("%s: %s, on Spring %s", scenario.queue(), outcome, onSpring.get(scenario))
                     .isSubsetOf(manual.getOrDefault(row(scenario), List.of()));
+            if (scenario.consumers() == 1 && row(scenario).equals("One message fails")) {
+                all.assertThat(differences).as(scenario.queue()).doesNotContain("calls"); // that takes a second session
+            }
             if (!differences.isEmpty()) {
                 needed.add(row(scenario));
             }

@@ -272,6 +272,8 @@ final class SequenceListener {
             boolean usesSession = step.sendsOnSession() || step == Step.SETTLE || step == Step.UNDO;
             noteIf(held && !container.isTransacted(), StatedDifference.UNTRANSACTED_SEND);
             noteIf(step == Step.ANONYMOUS && full && container.isTransacted(), StatedDifference.ANONYMOUS_REFUSED);
+            noteIf(usesSession && returned && !afterDatabase && container == Container.CACHED_SESSION,
+                    StatedDifference.CACHED_SESSION);
             noteIf(usesSession && afterDatabase && !inHandler, StatedDifference.LATE_USE);
             noteIf(inHandler && container.isTransacted() && (step.sends() || step == Step.ROW),
                     StatedDifference.HANDLER_WORKS);
