@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
 import io.github.backstop.port.internal.platform.Product;
+import io.github.backstop.ra.PortHost;
 import io.github.backstop.ra.xa.BranchCompleter;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,6 +52,15 @@ class MissingNamesTest {
         assertThat(findings()).allMatch(found -> found.severity() == Finding.Severity.WARNING)
                 .extracting(Finding::text).anyMatch(text -> text.contains(risk))
                 .noneMatch(text -> text.contains(quiet));
+    }
+
+    @Test
+    void aHostInsideAnApplicationNeedsNoNameOfItsServer() {
+        System.setProperty("server.output.dir", "/srv");
+
+        new PortHost(Runnable::run, Map.of()).close();
+
+        assertThat(findings()).isEmpty();
     }
 
     private static void checkInAnotherClassLoader(Product server, SeenFrom seenFrom) throws Exception {

@@ -19,10 +19,15 @@ public final class PlatformCheck {
         server = Product.server(system);
     }
 
+    /** A host inside a server's application uses none of that server's containers, and may not see their names. */
+    public void hostStarts(Class<?> host) {
+        clientStarts(host);
+        PayaraDirectory.check(system);
+    }
+
     /** Takes the adapter's class and the server's BootstrapContext. */
     public void adapterStarts(Class<?> adapter, Object context) {
-        clientStarts(adapter);
-        PayaraDirectory.check(system);
+        hostStarts(adapter);
         server.ifPresent(product -> {
             boolean api = product.check(SeenFrom.ADAPTER, adapter);
             boolean connectors = product.check(SeenFrom.CONTEXT, context.getClass());
