@@ -101,6 +101,19 @@ class ClientModulesTest {
     }
 
     @Test
+    void aClientsCodeNeitherHidesNorMakesASenderWithoutAFactory() throws IOException {
+        byte[] client = zip(DESCRIPTOR, "<client/>", SendersTest.WithOwnFactory.class);
+        input.migrateOnce(input.write("a.ear", zip("client.jar", client,
+                "beans.jar", zip(SendersTest.Sender.class, SendersTest.Locator.class))));
+        assertThat(input.results()).isEqualTo("FAILS_IF_CALLED FAILS_IF_CALLED FAILS_IF_CALLED");
+
+        client = zip(DESCRIPTOR, "<client/>", SendersTest.Locator.class);
+        input.migrateOnce(input.write("a.ear", zip("client.jar", client,
+                "beans.jar", zip(SendersTest.Order.class, SendersTest.Library.class))));
+        assertThat(input.results()).isEqualTo("NOTHING_FOUND NOTHING_FOUND NOTHING_FOUND");
+    }
+
+    @Test
     void noServerInjectsTheMainClass() throws IOException {
         migrate(MODULE, Injected.class, "META-INF/MANIFEST.MF", "Main-Class: " + Injected.class.getName() + "\n");
 

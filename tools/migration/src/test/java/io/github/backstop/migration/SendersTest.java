@@ -131,6 +131,16 @@ class SendersTest {
     }
 
     @Test
+    void whoeverCreatesTheResourcesByHandHearsOfTheirSettings() throws IOException {
+        String sessions = NO_FACTORY + ".*applicationSessions=WEBSPHERE";
+
+        assertThat(migrate(Sender.class, Locator.class)).containsOnlyOnce(RECEIVERS).containsPattern(sessions);
+        assertThat(migrate(Sender.class, Locator.class, WithQueue.class)).containsOnlyOnce(RECEIVERS);
+        assertThat(migrate(Sender.class, Locator.class, Refund.class)).contains(NO_FACTORY)
+                .containsOnlyOnce(RECEIVERS).doesNotContainPattern(sessions);
+    }
+
+    @Test
     void aCastToIbmsClassCreatesNoFactory() throws IOException {
         assertThat(migrate(Order.class, Casting.class, Locator.class)).contains("Casting.class " + NO_FACTORY);
     }

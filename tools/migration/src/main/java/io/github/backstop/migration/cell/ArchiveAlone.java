@@ -93,14 +93,21 @@ final class ArchiveAlone {
         }
     }
 
-    /** A destination that only a port reads has no receivers. */
     private void noteReceivers(List<Application> applications) {
-        if (applications.stream().flatMap(application -> application.modules().stream())
-                .flatMap(module -> module.components().types().keySet().stream()).anyMatch(derived::contains)) {
+        if (applications.stream().anyMatch(this::hasUnknownReceivers)) {
             server.note(server.source, "uses destinations whose targetClient and CCSID are not known, so messages to "
                     + "them get an MQRFH2 and UTF-8 text; set both as the old server had them, or receivers may get "
                     + "other bytes");
         }
+    }
+
+    /** A destination that only a port reads has no receivers. */
+    private boolean hasUnknownReceivers(Application application) {
+        if (application.jmsUses().isEmpty() && application.contents().factoryLookup().isPresent()) {
+            return true; // it looks its destinations up under names that cannot be seen
+        }
+        return application.modules().stream().flatMap(module -> module.components().types().keySet().stream())
+                .anyMatch(derived::contains);
     }
 
     private void declarations(Application application) {

@@ -3,6 +3,8 @@ package io.github.backstop.migration.internal;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +26,8 @@ final class FactoryLookups {
 
     /** By nested archive, the first file that uses a factory. */
     private final Map<String, Path> users = new TreeMap<>();
-    private boolean looksUp;
-    private boolean createsItsOwn;
+    private final Set<String> archivesWithLookups = new HashSet<>();
+    private final Set<String> archivesWithOwnFactory = new HashSet<>();
 
     void add(Path file, String prefix, String entry, byte[] bytes) {
         if (BACKSTOP.matcher(entry).matches()) {
@@ -37,20 +39,24 @@ final class FactoryLookups {
         if (text.contains("jms") && (code ? USE : SPRING_BEAN).matcher(text).find()) {
             users.putIfAbsent(prefix, file);
         }
-        looksUp = looksUp || LOOKUP.matcher(text).find();
-        if (text.contains("Factory") && PROVIDERS_OWN.matcher(text).find()) {
-            // code may only cast what it has looked up
-            createsItsOwn |= !code || MethodCalls.anyMatch(entry, bytes, CREATION);
+        if (!archivesWithLookups.contains(prefix) && LOOKUP.matcher(text).find()) {
+            archivesWithLookups.add(prefix);
+        }
+        boolean namesProvider = text.contains("Factory") && PROVIDERS_OWN.matcher(text).find();
+        // code may only cast what it has looked up
+        if (namesProvider && (!code || MethodCalls.anyMatch(entry, bytes, CREATION))) {
+            archivesWithOwnFactory.add(prefix);
         }
     }
 
-    /** Returns the first such file outside the given modules. */
+    /** Returns the first such file, as if the given modules were not there. */
     Optional<Path> firstOutside(Set<String> modules) {
+        List<String> ignored = modules.stream().map(module -> module + "/").toList();
+        boolean looksUp = !ignored.containsAll(archivesWithLookups);
+        boolean createsItsOwn = !ignored.containsAll(archivesWithOwnFactory);
         if (!looksUp || createsItsOwn) {
             return Optional.empty();
         }
-        Map<String, Path> others = new TreeMap<>(users);
-        modules.forEach(module -> others.remove(module + "/"));
-        return others.values().stream().findFirst();
+        return users.keySet().stream().filter(prefix -> !ignored.contains(prefix)).findFirst().map(users::get);
     }
 }

@@ -40,9 +40,11 @@ final class UnsettledMessaging {
         changes.addAll(new DefaultFactory(resources).changes(uses));
         uses.forEach(this::name);
         if (!accountsForAFactory(uses)) {
+            String sessions = resources.origin.isIbmAdapter() ? "" : " (with applicationSessions=WEBSPHERE)";
             application.contents().factoryLookup().ifPresent(file -> changes.add(new Change(resources.origin.others(),
-                    file, "uses a connection factory, but none was found for it; create the factory and the "
-                    + "destinations under the names that it looks up, or pass the configuration that has them")));
+                    file, "uses a connection factory, but none was found for it; create the factory" + sessions
+                    + " and the destinations under the names that it looks up, or pass the configuration that has "
+                    + "them")));
         }
         application.modules().forEach(module -> module.beans().forEach(bean -> properties(bean, ports.get(bean),
                 module.components().messaging().propertyFiles().getOrDefault(bean.bean(), Map.of()))));
