@@ -236,7 +236,7 @@ public final class PortProperties {
     public static final PropertyDefinition<Boolean> FAILURE_DETAILS = PropertyDefinition
             .of("failureDetails", Boolean.class, false, "Whether the port adds the exception, code location, bean, "
                     + "server and times to a moved message, as backstop_* properties.")
-            .withInteraction("Exception messages can contain personal data. With false, the message is the same as "
+            .withInteraction("Exception messages can contain personal data. With false, the message is nearly what "
                     + "IBM's client would write.");
 
     public static final PropertyDefinition<Integer> REDELIVERY_DELAY = PropertyDefinition
