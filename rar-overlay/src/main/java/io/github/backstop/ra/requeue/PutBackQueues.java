@@ -19,6 +19,7 @@ import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The MQ calls of a {@link PutBackWorker}, on the mover's connection. A put-back keeps the id and the context. */
@@ -154,8 +155,8 @@ final class PutBackQueues implements PutBackWorker.Connection {
         }
 
         @Override
-        public Result putBack(MessageKey message) throws Unreachable {
-            return call(() -> move(input));
+        public Result putBack(MessageKey message, BooleanSupplier commits) throws Unreachable {
+            return call(() -> move(input, commits));
         }
 
         @Override
@@ -164,7 +165,7 @@ final class PutBackQueues implements PutBackWorker.Connection {
                 for (String queue : way.backoutQueues()) {
                     try (QueueCursor cursor = QueueCursor.open(manager, queue, QueueCursor.INPUT)) {
                         if (next(cursor, message).isPresent()) {
-                            Result result = move(cursor);
+                            Result result = move(cursor, () -> true);
                             if (result.moved()) {
                                 MoverMessage.RECLAIMED.log(port, message.id(), queue, source);
                             }
@@ -177,10 +178,10 @@ final class PutBackQueues implements PutBackWorker.Connection {
         }
 
         /** Names the queue manager, or a cluster queue with CLWLUSEQ(ANY) could pass the message to another. */
-        private Result move(QueueCursor from) throws MQException {
+        private Result move(QueueCursor from, BooleanSupplier commits) throws MQException {
             try (Mover mover = new Mover(manager, from)) {
-                MoveResult result = mover.moveTo(
-                        new Target(way.target(), QueueInquiry.queueManagerName(manager), Optional.empty()), true);
+                MoveResult result = mover.moveIf(
+                        new Target(way.target(), QueueInquiry.queueManagerName(manager), Optional.empty()), commits);
                 return result instanceof MoveResult.Refused refused
                         ? new Result(false, MqFailure.describe(refused.reason()))
                         : new Result(result instanceof MoveResult.Moved, "");

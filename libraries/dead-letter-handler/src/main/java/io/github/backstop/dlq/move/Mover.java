@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Gets the message under a cursor and puts it elsewhere, with its context, in one local unit of work. Ports, operator
@@ -64,6 +65,15 @@ public final class Mover implements AutoCloseable {
                 : MessageCopies.withoutDeadLetterHeader(message), true));
     }
 
+    /** Moves the message unchanged. If {@code commits} says no after the put, it stays and counts as gone. */
+    public MoveResult moveIf(Target target, BooleanSupplier commits) throws MQException {
+        int reason = check(target);
+        if (reason != CMQC.MQRC_NONE) {
+            return new MoveResult.Refused(reason);
+        }
+        return move((message, output) -> output.put(target, MessageCopies.unchanged(message), true), commits);
+    }
+
     /** Moves the message without its dead-letter header, and with another body behind its other headers. */
     public MoveResult resendWithBody(Target target, byte[] body) throws MQException {
         int reason = check(target);
@@ -82,6 +92,10 @@ public final class Mover implements AutoCloseable {
     }
 
     public MoveResult move(Route route) throws MQException {
+        return move(route, () -> true);
+    }
+
+    private MoveResult move(Route route, BooleanSupplier commits) throws MQException {
         boolean unfinished = true;
         try {
             Optional<MQMessage> message = source.take();
@@ -92,6 +106,8 @@ public final class Mover implements AutoCloseable {
             int reason = route.send(message.get(), this::put);
             if (reason != CMQC.MQRC_NONE) {
                 return new MoveResult.Refused(reason);
+            } else if (!commits.getAsBoolean()) {
+                return new MoveResult.Gone();
             }
             manager.commit();
             unfinished = false;

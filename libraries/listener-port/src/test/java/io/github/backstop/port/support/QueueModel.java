@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** An input queue and its backout queue, with IBM MQ's rules for backout counts, depth and inhibited puts. */
@@ -79,6 +80,8 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
 
     /** What each browse takes. Unless that is zero, sessions also go on receiving by themselves, as in the adapter. */
     public Duration roundTrip = Duration.ZERO;
+    /** Runs between the browse and the get of a put-back. */
+    public Runnable duringPutBack = () -> { };
 
     public QueueModel(int threshold) {
         this.threshold = threshold;
@@ -295,10 +298,14 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     @Override
-    public Result putBack(MessageKey message) {
+    public Result putBack(MessageKey message, BooleanSupplier commits) {
+        duringPutBack.run();
         Queued found = named(message).orElseThrow();
         if (takenElsewhere.remove(found.id)) {
             move(found);
+            return Result.GONE;
+        } else if (!commits.getAsBoolean()) {
+            rollBack(found);
             return Result.GONE;
         }
         remove(found);

@@ -89,6 +89,10 @@ class ContainerDifferentialTest {
             if (scenario.consumers() == 1 && row(scenario).equals("One message fails")) {
                 all.assertThat(differences).as(scenario.queue()).doesNotContain("calls"); // that takes a second session
             }
+            if (row(scenario).equals("One message fails")) {
+                outcome.counts().values().forEach(counts ->
+                        all.assertThat(counts).as("%s counts on", scenario.queue()).containsOnlyOnce(1));
+            }
             if (!differences.isEmpty()) {
                 needed.add(row(scenario));
             }

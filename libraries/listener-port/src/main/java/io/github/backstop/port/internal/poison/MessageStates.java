@@ -42,6 +42,7 @@ public final class MessageStates {
         Retry inherited; // what operators see until it fails here; null unless it was found backed out
         Verdict.Move move; // null unless one is pending
         int movesAfterDelivery;
+        boolean hadLastDelivery;
         long uncountedMillis; // the part of the time since its last failure that does not count
         /** For the first message of an ordered port: the failed trials of later ones, and when the next is due. */
         int failedTrials;
@@ -180,6 +181,19 @@ public final class MessageStates {
             entry.seen.counted(0);
             entry.movesAfterDelivery = 0;
         });
+    }
+
+    /** Notes whether a delivery is the last that BOTHRESH permits. Its failure is known only after its rollback. */
+    public synchronized void deliveryBegins(MessageKey message, boolean last) {
+        Entry entry = entries.get(message.text());
+        if (entry != null) {
+            entry.hadLastDelivery = last;
+        }
+    }
+
+    synchronized boolean hadLastDelivery(MessageKey message) {
+        Entry entry = entries.get(message.text());
+        return entry != null && entry.hadLastDelivery;
     }
 
     // ---- moves

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * Makes a port's {@link PutBacks} on the queues of one consumer, by moving each message to the end of its own queue.
@@ -45,8 +46,12 @@ public final class PutBackWorker implements AutoCloseable {
          */
         String obstacle(boolean adds) throws Unreachable;
 
-        /** Moves the message that {@link #find} has just found to the end of the input queue. */
-        Result putBack(MessageKey message) throws Unreachable;
+        /**
+         * Moves the message that {@link #find} has just found to the end of the input queue.
+         *
+         * @param commits is asked while no session can get the message; with false, the move is backed out
+         */
+        Result putBack(MessageKey message, BooleanSupplier commits) throws Unreachable;
 
         /** Moves the message from a backout queue to the input queue. */
         Result fetchBack(MessageKey message) throws Unreachable;
@@ -150,6 +155,8 @@ public final class PutBackWorker implements AutoCloseable {
         OptionalInt count = queues.find(debt.message());
         if (count.isPresent() && count.getAsInt() == 0) {
             settle(debt); // done before, here or on another server
+        } else if (count.isPresent() && isOvertaken(debt)) {
+            owed.settle(debt);
         } else if (count.isPresent()) {
             move(queues, debt.withCopies(copies), false);
         } else if (debt.reason() != Reason.GIVES_WAY) {
@@ -174,7 +181,8 @@ public final class PutBackWorker implements AutoCloseable {
         // Settled before the commit, because the message may fail again at once.
         if (obstacle.isEmpty() && settle(debt)) {
             try {
-                result = fetches ? queues.fetchBack(debt.message()) : queues.putBack(debt.message());
+                result = fetches ? queues.fetchBack(debt.message())
+                        : queues.putBack(debt.message(), () -> confirm(debt));
             } finally {
                 if (!result.moved()) {
                     owed.restore(debt);
@@ -191,6 +199,20 @@ public final class PutBackWorker implements AutoCloseable {
             owed.update(seen);
             lookLater(seen);
         }
+    }
+
+    /** A session may have got the message and failed since {@link #settle}. A fresh count would look like a resend. */
+    private boolean confirm(Debt debt) {
+        if (isOvertaken(debt)) {
+            return false;
+        }
+        owed.states.putBack(debt.message());
+        return true;
+    }
+
+    /** The message was to give way before its last delivery, and a session has made that delivery first. */
+    private boolean isOvertaken(Debt debt) {
+        return debt.reason() == Reason.GIVES_WAY && !debt.atThreshold() && owed.states.hadLastDelivery(debt.message());
     }
 
     private boolean settle(Debt debt) {

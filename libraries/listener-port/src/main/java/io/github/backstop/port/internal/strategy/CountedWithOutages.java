@@ -36,6 +36,7 @@ final class CountedWithOutages extends PausingStrategy {
             return ownOnly ? 1 : counted;
         }
         MessageKey message = new MessageKey(id, Fingerprint.of(traits));
+        states.deliveryBegins(message, policy.rule().isPoison(counted));
         FailureCount known = states.of(message);
         if (!ownOnly && counted == 1 && known.providerCount() > 0) { // somebody has sent it again
             states.end(message.text());

@@ -9,6 +9,7 @@ import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.Outcome;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.poison.PutBackWorker;
 import io.github.backstop.port.internal.poison.PutBacks;
 import io.github.backstop.port.internal.poison.RecentOutcomes;
 import io.github.backstop.port.internal.poison.RedeliveryTimes;
@@ -24,6 +25,7 @@ import io.github.backstop.port.policy.Rejection;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.port.support.QueueModel;
 import io.github.backstop.port.support.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -226,6 +228,43 @@ class FailureStrategyTest {
 
         assertThat(record.hasPendingMoves()).isTrue();
         assertThat(record.putBacks().owes(MESSAGE)).isFalse();
+    }
+
+    /** A rollback precedes its verdict, so the verdict can also come after the put-back. */
+    @ParameterizedTest
+    @CsvSource({"2, false", "3, false", "6, false", "7, false", "10, false", "2, true", "3, true", "6, true"})
+    void aFailureDuringAPutBackDoesNotRestartTheCount(int threshold, boolean lateVerdict) {
+        start("outageDetection=true maximumRetries=-1 maximumSessions=3", threshold, true);
+        QueueModel queue = new QueueModel(threshold);
+        queue.put(ID);
+        int failures = 0;
+        while (!record.putBacks().owes(MESSAGE)) {
+            queue.rollBackElsewhere(ID);
+            fail(number(++failures));
+        }
+        int racing = failures + 1;
+        queue.duringPutBack = () -> {
+            assertThat(number(racing)).isEqualTo(racing);
+            queue.rollBackElsewhere(ID);
+            if (!lateVerdict) {
+                fail(racing);
+            }
+        };
+
+        try (PutBackWorker worker = new PutBackWorker(record.putBacks(), queue)) {
+            worker.runDue();
+            if (lateVerdict) {
+                fail(racing);
+            }
+        }
+
+        int next = queue.find(MESSAGE).orElseThrow() + 1;
+        assertThat(number(next)).isEqualTo(racing + 1);
+        assertThat(record.pendingMove(MESSAGE.text(), next).isPresent()).isEqualTo(racing == threshold);
+        assertThat(record.putBacks().isEmpty()).isTrue();
+        if (racing == threshold) {
+            assertThat(number(1)).as("once it is sent again").isEqualTo(1);
+        }
     }
 
     @Test
