@@ -16,7 +16,8 @@ import java.util.zip.ZipOutputStream;
 final class BeanArchive {
 
     private static final List<String> CLASSES = List.of("mdb/app/ControlServlet", "mdb/app/Meter", "mdb/app/BareLoop",
-            "mdb/app/BareLoop$Branch", "mdb/app/DeliveryLog", "mdb/app/PortReads", "process/Line");
+            "mdb/app/BareLoop$Branch", "mdb/app/DeliveryLog", "mdb/app/PortReads", "mdb/app/AllocatingBean",
+            "process/Line");
 
     private BeanArchive() { }
 

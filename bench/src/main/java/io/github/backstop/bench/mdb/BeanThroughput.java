@@ -48,9 +48,10 @@ public final class BeanThroughput implements Benchmark {
             case "retries" -> new Retries();
             case "flow" -> HealthyWait.evenFailures();
             case "flow-mixed" -> HealthyWait.unevenFailures();
+            case "allocation" -> new AllocationCost();
             case "latency" -> new PutLatency();
             default -> throw new IllegalArgumentException("bench.parts has '" + part + "'; choose from " + PARTS
-                    + ", or retries, flow, flow-mixed, earlier or production alone");
+                    + ", or retries, flow, flow-mixed, allocation, earlier or production alone");
         };
     }
 

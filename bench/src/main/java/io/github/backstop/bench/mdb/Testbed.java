@@ -26,6 +26,12 @@ final class Testbed implements AutoCloseable {
             create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
             --transactionsupport XATransaction --steadypoolsize 0 --property producerCacheSize=8 caching
             create-connector-resource --poolname caching jms/caching
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 --maxpoolsize 250 large
+            create-connector-resource --poolname large jms/large
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 --maxpoolsize 250 other
+            create-connector-resource --poolname other jms/other
             create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource \
             --restype javax.sql.XADataSource --property url=jdbc\\:h2\\:mem\\:rows;DB_CLOSE_DELAY\\=-1 rows
             create-jdbc-resource --connectionpoolid rows jdbc/rows

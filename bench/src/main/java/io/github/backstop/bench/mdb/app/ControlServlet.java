@@ -64,9 +64,11 @@ public class ControlServlet extends HttpServlet {
         }
     }
 
-    private static String answer(Line line) throws JMException, InterruptedException {
+    private static String answer(Line line) throws JMException, NamingException, InterruptedException {
         return switch (line.verb()) {
             case "rate" -> Double.toString(Meter.current().awaitRate());
+            case "allocate" -> Double.toString(AllocatingBean.measureBeside((int) line.number("sessions"),
+                    line.text("factory"), (int) line.number("times")));
             case "latencies" -> Meter.current().latencies();
             case "deliveries" -> DeliveryLog.of(line.text("queue"));
             case "state" -> JMX.getAttribute(port(line), "State").toString();
