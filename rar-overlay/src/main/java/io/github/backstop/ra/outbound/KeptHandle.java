@@ -23,7 +23,7 @@ final class KeptHandle implements Synchronization {
     private final PayaraLists lists;
     private final KeptHandles pool;
     private final Component owner;
-    private final Runnable closeHolders = () -> holders.forEach(Lease::close);
+    private final Runnable atOwnersEnd = this::closeHolders;
     private volatile boolean reliedOnElsewhere;
     private volatile boolean pinned;
     // guarded by this
@@ -37,7 +37,7 @@ final class KeptHandle implements Synchronization {
         this.lists = lists;
         this.pool = pool;
         owner = lists.runningComponent();
-        unlisted.atOwnersEnd().add(closeHolders);
+        unlisted.atOwnersEnd().add(atOwnersEnd);
     }
 
     // ---- its owner
@@ -55,18 +55,22 @@ final class KeptHandle implements Synchronization {
 
     void closeUnlessReliedOn() {
         if (!reliedOnElsewhere) {
-            closeHolders.run();
+            closeHolders();
         }
     }
 
     void forgetOwnerIfOver() {
         if (!isOpen()) {
-            unlisted.atOwnersEnd().remove(closeHolders);
+            unlisted.atOwnersEnd().remove(atOwnersEnd);
             pool.forget(this);
         }
     }
 
     // ---- its holders
+
+    private void closeHolders() {
+        holders.forEach(Lease::close);
+    }
 
     private boolean isOpen() {
         return holders.stream().anyMatch(Lease::isUsable);
@@ -120,7 +124,7 @@ final class KeptHandle implements Synchronization {
                 connection.retire(e); // its branch has begun without the pool's knowledge
             }
             leave();
-            closeHolders.run();
+            closeHolders();
             return false;
         }
         watch(transaction);

@@ -20,8 +20,7 @@ public class FilingBean implements MessageListener {
     public void onMessage(Message message) {
         try {
             Files.createFile(Path.of(System.getProperty("shop.directory"), message.getBody(String.class)));
-            Thread.sleep(500); // leaves the next message to another server
-        } catch (JMSException | IOException | InterruptedException e) {
+        } catch (JMSException | IOException e) {
             throw new EJBException(e);
         }
     }
