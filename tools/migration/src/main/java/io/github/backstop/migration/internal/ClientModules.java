@@ -28,6 +28,7 @@ public final class ClientModules {
     private static final Pattern OUTSIDE_LIBRARIES = Pattern.compile("(?!lib/|.*\\.[jwr]ar/|.*-INF/).*\\.jar");
     private static final Set<TargetServer> PAYARA = Set.of(TargetServer.PAYARA);
 
+    @SuppressWarnings("ArrayRecordComponent") // private, and never compared
     private record Descriptor(Path file, byte[] bytes) { }
 
     /** By module, in rising order of precedence. */
