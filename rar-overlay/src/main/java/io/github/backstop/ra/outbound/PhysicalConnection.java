@@ -320,17 +320,22 @@ final class PhysicalConnection {
     }
 
     void commitLocal() throws JMSException {
-        leave(false);
-        if (sessions.containsKey(Mode.LOCAL)) {
-            sessions.get(Mode.LOCAL).commit();
-        }
+        completeLocal(() -> sessions.get(Mode.LOCAL).commit());
     }
 
     void rollbackLocal() throws JMSException {
-        leave(false);
-        if (sessions.containsKey(Mode.LOCAL)) {
-            sessions.get(Mode.LOCAL).rollback();
-        }
+        completeLocal(() -> sessions.get(Mode.LOCAL).rollback());
+    }
+
+    /** In one step, because a receive outside transactions commits or rolls back the same session. */
+    private void completeLocal(Unchecked.JmsRun completion) throws JMSException {
+        exclusively(() -> {
+            leave(false);
+            if (sessions.containsKey(Mode.LOCAL)) {
+                completion.run();
+            }
+            return null;
+        });
     }
 
     // ---- life
