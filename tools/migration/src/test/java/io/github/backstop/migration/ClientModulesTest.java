@@ -61,6 +61,7 @@ class ClientModulesTest {
         "resource-env-ref, orders, lookup-name, jms/other, CANNOT_START",
         "resource-ref, cf, res-type, javax.jms.QueueConnectionFactory, NOTHING_FOUND",
         "resource-ref, cf, lookup-name, jms/other, CANNOT_START",
+        "resource-ref, cf, mapped-name, '', NOTHING_FOUND",
         "resource-ref, cf, mapped-name, cf, NOTHING_FOUND"})
     void onlyPayaraChecksAReference(String kind, String name, String element, String value, String onPayara)
             throws IOException {
@@ -80,6 +81,16 @@ class ClientModulesTest {
 
         migrate(MODULE, DESCRIPTOR, UNBOUND, "META-INF/glassfish-application-client.xml",
                 client("message-destination-ref", "message-destination-ref-name", "orders", "jndi-name", "jms/out"));
+        assertThat(input.runsOn()).contains("Payara");
+    }
+
+    @Test
+    void anEmptyElementHidesNoTarget() throws IOException {
+        migrate(MODULE, DESCRIPTOR, """
+                <client><message-destination-ref><message-destination-ref-name>orders</message-destination-ref-name>
+                  <message-destination-link/><mapped-name>jms/out</mapped-name><lookup-name/>
+                </message-destination-ref></client>""");
+
         assertThat(input.runsOn()).contains("Payara");
     }
 

@@ -26,14 +26,19 @@ final class ClientReferences {
         for (Element reference : XmlDocuments.children(root, REFERENCE)) {
             String name = JndiNames.inEnvironment(DescriptorRepair.text(reference, ".*-ref-name"));
             needsTarget.putIfAbsent(name, reference.getLocalName().equals("message-destination-ref"));
-            XmlDocuments.texts(reference, TARGET).forEach(target -> targets.put(name, target));
-            XmlDocuments.texts(reference, "message-destination-link")
+            values(reference, TARGET).forEach(target -> targets.put(name, target));
+            values(reference, "message-destination-link")
                     .forEach(link -> links.put(name, link.substring(link.indexOf('#') + 1)));
         }
         for (Element destination : XmlDocuments.children(root, "message-destination")) {
             String name = DescriptorRepair.text(destination, "message-destination-name");
-            XmlDocuments.texts(destination, TARGET).forEach(target -> destinations.put(name, target));
+            values(destination, TARGET).forEach(target -> destinations.put(name, target));
         }
+    }
+
+    /** Payara skips an empty element. */
+    private static List<String> values(Element parent, String names) {
+        return XmlDocuments.texts(parent, names).stream().filter(text -> !text.isEmpty()).toList();
     }
 
     /** Call it after the descriptors, which override the annotations. */
