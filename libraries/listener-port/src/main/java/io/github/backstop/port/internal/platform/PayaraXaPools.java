@@ -18,6 +18,7 @@ import java.util.List;
 public record PayaraXaPools(List<String> foreign, List<String> databases) {
     private static final String OWN_FACTORIES = "io.github.backstop.ra.outbound.";
     private static final String BUILT_IN_FACTORY = "jms/__defaultConnectionFactory";
+    private static final String BUILT_IN_POOL = BUILT_IN_FACTORY + "-Connection-Pool";
 
     public static PayaraXaPools read() throws ReflectiveOperationException {
         List<Object> all = new ArrayList<>(PayaraSetup.resources());
@@ -41,13 +42,17 @@ public record PayaraXaPools(List<String> foreign, List<String> databases) {
             }
         }
         for (Object pool : ofKind(all, "ConnectorConnectionPool").toList()) {
-            boolean configured = PayaraSetup.resourcesOf(pool, all)
-                    .anyMatch(resource -> !text(resource, "JndiName").equals(BUILT_IN_FACTORY));
+            boolean configured = PayaraSetup.resourcesOf(pool, all).anyMatch(resource -> !isAsInstalled(resource));
             if (configured && isForeignXa(pool, connectors)) {
                 foreign.add(text(pool, "Name"));
             }
         }
         return new PayaraXaPools(foreign, databases);
+    }
+
+    /** A user can point the default factory at another pool. */
+    private static boolean isAsInstalled(Object resource) {
+        return text(resource, "JndiName").equals(BUILT_IN_FACTORY) && text(resource, "PoolName").equals(BUILT_IN_POOL);
     }
 
     /** An adapter can be deployed under any name, and a combined RAR has another provider's factories. */

@@ -100,18 +100,21 @@ class PayaraPoolsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"io.github.backstop.ra.outbound.Factory, XATransaction, XATransaction, jms/a, 0",
-        "other.Factory, XATransaction, XATransaction, jms/a, 1", "other.Factory, XATransaction, '', jms/a, 1",
-        "other.Factory, XATransaction, LocalTransaction, jms/a, 0", "other.Factory, NoTransaction, '', jms/a, 0",
-        "other.Factory, XATransaction, '', jms/__defaultConnectionFactory, 0"})
-    void anotherAdaptersXaPoolIsForeign(String factory, String ofAdapter, String ofPool, String jndiName, int foreign)
-            throws ReflectiveOperationException {
+    @CsvSource({"io.github.backstop.ra.outbound.Factory, XATransaction, XATransaction, jms/a, a, 0",
+        "other.Factory, XATransaction, XATransaction, jms/a, a, 1", "other.Factory, XATransaction, '', jms/a, a, 1",
+        "other.Factory, XATransaction, LocalTransaction, jms/a, a, 0", "other.Factory, NoTransaction, '', jms/a, a, 0",
+        "other.Factory, XATransaction, '', jms/__defaultConnectionFactory, a, 1",
+        "other.Factory, XATransaction, '', jms/a, jms/__defaultConnectionFactory-Connection-Pool, 1",
+        "other.Factory, XATransaction, '', jms/__defaultConnectionFactory, "
+                + "jms/__defaultConnectionFactory-Connection-Pool, 0"})
+    void anotherAdaptersXaPoolIsForeign(String factory, String ofAdapter, String ofPool, String jndiName, String name,
+            int foreign) throws ReflectiveOperationException {
         Bean outbound = bean(Bean.class, Map.of("TransSupport", ofAdapter, "ManagedConnectionFactoryImpl", factory));
         Bean descriptor = bean(Bean.class, Map.of("OutboundResourceAdapter", outbound));
 
         PayaraXaPools pools = PayaraXaPools.of(List.of(bean(JdbcConnectionPool.class, Map.of("Name", "H2Pool")),
-                bean(ConnectorResource.class, Map.of("PoolName", "a", "JndiName", jndiName)),
-                bean(ConnectorConnectionPool.class, Map.of("Name", "a", "TransactionSupport", ofPool))),
+                bean(ConnectorResource.class, Map.of("PoolName", name, "JndiName", jndiName)),
+                bean(ConnectorConnectionPool.class, Map.of("Name", name, "TransactionSupport", ofPool))),
                 bean(Bean.class, Map.of("ConnectorDescriptor", descriptor)));
 
         assertThat(pools.foreign()).hasSize(foreign);
