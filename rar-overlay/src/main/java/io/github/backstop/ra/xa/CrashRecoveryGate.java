@@ -84,7 +84,12 @@ public final class CrashRecoveryGate {
 
     /** Returns whether the caller is Payara's recovery after a crash. */
     public boolean isRecovering() {
-        return !unreached.isEmpty() && PayaraRecovery.isCaller();
+        return holdsNextPool() && PayaraRecovery.isCaller();
+    }
+
+    /** A marker that one pool has reached can also stand for another pool's queue manager of the same name. */
+    boolean holdsNextPool() {
+        return waits && !unscanned.isEmpty();
     }
 
     /** Repeats an attempt to connect for as long as the queue manager may hold branches of the crashed server. */

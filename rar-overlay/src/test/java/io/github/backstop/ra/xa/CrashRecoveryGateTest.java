@@ -11,16 +11,21 @@ import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.loader.ContextLoader.Call;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.TestXid;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,8 +59,12 @@ class CrashRecoveryGateTest {
     }
 
     private ConnectionSettings settings(String name) {
+        return settings(name, queueManager);
+    }
+
+    private static ConnectionSettings settings(String name, EmbeddedQueueManager target) {
         BackstopResourceAdapter adapter = new BackstopResourceAdapter();
-        adapter.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
+        adapter.setConnectionNameList("127.0.0.1(" + target.port() + ")");
         adapter.setQueueManager(name);
         return ConnectionSettings.of(adapter, null);
     }
@@ -122,6 +131,46 @@ class CrashRecoveryGateTest {
 
         assertThat(directory.resolve("QM1.active"))
                 .hasSameBinaryContentAs(Path.of("src/test/resources/released/4258050b/QM1.active"));
+    }
+
+    /** Payara would otherwise go on under another host name, and leave that branch prepared. */
+    @Test
+    void aSecondQueueManagerOfTheSameNameListsItsBranchesToo() throws Exception {
+        queueManager.mqsc("START CHANNEL(SYSTEM.DEF.SVRCONN)");
+        long created = Instant.now().getEpochSecond();
+        await("another QMID").until(() -> Instant.now().getEpochSecond() > created);
+        CrashRecoveryGate gate = new CrashRecoveryGate(Optional.of(directory), true, new Properties());
+        try (EmbeddedQueueManager namesake = EmbeddedQueueManager.named("QM1").mqsc("DEFINE QLOCAL(Q1)").start()) {
+            ConnectionSettings second = settings("QM1", namesake);
+            Xid branch = prepareAt(second);
+            String firstId = connectPool(gate, settings("QM1"));
+
+            assertThat(gate.holdsNextPool()).isTrue();
+            assertThat(gate.listedAhead(second, connectPool(gate, second))).contains(Set.of(BranchId.of(branch)));
+
+            gate.scan(settings("QM1"), firstId, () -> new Xid[0]);
+            assertThat(gate.holdsNextPool()).isFalse();
+        }
+    }
+
+    /** Returns the QMID that it reached. */
+    private static String connectPool(CrashRecoveryGate gate, ConnectionSettings settings) throws JMSException {
+        try (XAConnection connection =
+                gate.connect(settings, new MqConnections(settings)::xaConnection, MqConnections::queueManagerId)) {
+            return MqConnections.queueManagerId(connection);
+        }
+    }
+
+    private static Xid prepareAt(ConnectionSettings settings) throws JMSException, XAException {
+        Xid branch = TestXid.next();
+        try (XAConnection connection = new MqConnections(settings).xaConnection()) {
+            XASession session = connection.createXASession();
+            session.getXAResource().start(branch, XAResource.TMNOFLAGS);
+            session.createProducer(session.createQueue("Q1")).send(session.createTextMessage("reply"));
+            session.getXAResource().end(branch, XAResource.TMSUCCESS);
+            session.getXAResource().prepare(branch);
+        }
+        return branch;
     }
 
     @Test
