@@ -231,7 +231,7 @@ groups:
           severity: warning
         annotations:
           summary: "The failure journal dropped entries"
-          description: Messages are safe, but some causes are lost. Check the database; see docs/reference/journal.md.
+          description: The causes of some failures are lost. Check the database; see docs/reference/journal.md.
 
       - alert: BackstopJournalUnavailable
         expr: backstop_journal_available == 0
