@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,23 @@ class AlertTablesTest {
                 look(watch);
                 assertThat(chat.accepted).singleElement().asString().contains("on server shop-b", "may remain there");
             });
+        }
+    }
+
+    /** On "one", LP.ORDERS was paused, and LP.REFUNDS waited for recovery. */
+    @Test
+    void anotherServerReadsThePauseOfOneAndTheRemedyOfItsWait() throws Exception {
+        try (TestServer later = TestServer.start("later", POSTGRES, directory)) {
+            POSTGRES.sql(Files.readString(FILES.resolve("0.12.0/ports.sql"))
+                    + "update backstop_server set seen_at = now() + interval '1 hour' where name = 'one'");
+
+            List<FleetPort> ports = await().until(() -> later.fleet.view().ports(), found -> found.size() == 2);
+
+            assertThat(ports).filteredOn(port -> port.name().equals("LP.ORDERS")).extracting(FleetPort::doubts)
+                    .containsExactly(Map.of("one", Doubt.PAUSED));
+            assertThat(ports).filteredOn(port -> port.name().equals("LP.REFUNDS"))
+                    .flatExtracting(port -> Diagnoses.of(port, port.worst()).brief()).last().asString()
+                    .contains("waiting for database shop", "delete /srv/shop/backstop/shop.database");
         }
     }
 
