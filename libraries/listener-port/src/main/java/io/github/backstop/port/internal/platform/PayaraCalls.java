@@ -36,15 +36,15 @@ public final class PayaraCalls {
     }
 
     /**
-     * Notes the thread's transaction if an EJB's method has none. Payara's interceptors for {@code @Transactional} do
-     * that only in a servlet, so a connection would work outside their transaction.
+     * Notes the thread's transaction in the running call, or a connection would work outside it. Payara's interceptors
+     * for {@code @Transactional} do that only in a servlet, and an EJB's transaction commits in its caller's call.
      *
      * @param transaction may be null
      * @return what restores the call
      */
     public static Runnable showTransaction(Object transaction) {
         Object call = current();
-        if (call == null || transaction == null || !lacksTransaction(call)) {
+        if (call == null || transaction == null || isLifeCycleCallback(call)) {
             return PayaraCalls::restoreNothing;
         }
         return replace(call, transaction);
@@ -63,7 +63,8 @@ public final class PayaraCalls {
     /** Whether a pool would enlist a new connection in the thread's transaction, after {@link #showTransaction}. */
     public static boolean enlistsIn(Object transaction) {
         Object call = current();
-        return call == null || lacksTransaction(call) || transaction.equals(Members.call(FOUND.getTransaction, call));
+        return call == null || !isLifeCycleCallback(call)
+                || transaction.equals(Members.call(FOUND.getTransaction, call));
     }
 
     /** Null outside a component. */
@@ -78,9 +79,9 @@ public final class PayaraCalls {
                 .filter(call -> call == running || Members.call(FOUND.getTransaction, call) == transaction);
     }
 
-    /** A life-cycle callback has no method, and is meant to stay out of its caller's transaction. */
-    private static boolean lacksTransaction(Object call) {
-        return Members.call(FOUND.getTransaction, call) == null && Members.read(FOUND.ejbMethod, call) != null;
+    /** Such a call has no method, and is meant to stay out of its caller's transaction. */
+    private static boolean isLifeCycleCallback(Object call) {
+        return FOUND.ejbMethod.getDeclaringClass().isInstance(call) && Members.read(FOUND.ejbMethod, call) == null;
     }
 
     private static Runnable replace(Object call, Object transaction) {
