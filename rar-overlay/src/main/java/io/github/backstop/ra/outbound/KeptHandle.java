@@ -12,6 +12,7 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An open handle that the adapter enlists, in one transaction at a time. It ends with the component that took it. */
@@ -19,7 +20,7 @@ final class KeptHandle implements Synchronization {
     private final ManagedMqConnection connection;
     /** The lease that has taken it, and pinned ones that share its connection. The last one returns it. */
     private final List<Lease> holders = new CopyOnWriteArrayList<>();
-    private final Unlisted unlisted;
+    private final Optional<Unlisted> unlisted;
     private final PayaraLists lists;
     private final KeptHandles pool;
     private final Component owner;
@@ -30,14 +31,14 @@ final class KeptHandle implements Synchronization {
     private Object joined; // the key of a transaction that has not completed; may be null
     private Runnable postponed; // tells the pool that the handle is closed; may be null
 
-    KeptHandle(Lease lease, Unlisted unlisted, PayaraLists lists, KeptHandles pool) {
+    KeptHandle(Lease lease, Optional<Unlisted> unlisted, PayaraLists lists, KeptHandles pool) {
         connection = lease.managed();
         holders.add(lease);
         this.unlisted = unlisted;
         this.lists = lists;
         this.pool = pool;
         owner = lists.runningComponent();
-        unlisted.atOwnersEnd().add(atOwnersEnd);
+        unlisted.ifPresent(entry -> entry.atOwnersEnd().add(atOwnersEnd));
     }
 
     // ---- its owner
@@ -61,7 +62,7 @@ final class KeptHandle implements Synchronization {
 
     void forgetOwnerIfOver() {
         if (!isOpen()) {
-            unlisted.atOwnersEnd().remove(atOwnersEnd);
+            unlisted.ifPresent(entry -> entry.atOwnersEnd().remove(atOwnersEnd));
             pool.forget(this);
         }
     }
@@ -79,7 +80,7 @@ final class KeptHandle implements Synchronization {
     /** A lease of this connection has a browser or a subscriber, which would end with the pool's clean-up. */
     synchronized void pinFor(Lease lease) {
         pinned = true;
-        if (hasXa() && isOpen() && !holders.contains(lease)) {
+        if (hasXa() && isOpen() && !lease.hasHandle()) { // a handle of its own would never return
             holders.add(lease);
             lease.keep(this);
         }
@@ -95,9 +96,14 @@ final class KeptHandle implements Synchronization {
         return connection.physical().isInXaPool();
     }
 
+    /** False in a pool without transactions. */
+    boolean canEverJoin() {
+        return unlisted.isPresent();
+    }
+
     synchronized boolean canJoin(ThreadTransaction transaction) {
         boolean idle = joined == null && connection.physical().mode() == Mode.NONE;
-        if (!idle || !isOpen()) {
+        if (!idle || !isOpen() || !canEverJoin()) {
             return false;
         }
         if (!(transaction.key() instanceof Transaction running) || !transaction.hasStatus(Status.STATUS_ACTIVE)) {
@@ -118,7 +124,7 @@ final class KeptHandle implements Synchronization {
             joined = transaction.key();
         }
         try {
-            lists.enlist(unlisted, transaction.key());
+            lists.enlist(unlisted.orElseThrow(), transaction.key());
         } catch (ReflectiveOperationException e) {
             if (connection.physical().mode() != Mode.NONE) {
                 connection.retire(e); // its branch has begun without the pool's knowledge

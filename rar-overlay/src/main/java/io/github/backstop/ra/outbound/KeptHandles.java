@@ -3,9 +3,12 @@ package io.github.backstop.ra.outbound;
 
 import io.github.backstop.port.internal.platform.PayaraLists;
 import io.github.backstop.port.internal.platform.PayaraLists.Component;
+import io.github.backstop.port.internal.platform.PayaraLists.Unlisted;
+import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -20,13 +23,17 @@ final class KeptHandles {
         this.lists = lists;
     }
 
-    /** Gives the lease a kept handle, if Payara has listed its connection with the running component. */
+    /**
+     * Gives the lease a kept handle, if Payara has listed its connection with the running component. It lists none of a
+     * pool without transactions, but there too a discarded bean needs {@link #closeOrphans}.
+     */
     void takeOver(Lease lease) {
-        lists.unlist(lease.managed()).ifPresent(unlisted -> {
+        Optional<Unlisted> unlisted = lists.unlist(lease.managed());
+        if (unlisted.isPresent() || (lease.physical().mode() == Mode.NONE && lists.runningComponent().isEjb())) {
             KeptHandle kept = new KeptHandle(lease, unlisted, lists, this);
             lease.keep(kept);
             byOwner.merge(kept.owner(), List.of(kept), KeptHandles::both);
-        });
+        }
     }
 
     private static List<KeptHandle> both(List<KeptHandle> some, List<KeptHandle> others) {

@@ -73,7 +73,7 @@ final class SessionLeases {
 
     void moveTo(ThreadTransaction transaction) throws JMSException {
         Held next = findOrJoin(transaction);
-        if (next == null && pinned && present().kept().isPresent()
+        if (next == null && pinned && present().kept().filter(KeptHandle::canEverJoin).isPresent()
                 && transaction.hasStatus(Status.STATUS_MARKED_ROLLBACK)) {
             // a move would end the subscription, for work that cannot commit
             throw new JMSException("this thread's transaction is marked for rollback");
