@@ -56,8 +56,20 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
             binding.pin();
         }
         // a wrong destination or selector shows here
-        selector = binding.call(lease -> consumers.get(lease, clientSession(lease)).getMessageSelector());
+        selector = binding.call(lease -> open(lease).getMessageSelector());
         removeReader = binding.addReader();
+    }
+
+    /** A consumer that the bean has dropped may still hold an exclusive queue or a durable subscription. */
+    private MessageConsumer open(Lease lease) throws JMSException {
+        try {
+            return consumers.get(lease, clientSession(lease));
+        } catch (JMSException refused) {
+            if (!lease.closeInheritedConsumers()) {
+                throw refused;
+            }
+            return consumers.get(lease, clientSession(lease));
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.github.backstop.ra.outbound;
 import io.github.backstop.ra.internal.sending.ProducerCache;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -30,6 +31,8 @@ final class Lease implements AutoCloseable {
             Collections.newSetFromMap(new IdentityHashMap<>()));
     // some of the resources, the oldest first; guarded by the connection's lock
     private final Deque<AutoCloseable> expendable = new ArrayDeque<>();
+    // those of them that earlier transactions have left; under the same lock
+    private List<AutoCloseable> inherited = List.of();
     private final Runnable afterClose;
     private final AtomicBoolean used = new AtomicBoolean(true);
     private final AtomicBoolean handle = new AtomicBoolean(true);
@@ -132,6 +135,15 @@ final class Lease implements AutoCloseable {
         while (expendable.size() > MOST_EXPENDABLE) {
             discard(expendable.removeFirst());
         }
+        inherited = List.copyOf(expendable);
+    }
+
+    /** Returns whether earlier transactions had left an expendable consumer open. Use it only under that lock. */
+    boolean closeInheritedConsumers() {
+        List<AutoCloseable> consumers = inherited.stream()
+                .filter(resource -> resource instanceof MessageConsumer && holds(resource)).toList();
+        consumers.forEach(this::discard);
+        return !consumers.isEmpty();
     }
 
     boolean holds(AutoCloseable resource) {
