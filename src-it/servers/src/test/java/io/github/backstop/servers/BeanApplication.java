@@ -3,9 +3,12 @@ package io.github.backstop.servers;
 
 import io.github.backstop.ejb.Backstopped;
 import io.github.backstop.servers.sequences.Attempt;
+import io.github.backstop.servers.sequences.Callback;
+import io.github.backstop.servers.sequences.CarelessEjb;
 import io.github.backstop.servers.sequences.CarelessServlet;
 import io.github.backstop.servers.sequences.Ending;
 import io.github.backstop.servers.sequences.KeptObjectsBean;
+import io.github.backstop.servers.sequences.LateEjb;
 import io.github.backstop.servers.sequences.LocalSequenceBean;
 import io.github.backstop.servers.sequences.NestedEjb;
 import io.github.backstop.servers.sequences.NestedService;
@@ -64,7 +67,8 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
                         StatefulEjb.class, Step.class, UntransactedSequenceBean.class, Work.class, Pool.class,
                         Senders.class, ScopedSender.class, SingletonEjb.class, SpringSender.class,
                         KeptObjectsBean.class, CarelessServlet.class, SessionlessSequenceBean.class,
-                        UnsharedSequenceBean.class, LocalSequenceBean.class, SubscribingBean.class)
+                        UnsharedSequenceBean.class, LocalSequenceBean.class, SubscribingBean.class, Callback.class,
+                        CarelessEjb.class, LateEjb.class)
                 .text("WEB-INF/beans.xml", "")
                 .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
                 .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports()))

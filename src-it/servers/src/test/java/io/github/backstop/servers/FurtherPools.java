@@ -13,6 +13,9 @@ final class FurtherPools {
             create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
             --transactionsupport LocalTransaction local
             create-connector-resource --poolname local jms/local
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport NoTransaction untransacted
+            create-connector-resource --poolname untransacted jms/untransacted
             """;
     /** WildFly sets the transaction support for a whole adapter. */
     private static final String WILDFLY = """

@@ -28,8 +28,9 @@ record KeptObjects(ClientQueues queues, int httpPort) {
     }
 
     void verify() throws IOException, InterruptedException {
-        Stream.of(KeptObjectsBean.SENT, KeptObjectsBean.READ, KeptObjectsBean.LEFT, KeptObjectsBean.ANSWERS)
-                .forEach(queue -> queues.mqsc("DEFINE QLOCAL(" + queue + ")"));
+        Stream.of(KeptObjectsBean.SENT, KeptObjectsBean.READ, KeptObjectsBean.LEFT, KeptObjectsBean.LATE,
+                KeptObjectsBean.ANSWERS).forEach(queue -> queues.mqsc("DEFINE QLOCAL(" + queue + ")"));
+        queues.mqsc("DEFINE QLOCAL(" + KeptObjectsBean.EXCLUSIVE + ") NOSHARE");
         List<String> numbers = IntStream.range(0, 20).mapToObj(String::valueOf).toList();
         queues.send(KeptObjectsBean.READ, numbers);
         assertThat(ask(OWN, "open", 1)).containsExactly("open");
@@ -40,6 +41,7 @@ record KeptObjects(ClientQueues queues, int httpPort) {
                 .hasSize(1);
         assertThat(ask(OWN, "subscribe", 1)).containsExactly("published");
         assertThat(ask(OWN, "browse", 1)).containsExactly("20 browsed");
+        assertThat(ask(OWN, "browse-late", 1)).containsExactly("browsed"); // a leak shows when the pool is counted
 
         assertThat(ask(CONTAINER, "receive", 1)).containsExactly("0");
         int opens = recorder.calls(Verb.MQOPEN, KeptObjectsBean.READ).size();
@@ -49,11 +51,18 @@ record KeptObjects(ClientQueues queues, int httpPort) {
 
         assertThat(Http.get(httpPort, "/beans/careless")).isEqualTo("left");
         awaitNothingLeft();
+        assertThat(ask(CONTAINER, "orphan", 1)).containsExactly("discarded");
+        awaitNothingLeft();
 
+        assertThat(ask(CONTAINER, "drop-exclusive", 3)).containsOnly("sent");
         assertThat(ask(CONTAINER, "drop", 80)).containsOnly("sent");
-        assertThat(queues.openInputCount(KeptObjectsBean.LEFT)).as("dropped consumers").isLessThan(60);
+        assertThat(queues.openInputCount(KeptObjectsBean.LEFT)).as("dropped consumers").isBetween(2, 59);
         queues.send(KeptObjectsBean.READ, List.of("still"));
         assertThat(ask(CONTAINER, "receive", 1)).containsExactly("still");
+
+        assertThat(ask(CONTAINER, "send-late", 1)).containsExactly("redelivered");
+        assertThat(queues.texts(KeptObjectsBean.LATE)).as("sent in transactions that have committed")
+                .containsExactly("kept", "new");
         for (String port : List.of(CONTAINER, OWN)) {
             assertThat(ask(port, "discard", 1)).containsExactly("redelivered");
             awaitNothingLeft();

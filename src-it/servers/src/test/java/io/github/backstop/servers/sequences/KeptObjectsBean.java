@@ -5,6 +5,7 @@ import jakarta.annotation.Resource;
 import jakarta.ejb.EJBException;
 import jakarta.ejb.MessageDrivenContext;
 import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -15,6 +16,7 @@ import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import jakarta.transaction.UserTransaction;
 import java.util.Enumeration;
+import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /** Uses the objects of one kept session as its message says, and answers with what it saw. */
@@ -23,6 +25,8 @@ public class KeptObjectsBean implements MessageListener {
     public static final String SENT = "KEPT.SENT";
     public static final String READ = "KEPT.READ";
     public static final String LEFT = "KEPT.LEFT";
+    public static final String LATE = "KEPT.LATE";
+    public static final String EXCLUSIVE = "KEPT.EXCLUSIVE";
     public static final String ANSWERS = "KEPT.ANSWERS";
 
     @Resource
@@ -31,6 +35,7 @@ public class KeptObjectsBean implements MessageListener {
     private Session session;
     private MessageProducer producer;
     private MessageConsumer consumer;
+    private int dropped;
 
     static void leaveOpen() throws NamingException {
         JMSContext reading = Pool.UNSHARED.kept().createContext();
@@ -61,10 +66,17 @@ public class KeptObjectsBean implements MessageListener {
             case "open" -> "open";
             case "send" -> send();
             case "receive" -> receive();
-            case "drop" -> {
-                session.createConsumer(session.createQueue(LEFT));
-                yield send();
+            case "drop" -> drop(LEFT);
+            case "drop-exclusive" -> drop(EXCLUSIVE);
+            case "orphan" -> orphan();
+            case "send-late" -> {
+                LateEjb late = InitialContext.doLookup("java:module/LateEjb");
+                late.open();
+                late.sendOnKeptSession();
+                late.sendOnNewSession();
+                throw new IllegalArgumentException(Ending.PLANNED);
             }
+            case "browse-late" -> browseAfterCommit(container.getUserTransaction());
             case "subscribe" -> subscribe(container.getUserTransaction());
             case "browse" -> browse(container.getUserTransaction());
             case "close" -> {
@@ -92,6 +104,38 @@ public class KeptObjectsBean implements MessageListener {
             consumer = session.createConsumer(session.createQueue(READ));
         }
         return consumer.receiveNoWait().getBody(String.class);
+    }
+
+    /** Without a selector of its own, IBM's client would give the consumer the last one's handle. */
+    private String drop(String queue) throws JMSException {
+        dropped++;
+        session.createConsumer(session.createQueue(queue), "number = " + dropped);
+        return send();
+    }
+
+    private static String orphan() throws NamingException {
+        ConnectionFactory factory = InitialContext.doLookup("jms/untransacted");
+        try {
+            InitialContext.<CarelessEjb>doLookup("java:module/CarelessEjb").fail(factory);
+            return "returned";
+        } catch (EJBException planned) {
+            factory.createContext().close();
+            return "discarded";
+        }
+    }
+
+    /** The pool has not heard of the commit yet, so it gives the new session the kept connection. */
+    private String browseAfterCommit(UserTransaction transaction) throws Exception {
+        ConnectionFactory factory = Pool.XA.kept();
+        transaction.begin();
+        send();
+        new Callback(() -> { }, () -> {
+            try (JMSContext context = factory.createContext()) {
+                context.createBrowser(context.createQueue(READ));
+            }
+        }).register();
+        transaction.commit();
+        return "browsed";
     }
 
     private String subscribe(UserTransaction transaction) throws Exception {
