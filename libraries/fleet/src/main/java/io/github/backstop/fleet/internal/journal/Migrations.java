@@ -54,13 +54,6 @@ record Migrations(List<String> versions) {
             new Column("backstop_job_item", "seen", "integer not null default 0"));
 
     private record Column(String table, String name, String type) {
-        /** Looks first, because PostgreSQL locks the table against all servers even for "if not exists". */
-        void addIfMissing(Connection connection) throws SQLException {
-            if (Sql.query(connection, "select 1 from information_schema.columns where table_schema = current_schema "
-                    + "and lower(table_name) = ? and lower(column_name) = ?", row -> true, table, name).isEmpty()) {
-                Sql.execute(connection, "alter table " + table + " add column " + name + ' ' + type);
-            }
-        }
     }
 
     /** Call it under {@link Store#lock}. */
@@ -74,8 +67,19 @@ record Migrations(List<String> versions) {
         for (String script : ADDITIONS) {
             Sql.execute(connection, read(script));
         }
+        addLaterColumns(connection);
+    }
+
+    /** Looks first, because PostgreSQL locks the table against all servers even for "if not exists". */
+    private static void addLaterColumns(Connection connection) throws SQLException {
+        List<String> present = Sql.query(connection, "select lower(table_name), lower(column_name) "
+                + "from information_schema.columns where table_schema = current_schema "
+                + "and lower(table_name) like 'backstop%'", row -> row.getString(1) + '.' + row.getString(2));
         for (Column column : LATER_COLUMNS) {
-            column.addIfMissing(connection);
+            if (!present.contains(column.table() + '.' + column.name())) {
+                Sql.execute(connection,
+                        "alter table " + column.table() + " add column " + column.name() + ' ' + column.type());
+            }
         }
     }
 
