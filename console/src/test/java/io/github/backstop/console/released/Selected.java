@@ -26,11 +26,13 @@ record Selected(SortedSet<String> ids, List<String> counts) {
 
     /** Returns how the selection of a step has changed; nothing for a step that selects no messages. */
     static List<String> changed(String line, String recorded, String current) {
+        if (!SELECTING.contains(line.split(" ", 2)[0])) {
+            return List.of();
+        }
         Selected then = of(recorded);
         Selected now = of(current);
         boolean same = now.ids.equals(then.ids) && (then.counts.isEmpty() || now.counts.equals(then.counts));
-        return SELECTING.contains(line.split(" ", 2)[0]) && !same
-                ? List.of("selected " + then + ", and now " + now) : List.of();
+        return same ? List.of() : List.of("selected " + then + ", and now " + now);
     }
 
     private static Selected of(String text) {

@@ -26,14 +26,23 @@ import org.glassfish.jersey.server.ResourceConfig;
 /** The API on Jersey, without a socket. It serves one request at a time. */
 public final class JerseyApi {
 
-    private final ApplicationHandler jersey;
+    private final AbstractBinder services;
+    private ApplicationHandler started;
     private HttpServletRequest current;
 
     /** @param services binds what the resources inject */
     public JerseyApi(AbstractBinder services) {
-        ConsoleApi api = new ConsoleApi();
-        jersey = new ApplicationHandler(new ResourceConfig(api.getClasses()).addProperties(api.getProperties())
-                .register(services).register(new CurrentRequest()));
+        this.services = services;
+    }
+
+    /** Jersey starts slowly, and many of a fleet's servers get no request. */
+    private synchronized ApplicationHandler jersey() {
+        if (started == null) {
+            ConsoleApi api = new ConsoleApi();
+            started = new ApplicationHandler(new ResourceConfig(api.getClasses()).addProperties(api.getProperties())
+                    .register(services).register(new CurrentRequest()));
+        }
+        return started;
     }
 
     public Http send(Http http) {
@@ -51,13 +60,13 @@ public final class JerseyApi {
         String query = current.getQueryString() == null ? "" : "?" + current.getQueryString();
         ContainerRequest request = new ContainerRequest(URI.create("/api/"),
                 URI.create(current.getRequestURI() + query), current.getMethod(), null, new MapPropertiesDelegate(),
-                jersey.getConfiguration());
+                jersey().getConfiguration());
         Stream.of("Accept", "Content-Type").filter(name -> current.getHeader(name) != null)
                 .forEach(name -> request.header(name, current.getHeader(name)));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         try {
             request.setEntityStream(current.getInputStream());
-            ContainerResponse response = jersey.apply(request, body).get();
+            ContainerResponse response = jersey().apply(request, body).get();
             http.status = response.getStatus();
             response.getHeaders().keySet().forEach(name -> http.answered.put(name,
                     URLDecoder.decode(response.getHeaderString(name), StandardCharsets.UTF_8)));
