@@ -9,7 +9,6 @@ import io.github.backstop.servers.sequences.CarelessServlet;
 import io.github.backstop.servers.sequences.Ending;
 import io.github.backstop.servers.sequences.KeptObjectsBean;
 import io.github.backstop.servers.sequences.LateEjb;
-import io.github.backstop.servers.sequences.LocalSequenceBean;
 import io.github.backstop.servers.sequences.NestedEjb;
 import io.github.backstop.servers.sequences.NestedService;
 import io.github.backstop.servers.sequences.OwnTransactionEjb;
@@ -20,14 +19,11 @@ import io.github.backstop.servers.sequences.Sender;
 import io.github.backstop.servers.sequences.Senders;
 import io.github.backstop.servers.sequences.Sequence;
 import io.github.backstop.servers.sequences.SequenceBean;
-import io.github.backstop.servers.sequences.SessionlessSequenceBean;
 import io.github.backstop.servers.sequences.SingletonEjb;
 import io.github.backstop.servers.sequences.SpringSender;
 import io.github.backstop.servers.sequences.StatefulEjb;
 import io.github.backstop.servers.sequences.Step;
 import io.github.backstop.servers.sequences.SubscribingBean;
-import io.github.backstop.servers.sequences.UnsharedSequenceBean;
-import io.github.backstop.servers.sequences.UntransactedSequenceBean;
 import io.github.backstop.servers.sequences.Work;
 import io.github.backstop.servers.styles.InterceptedBean;
 import io.github.backstop.servers.styles.Invoice;
@@ -64,11 +60,11 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
         Archive archive = server.edition().warWithSpring()
                 .classes(CLASSES, Attempt.class, Ending.class, NestedEjb.class, NestedService.class,
                         OwnTransactionEjb.class, Scope.class, Sender.class, Sequence.class, SequenceBean.class,
-                        StatefulEjb.class, Step.class, UntransactedSequenceBean.class, Work.class, Pool.class,
-                        Senders.class, ScopedSender.class, SingletonEjb.class, SpringSender.class,
-                        KeptObjectsBean.class, CarelessServlet.class, SessionlessSequenceBean.class,
-                        UnsharedSequenceBean.class, LocalSequenceBean.class, SubscribingBean.class, Callback.class,
-                        CarelessEjb.class, LateEjb.class)
+                        StatefulEjb.class, Step.class, Work.class, Pool.class, Senders.class, ScopedSender.class,
+                        SingletonEjb.class, SpringSender.class, KeptObjectsBean.class, CarelessServlet.class,
+                        SubscribingBean.class, Callback.class, CarelessEjb.class, LateEjb.class)
+                // Liberty takes unused subclasses for CDI beans, and then cannot create their superclass.
+                .classes(CLASSES, sequencePorts.stream().map(SequencePort::bean).toArray(Class<?>[]::new))
                 .text("WEB-INF/beans.xml", "")
                 .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
                 .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports()))

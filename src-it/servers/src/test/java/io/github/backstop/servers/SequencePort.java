@@ -34,15 +34,18 @@ enum SequencePort {
         return this != NOT_SUPPORTED && this != OWN_TRANSACTIONS;
     }
 
-    String descriptor() {
-        Class<?> bean = switch (this) {
+    Class<?> bean() {
+        return switch (this) {
             case NOT_SUPPORTED -> UntransactedSequenceBean.class;
             case SHARED_SESSIONS -> SessionlessSequenceBean.class;
             case UNSHARED -> UnsharedSequenceBean.class;
             case WITHOUT_XA, LOCAL_BATCHES -> LocalSequenceBean.class;
             default -> SequenceBean.class;
         };
-        return BeanDescriptors.bean(name(), bean, this == OWN_TRANSACTIONS ? "Bean" : "Container",
+    }
+
+    String descriptor() {
+        return BeanDescriptors.bean(name(), bean(), this == OWN_TRANSACTIONS ? "Bean" : "Container",
                 "keepOrder=false redeliveryDelay=50 maximumRedeliveryDelay=1000 outagePause=1 outagePauseLimit=1 "
                 + "retryFor=3 recoveryInterval=1 maximumSessions=" + sessions
                 + " maximumMessages=" + (hasBatches() ? 10 : 1));
