@@ -25,6 +25,7 @@ final class KeptHandle implements Synchronization {
     private final KeptHandles pool;
     private final Component owner;
     private final Runnable atOwnersEnd = this::closeHolders;
+    private final Runnable atCallersEnd = this::closeIfItCanMove;
     private volatile boolean reliedOnElsewhere;
     private volatile boolean pinned;
     // guarded by this
@@ -38,7 +39,10 @@ final class KeptHandle implements Synchronization {
         this.lists = lists;
         this.pool = pool;
         owner = lists.runningComponent();
-        unlisted.ifPresent(entry -> entry.atOwnersEnd().add(atOwnersEnd));
+        unlisted.ifPresent(entry -> {
+            entry.atOwnersEnd().add(atOwnersEnd);
+            entry.atCallersEnds().forEach(tasks -> tasks.add(atCallersEnd));
+        });
     }
 
     // ---- its owner
@@ -60,9 +64,19 @@ final class KeptHandle implements Synchronization {
         }
     }
 
+    /** A caller may have lent the session to the owner. If it is the owner's own, it takes another connection. */
+    private void closeIfItCanMove() {
+        if (!pinned && holders.stream().noneMatch(Lease::hasLocalTransactions)) {
+            closeHolders();
+        }
+    }
+
     void forgetOwnerIfOver() {
         if (!isOpen()) {
-            unlisted.ifPresent(entry -> entry.atOwnersEnd().remove(atOwnersEnd));
+            unlisted.ifPresent(entry -> {
+                entry.atOwnersEnd().remove(atOwnersEnd);
+                entry.atCallersEnds().forEach(tasks -> tasks.remove(atCallersEnd));
+            });
             pool.forget(this);
         }
     }

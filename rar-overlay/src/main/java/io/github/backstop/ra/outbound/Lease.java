@@ -93,6 +93,10 @@ final class Lease implements AutoCloseable {
         transacted = true;
     }
 
+    boolean hasLocalTransactions() {
+        return transacted;
+    }
+
     /** The client's session for the application's calls. Use it only under the connection's lock. */
     Session session() throws JMSException {
         boolean local = transacted && physical().callersMode() == Mode.NONE;

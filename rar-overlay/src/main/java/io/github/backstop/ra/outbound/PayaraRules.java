@@ -13,8 +13,9 @@ import java.util.Optional;
  * <ul>
  * <li>A session's first lease becomes a {@link KeptHandle}, so that its queues stay open. Its connection returns when
  * the lease closes or that component ends, but never before the transaction that it has joined.
+ * <li>It also returns when a bean ends that was calling that component, unless it is pinned or has local transactions.
  * <li>Any other lease in a transaction returns its handle at once, and the connection returns with that transaction.
- * So does a first one that shares the transaction's connection, or that no component has taken.
+ * So does a first lease that shares the transaction's connection, or that no component has taken.
  * <li>With XA, a pinned lease that shares a kept connection holds that handle too. Without XA, a kept handle returns
  * as soon as its transaction needs a second session, unless it is pinned.
  * <li>A stateless bean's end shows at the pool's next allocation. Its handle stays if another component reads on it.

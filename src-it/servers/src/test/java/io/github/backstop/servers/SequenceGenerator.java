@@ -22,6 +22,8 @@ final class SequenceGenerator {
             "once 0:BEAN:@:RETURN 1:EJB_NEW:@:RETURN 2:BEAN:@+ROW:UNCHECKED");
     /** The server discards the bean with its open session. */
     private static final String DISCARD = "once 0:BEAN:FIELD:UNCHECKED";
+    /** The same, after a nested bean has taken the connection for that session. */
+    private static final String DISCARD_LENDER = "once 0:EJB_REQUIRED:FIELD:RETURN 1:BEAN:ROW:UNCHECKED";
     /** The bean's session may still be in another batch, which ends while the nested bean runs. */
     private static final String AFTER_NESTED_BEAN = "once 0:EJB_NEW:ROW:RETURN 1:BEAN:FIELD+FRESH:RETURN";
     private static final String HEALTHY = "once 0:BEAN:FIELD+STATIC_SESSION+FRESH:RETURN";
@@ -99,6 +101,9 @@ final class SequenceGenerator {
         if (port == SequencePort.ONE_SESSION) {
             for (int i = 0; i <= poolSize; i++) {
                 add("once 0:EJB_NONE:EJB_FIELD:RETURN 1:EJB_NEW:ROW:UNCHECKED:caught");
+            }
+            for (int i = 0; i <= poolSize; i++) {
+                add(DISCARD_LENDER);
             }
         }
         if (port == SequencePort.ONE_SESSION || port == SequencePort.NOT_SUPPORTED) {

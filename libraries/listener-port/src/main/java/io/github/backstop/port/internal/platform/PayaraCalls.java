@@ -75,8 +75,12 @@ public final class PayaraCalls {
     /** The running call, and those of its callers that have this transaction. */
     static Stream<?> sharing(Object transaction) {
         Object running = current();
-        return running == null ? Stream.empty() : ((List<?>) Members.call(FOUND.allCalls, FOUND.manager)).stream()
-                .filter(call -> call == running || Members.call(FOUND.getTransaction, call) == transaction);
+        return all().filter(call -> call == running || Members.call(FOUND.getTransaction, call) == transaction);
+    }
+
+    /** The running call and its callers. */
+    static Stream<?> all() {
+        return current() == null ? Stream.empty() : ((List<?>) Members.call(FOUND.allCalls, FOUND.manager)).stream();
     }
 
     /** Such a call has no method, and is meant to stay out of its caller's transaction. */

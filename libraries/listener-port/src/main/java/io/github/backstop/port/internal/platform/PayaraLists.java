@@ -40,10 +40,11 @@ public final class PayaraLists {
     /**
      * A connection that was taken off its list.
      *
-     * @param entry       Payara's record of it
-     * @param atOwnersEnd what runs when Payara destroys that list's bean, or ends its request
+     * @param entry         Payara's record of it
+     * @param atOwnersEnd   what runs when Payara destroys that list's bean, or ends its request
+     * @param atCallersEnds the same for each bean that was calling that one
      */
-    public record Unlisted(Object entry, Set<Runnable> atOwnersEnd) { }
+    public record Unlisted(Object entry, Set<Runnable> atOwnersEnd, List<Set<Runnable>> atCallersEnds) { }
 
     /** The owner of a list: an EJB instance, or one call of a singleton, a task or a servlet. */
     public record Component(Object identity, boolean isEjb) {
@@ -103,25 +104,36 @@ public final class PayaraLists {
     }
 
     /**
-     * Takes a managed connection off the running component's list, and leaves a marker there.
+     * Takes a managed connection off the running component's list, and leaves a marker there and with its callers.
      *
      * @return empty outside a component, for a pool without transactions, and if the transaction already had it
      */
-    @SuppressWarnings("unchecked") // Payara's list is raw
     public Optional<Unlisted> unlist(Object connection) {
         Object call = PayaraCalls.current();
         if (call == null) {
             return Optional.empty();
         }
-        List<Object> list = (List<Object>) Members.call(listOfCall, manager, Members.call(instanceOfCall, call), call);
+        List<Object> list = listOf(call);
         for (Object entry : entriesOf(list)) {
             if (connection.equals(Members.call(connectionOfEntry, entry))) {
                 Marker marker = markerIn(list, entry); // first, so that a failure leaves the list as it was
+                List<Set<Runnable>> ofCallers = markCallers(call, entry);
                 list.remove(entry);
-                return Optional.of(new Unlisted(entry, marker.tasks()));
+                return Optional.of(new Unlisted(entry, marker.tasks(), ofCallers));
             }
         }
         return Optional.empty();
+    }
+
+    private List<Set<Runnable>> markCallers(Object running, Object entry) {
+        return PayaraCalls.all().filter(call -> call != running && componentOf(call).isEjb()).map(this::listOf)
+                .filter(Objects::nonNull).map(list -> markerIn(list, entry).tasks()).toList();
+    }
+
+    /** May be null. */
+    @SuppressWarnings("unchecked") // Payara's list is raw
+    private List<Object> listOf(Object call) {
+        return (List<Object>) Members.call(listOfCall, manager, Members.call(instanceOfCall, call), call);
     }
 
     /** @param list may be null, and another thread may be changing it */
