@@ -36,7 +36,6 @@ final class CountedWithOutages extends PausingStrategy {
             return ownOnly ? 1 : counted;
         }
         MessageKey message = new MessageKey(id, Fingerprint.of(traits));
-        states.deliveryBegins(message, policy.rule().isPoison(counted));
         FailureCount known = states.of(message);
         if (!ownOnly && counted == 1 && known.providerCount() > 0) { // somebody has sent it again
             states.end(message.text());
@@ -45,6 +44,13 @@ final class CountedWithOutages extends PausingStrategy {
             return afterChangeOfMode(known.failures() + 1);
         }
         return ownOnly || known.own() ? known.failures() + 1 : counted;
+    }
+
+    @Override
+    public void begins(String id, Map<String, String> traits, int counted) {
+        if (states.hasId(id)) {
+            states.deliveryBegins(new MessageKey(id, Fingerprint.of(traits)), policy.rule().isPoison(counted));
+        }
     }
 
     @Override

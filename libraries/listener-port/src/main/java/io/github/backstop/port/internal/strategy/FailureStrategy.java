@@ -81,6 +81,9 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
      */
     public abstract int number(String id, Map<String, String> traits, int counted);
 
+    /** The bean now gets the message. A delivery that has only a {@link #number} can still be refused. */
+    public void begins(String id, Map<String, String> traits, int counted) { }
+
     /** Returns whether this is a redelivery that the port cannot explain, and for which it keeps crash notes. */
     public boolean mayHaveCrashed(String id, int providerCount) {
         return false;

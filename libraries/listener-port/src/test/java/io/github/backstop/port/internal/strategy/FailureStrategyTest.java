@@ -237,14 +237,10 @@ class FailureStrategyTest {
         start("outageDetection=true maximumRetries=-1 maximumSessions=3", threshold, true);
         QueueModel queue = new QueueModel(threshold);
         queue.put(ID);
-        int failures = 0;
-        while (!record.putBacks().owes(MESSAGE)) {
-            queue.rollBackElsewhere(ID);
-            fail(number(++failures));
-        }
-        int racing = failures + 1;
+        int racing = failUntilPutBackIsOwed(queue) + 1;
         queue.duringPutBack = () -> {
             assertThat(number(racing)).isEqualTo(racing);
+            strategy.begins(ID, Map.of(), racing);
             queue.rollBackElsewhere(ID);
             if (!lateVerdict) {
                 fail(racing);
@@ -265,6 +261,33 @@ class FailureStrategyTest {
         if (racing == threshold) {
             assertThat(number(1)).as("once it is sent again").isEqualTo(1);
         }
+    }
+
+    /** A port that has stopped meanwhile numbers the delivery, and then keeps it from the bean. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aLastDeliveryThatNeverBeganDoesNotCancelThePutBack(int threshold) {
+        start("outageDetection=true maximumRetries=-1 maximumSessions=3", threshold, true);
+        QueueModel queue = new QueueModel(threshold);
+        queue.put(ID);
+        number(failUntilPutBackIsOwed(queue) + 1);
+        queue.rollBackElsewhere(ID);
+
+        try (PutBackWorker worker = new PutBackWorker(record.putBacks(), queue)) {
+            worker.runDue();
+        }
+
+        assertThat(queue.find(MESSAGE)).hasValue(0);
+        assertThat(number(1)).isEqualTo(threshold);
+    }
+
+    private int failUntilPutBackIsOwed(QueueModel queue) {
+        int failures = 0;
+        while (!record.putBacks().owes(MESSAGE)) {
+            queue.rollBackElsewhere(ID);
+            fail(number(++failures));
+        }
+        return failures;
     }
 
     @Test
