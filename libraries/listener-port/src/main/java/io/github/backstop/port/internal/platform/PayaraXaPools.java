@@ -13,7 +13,7 @@ import java.util.List;
  * The XA pools that Payara's recovery asks, without those that the server was installed with.
  *
  * @param foreign   the names of the pools that are not Backstop's, whose branches it cannot list
- * @param databases those of Backstop's data sources, as {@link PoolDatabase} names them
+ * @param databases those of Backstop's data sources, as their crash markers name them
  */
 public record PayaraXaPools(List<String> foreign, List<String> databases) {
     private static final String OWN_FACTORIES = "io.github.backstop.ra.outbound.";
@@ -36,7 +36,7 @@ public record PayaraXaPools(List<String> foreign, List<String> databases) {
         List<String> databases = new ArrayList<>();
         for (JdbcPool pool : PayaraPools.read(all)) {
             if (pool.savesDecisions()) {
-                databases.add(pool.database().name());
+                databases.add(pool.database().exactName());
             } else if (pool.enlistment() == Enlistment.XA) {
                 foreign.add(pool.name());
             }

@@ -12,17 +12,18 @@ import java.util.regex.Pattern;
 /**
  * The database to which a pool's properties lead. It holds no secret.
  *
- * @param name           what Backstop's data source calls it; empty for any other class
+ * @param exactName      what Backstop's data source calls it; empty for any other class
  * @param address        a digest of where it is
  * @param user           empty if the properties name none
  * @param stateDirectory empty for the default
  */
-public record PoolDatabase(String name, String address, String user, String stateDirectory) {
+public record PoolDatabase(String exactName, String address, String user, String stateDirectory) {
 
     private static final String ADDRESS = "(?i)(serverName|port|portNumber|database|databaseName|instanceName"
             + "|serviceName|TNSEntryName)";
     private static final Pattern ADDRESS_IN_URL = Pattern.compile("[?&;]" + ADDRESS + "=[^&;]*");
     private static final Pattern DEFAULT_PORT = Pattern.compile(":(5432|0)(?=[,/])");
+    private static final Pattern HOST_WITHOUT_PORT = Pattern.compile("(?<=//|,)([^:,/]+|\\[[^]]+])(?=[,/])");
 
     /** @param settings in a map that ignores the case of its keys */
     static PoolDatabase of(String className, SortedMap<String, String> settings) {
@@ -36,7 +37,7 @@ public record PoolDatabase(String name, String address, String user, String stat
         String user = all.getOrDefault("user", all.getOrDefault("userName", ""));
         String directory = all.getOrDefault("stateDirectory", "").strip();
         if (className.equals(JdbcPool.BACKSTOP_POSTGRESQL)) {
-            return new PoolDatabase(comparable(postgresqlUrl(all)), "", user, directory);
+            return new PoolDatabase(postgresqlName(all), "", user, directory);
         }
         return new PoolDatabase(className.equals(JdbcPool.WRAPPER) ? all.getOrDefault("uniqueName", "").strip() : "",
                 address(all), user, directory);
@@ -47,10 +48,19 @@ public record PoolDatabase(String name, String address, String user, String stat
         return property.matches(ADDRESS + "|url|xaProperties|user|userName|stateDirectory|uniqueName");
     }
 
-    private static String postgresqlUrl(Map<String, String> properties) {
-        return properties.getOrDefault("url", "jdbc:postgresql://" + properties.getOrDefault("serverName", "localhost")
-                + ":" + properties.getOrDefault("portNumber", "0") + "/" + properties.getOrDefault("databaseName", ""))
-                .split("\\?", 2)[0];
+    /** The driver adds the default port to the hosts of a URL, but not to a {@code serverName}. */
+    public static String postgresqlName(Map<String, String> properties) {
+        if (properties.containsKey("url")) {
+            return HOST_WITHOUT_PORT.matcher(properties.get("url").split("\\?", 2)[0]).replaceAll("$1:5432");
+        }
+        String port = properties.getOrDefault("portNumber", "0");
+        return "jdbc:postgresql://" + properties.getOrDefault("serverName", "localhost")
+                + (port.equals("0") ? "" : ":" + port) + "/" + properties.getOrDefault("databaseName", "");
+    }
+
+    /** Returns the name in the form that all pools of this database share. */
+    public String name() {
+        return comparable(exactName);
     }
 
     /** Returns a database's name without PostgreSQL's default port, which its driver adds to some URLs. */

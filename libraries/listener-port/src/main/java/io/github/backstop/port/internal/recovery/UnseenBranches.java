@@ -4,7 +4,6 @@ package io.github.backstop.port.internal.recovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.backstop.port.internal.platform.PayaraXaPools;
-import io.github.backstop.port.internal.platform.PoolDatabase;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.DirectoryStream;
@@ -33,12 +32,12 @@ record UnseenBranches(Callable<PayaraXaPools> configuration, Path directory) {
         }
     }
 
-    /** A new host may reach a database by another address. Its gate then finds no marker, and lists nothing. */
+    /** A new host may spell a database's address differently. Its gate then finds no marker, and lists nothing. */
     private Optional<Path> unclaimedMarker(PayaraXaPools pools) throws IOException {
         try (DirectoryStream<Path> markers = Files.newDirectoryStream(directory, "*" + CrashMarker.OF_DATABASE)) {
             for (Path marker : markers) {
                 if (CrashMarker.lines(marker).stream().map(line -> URLDecoder.decode(line, UTF_8))
-                        .map(PoolDatabase::comparable).noneMatch(pools.databases()::contains)) {
+                        .noneMatch(pools.databases()::contains)) {
                     return Optional.of(marker);
                 }
             }

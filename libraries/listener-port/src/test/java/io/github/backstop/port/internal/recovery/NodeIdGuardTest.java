@@ -212,7 +212,8 @@ class NodeIdGuardTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        ''             | own        | db:5432   | ''
+        ''             | own        | db        | ''
+        ''             | own        | db:5432   | no pool has the database of shop.database
         c,server,P100  | own        | db        | ''
         aa,server,P100 | own        | db        | ''
         a,server,P100  | own        | db        | a prepared branch has the old id

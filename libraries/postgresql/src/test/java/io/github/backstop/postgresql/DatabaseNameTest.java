@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.internal.platform.PoolDatabase;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Recovery on a new host matches crash markers, which have the driver's name, with the properties of pools. */
+class DatabaseNameTest {
+    private final BackstopXADataSource source = new BackstopXADataSource();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db", "db:5432", "db:6000", "a,b", "a:6000,b", "a,b:6000", "10.0.0.1", "[::1]", "[::1]:6000",
+        "[::1],b"})
+    void ofAUrl(String hosts) {
+        String url = "jdbc:postgresql://" + hosts + "/shop?socketTimeout=60";
+        source.setUrl(url);
+
+        assertThat(source.getUrl()).startsWith(PoolDatabase.postgresqlName(Map.of("url", url)) + "?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5432, 6000})
+    void ofAServerNameAndAPort(int port) {
+        source.setServerNames(new String[] {"db"});
+        source.setPortNumbers(new int[] {port});
+        source.setDatabaseName("shop");
+        source.setSocketTimeout(60);
+
+        assertThat(source.getUrl()).startsWith(PoolDatabase.postgresqlName(
+                Map.of("serverName", "db", "portNumber", Integer.toString(port), "databaseName", "shop")) + "?");
+    }
+}
