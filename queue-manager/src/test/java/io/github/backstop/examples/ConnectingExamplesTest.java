@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** queue-manager/docs/connecting-examples.md links the programs that run here, and shows what they print. */
 @ClientTest
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("queue-manager")
 class ConnectingExamplesTest {
 
     private final ChapterPrograms chapter;

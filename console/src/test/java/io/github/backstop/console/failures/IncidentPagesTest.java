@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the overview, a port's page and the check say about a real port that is in trouble or was set up wrongly. */
-@Tag("slow")
+@Tag("console")
 class IncidentPagesTest extends WatchedOrders {
     private final TestNaming naming = TestNaming.open();
     private final BackstopListenerPort object = new BackstopListenerPort();

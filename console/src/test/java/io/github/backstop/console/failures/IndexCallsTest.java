@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts at a proxy what the index costs beside the queue watch, whose calls the adapter's tests count. */
-@Tag("slow")
+@Tag("console")
 class IndexCallsTest extends Incident {
     private static final Duration REFRESH = Duration.ofSeconds(2);
     private static final int CALLS_FOR_A_CHANGE = 80;
@@ -99,7 +99,6 @@ class IndexCallsTest extends Incident {
 
     /** Set backstop.messages for another number. */
     @Test
-    @Tag("console")
     void aFullReadCostsOneCallForEachMessageWhateverItsOrigin() throws Exception {
         int depth = Integer.getInteger("backstop.messages", 3000);
         queueManager.mqsc("ALTER QLOCAL(SHARED) MAXDEPTH(%d)\nALTER QMGR MAXUMSGS(%<d)".formatted(depth));

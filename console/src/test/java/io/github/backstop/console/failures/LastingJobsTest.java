@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One server with the embedded database. */
@@ -30,6 +31,7 @@ class LastingJobsTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void afterARestartAJobIsInterruptedWithItsCountsAndCanBeResumed() throws Exception {
         sender.put("BOQ", 2, i -> Sender.text("order " + i));
         List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::messageId).toList();

@@ -24,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MessageSearchTest extends Incident {
@@ -33,6 +34,7 @@ class MessageSearchTest extends Incident {
     }
 
     @Test
+    @Tag("console")
     void pagesReachEveryMessageInBothDirections() throws Exception {
         Random random = new Random(20);
         sender.put("DLQ", 1050, i -> Sender.dead(2051 + random.nextInt(3), "ORDERS", "", random.nextInt(24),

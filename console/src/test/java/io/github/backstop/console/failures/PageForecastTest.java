@@ -74,7 +74,7 @@ class PageForecastTest extends WatchedOrders {
         assertThat(port.getMoved()).isZero();
     }
 
-    @Tag("slow")
+    @Tag("console")
     @ParameterizedTest
     @CsvSource({"0, keepOrder=false, false", "0, '', true", "3, '', false"})
     void withTime(int threshold, String settings, boolean ordered) throws Exception {

@@ -66,6 +66,7 @@ class ResendTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void itStopsOnALaterRunOfFailuresAndCanBeResumed() throws Exception {
         fixed = true;
         startedPort("ORDERS", 5);

@@ -80,6 +80,7 @@ class SubscriberTest extends WatchedOrders {
     }
 
     @Test
+    @Tag("slow")
     void aMovedPublicationIsReportedAndResentWhileThePortIsStopped() throws Exception {
         start(DURABLE + "maximumRetries=5");
         publish("bad");

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class AutomaticReconnectTest {
     }
 
     @Test
+    @Tag("queue-manager")
     void aStoppedConnectionComesBack() throws Exception {
         start(0, null);
         try (ReconnectingClient client = connect(WMQConstants.WMQ_CLIENT_RECONNECT)) {

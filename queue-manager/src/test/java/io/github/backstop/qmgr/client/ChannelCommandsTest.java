@@ -13,12 +13,14 @@ import com.ibm.mq.headers.pcf.PCFMessageAgent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Channels between queue managers are run by PCF and MQSC (rules E-10, E-19). */
 @ClientTest
+@Tag("queue-manager")
 class ChannelCommandsTest {
 
     private static final String CHANNEL = "QM1.TO.QM2";

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of a message that the receiving end of a channel cannot put, beyond the table in ChannelTableTest. */
 @ClientTest
+@Tag("queue-manager")
 class ChannelDispositionTest {
 
     private LinkedQueueManagers mq;

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** SET CHLAUTH and SET_CHLAUTH_REC: what ACTION does, which words go together, and which rules an inquiry means. */
 @ClientTest
+@Tag("queue-manager")
 class ChannelRuleActionsTest {
 
     @RegisterExtension

@@ -22,10 +22,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that find the queue manager by a client channel definition table (CCDT) in JSON. */
 @ClientTest
+@Tag("queue-manager")
 class ClientChannelTableTest {
 
     @KeptDir

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Both ends of a client's channel, defined at the queue manager under one name, as IBM's guide does it (C-40). */
 @ClientTest
+@Tag("queue-manager")
 class ClientConnectionChannelTest {
 
     @KeptDir

@@ -7,6 +7,7 @@ import com.ibm.mq.MQMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reasons that belong to single commands, each by its cause, as the client reads them in the response. */
 @ClientTest
+@Tag("queue-manager")
 class CommandReasonsTest {
 
     @RegisterExtension

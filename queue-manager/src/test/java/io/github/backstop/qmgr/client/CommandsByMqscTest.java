@@ -17,11 +17,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** MQSC that IBM's PCFMessageAgent sends in an envelope, and what the client sees of it (rules E-9 to E-20). */
 @ClientTest
+@Tag("queue-manager")
 class CommandsByMqscTest {
 
     @RegisterExtension

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** COD, the report that a message was got (rules ). */
 @ClientTest
+@Tag("queue-manager")
 class DeliveryReportTest {
 
     @RegisterExtension

@@ -18,11 +18,13 @@ import jakarta.jms.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Section 5: exception reports, made by the client for messages that became undeliverable. */
 @ClientTest
+@Tag("queue-manager")
 class ExceptionReportTest {
 
     private static final int DISCARD = ReportOption.DISCARD_MSG.bits();

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The report that a message has outlived itself (rules ). */
 @ClientTest
+@Tag("queue-manager")
 class ExpirationReportTest {
 
     @RegisterExtension

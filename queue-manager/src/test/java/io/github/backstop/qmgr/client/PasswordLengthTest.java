@@ -7,11 +7,13 @@ import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.util.Hashtable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Passwords of any length are taken, in clear text (to FAP level 12) and scrambled in blocks (from 13 on). */
 @ClientTest
+@Tag("queue-manager")
 class PasswordLengthTest {
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reports about messages that were sent in segments (rules B-24 and B-33 to B-38). */
 @ClientTest
+@Tag("queue-manager")
 class SegmentReportTest {
 
     private static final int NOW = CMQC.MQGMO_NO_SYNCPOINT;

@@ -15,11 +15,13 @@ import jakarta.jms.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The table of selectors that the parser is tested with, as the client has it evaluated. */
 @ClientTest
+@Tag("queue-manager")
 class SelectorTableTest {
 
     @RegisterExtension

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.ibm.mq.constants.CMQC;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A security setting of a start-up script that cannot be checked keeps clients out. */
 @ClientTest
+@Tag("queue-manager")
 class StartupSecurityTest {
 
     private static int connect(SecuredQueueManager mq, String channel) {

@@ -24,10 +24,12 @@ import java.util.logging.Logger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** SHARECNV(0): a socket for each connection and session, and older shapes of segments (protocol spec 1.1). */
 @ClientTest
+@Tag("queue-manager")
 class UnsharedConversationTest {
 
     private final List<LogRecord> warnings = new CopyOnWriteArrayList<>();

@@ -36,6 +36,7 @@ class ChangedQueueTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ASF", "NON_ASF", "MARKING"})
+    @Tag("slow")
     void thePortReadsTheNewQueueWithItsThreshold(Consumers consumer) throws Exception {
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
             if (message.getBody(String.class).startsWith("bad")) {

@@ -96,6 +96,7 @@ class MoverQueueManagerTest extends MoverFixture {
     }
 
     @Test
+    @Tag("slow")
     void thePortIsStoppedIfTheMoverNeverFindsTheMessage() throws Exception {
         AtomicReference<Activation> activation = new AtomicReference<>();
         Delegate idle = new Delegate() {

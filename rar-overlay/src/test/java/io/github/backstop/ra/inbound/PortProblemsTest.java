@@ -104,6 +104,7 @@ class PortProblemsTest {
     }
 
     @Test
+    @Tag("slow")
     void stopAndStartEndOnASilentNetwork() throws Exception {
         try (Wire wire = new Wire(site.queueManager().port())) {
             site.time().holdLimits(true); // they pass only where the test waits for that

@@ -128,6 +128,7 @@ class ReadAllMembersTest {
     }
 
     @Test
+    @Tag("slow")
     void membersComeAndGoWhileThePortStaysStarted() throws Exception {
         group.down(1);
         ListenerPortMXBean port = start(spec -> spec.setRecoveryRetries("0"));

@@ -49,6 +49,7 @@ class RoundTripsTest {
 
     @ParameterizedTest
     @CsvSource({"ASF, true", "MARKING, true", "SELECTING, true", "ASF, false", "MARKING, false"})
+    @Tag("adapter")
     void aBacklogDoesNotPassThroughTheFinder(Consumers consumer, boolean xa) throws Exception {
         TestBean.Handler overlapping = overlapAtFirst();
         bean = xa ? TestBean.transacted("bean", overlapping) : TestBean.withoutTransaction("bean", overlapping);

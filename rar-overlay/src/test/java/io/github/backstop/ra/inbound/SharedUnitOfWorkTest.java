@@ -41,6 +41,7 @@ class SharedUnitOfWorkTest extends ReplyingSite {
     @ParameterizedTest
     @CsvSource({"ASF, , false, 4", "MARKING, , false, 4", "ASF, OUT, false, 5", "ASF, queue://QM1/OUT, false, 5",
         "ASF, OUT, true, 6", "MARKING, OUT, true, 6", "NON_ASF, OUT, true, 6"})
+    @Tag("adapter")
     void oneSessionNeedsFourRoundTripsAndOneMoreForAReplyAndForARow(Consumers consumer, String queue, boolean row,
                                                                     int roundTrips) throws Exception {
         TestBean bean = bean((message, transaction) -> {

@@ -64,6 +64,7 @@ class StandbyTest {
 
     @ParameterizedTest
     @CsvSource({"ASF, SHARE", "NON_ASF, NOSHARE", "production, SHARE", "production, NOSHARE", "engine, SHARE"})
+    @Tag("slow")
     void theSecondPortStandsByAndTakesOverInOrder(String kind, String attribute) throws Exception {
         site.queueManager().mqsc("ALTER QLOCAL(Q1) " + attribute);
         List<ListenerPortMXBean> ports = awaitRoles(activate("one", settings(kind)), activate("two", settings(kind)));

@@ -94,6 +94,7 @@ class UnwantedMessagesTest {
 
     @ParameterizedTest
     @MethodSource("otherWaysToTheQueue")
+    @Tag("slow")
     void whatAnotherPortOnTheQueueSelectsStaysHoweverThatOneReachesIt(Consumer<BackstopActivationSpec> way)
             throws Exception {
         site = new Site(QUEUES + "\nDEFINE QALIAS(ALIAS) TARGET(Q1)");

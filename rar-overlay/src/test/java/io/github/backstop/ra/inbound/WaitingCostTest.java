@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What waiting messages and the attempts of a pause cost in round trips, counted at a proxy. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class WaitingCostTest {
 
     private final Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOQNAME(BOQ) MAXDEPTH(9999)");

@@ -108,6 +108,7 @@ class KeptObjectsTest extends OutboundFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "shop"})
+    @Tag("slow")
     void temporaryDestinationsDoNotFillTheChannelAndEndWithTheirConnection(String clientId) throws Exception {
         queueManager.mqsc("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1) MAXINST(20)");
         managed.setClientId(clientId);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts at a proxy what an open overview costs, in virtual time. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class CallBudgetTest {
     private static final Duration REFRESH = Duration.ofSeconds(2);
     private static final int REFRESHES_PER_INTERVAL = 30;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ class BackstopTest {
     @ParameterizedTest
     @ValueSource(strings = {"ports", "put", "explain", "doctor", "dlq", "migrate", "overlay", "qmgr", "completion",
         "install-client"})
+    @Tag("slow")
     void allCommandsShareTheirConventions(String command) {
         assertThat(CommandRun.of(command, "--help").out()).contains("backstop " + command);
         assertThat(CommandRun.of(command, "--version").out())

@@ -8,10 +8,12 @@ import io.github.backstop.connector.DeadHost;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each command that connects reaches the standby when the first host of its list does not answer. */
+@Tag("slow")
 class DeadFirstHostTest {
 
     @ParameterizedTest

@@ -83,6 +83,7 @@ class DoctorTest {
     }
 
     @Test
+    @Tag("tools")
     void playsTheScenariosAndLeavesNothingBehind() {
         try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).start()) {
             CommandRun run = CommandRun.on(mq, "doctor --scratch IN,BOQ");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class GroupDoctorTest {
 
     @Test
+    @Tag("tools")
     void eachMemberIsChecked() {
         try (EmbeddedQueueManager first = EmbeddedQueueManager.named("QM1").mqsc("DEFINE QLOCAL(Q)").start();
                 EmbeddedQueueManager second = EmbeddedQueueManager.named("QM2").start()) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Counts what the periodic work and an operator's actions read and write. Needs PostgreSQL's programs. */
 @Tag("external")
+@Tag("console")
 class FleetCostTest {
     @RegisterExtension
     static final SharedPostgres POSTGRES = new SharedPostgres();

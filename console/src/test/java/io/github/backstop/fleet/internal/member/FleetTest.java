@@ -71,6 +71,7 @@ class FleetTest {
     }
 
     @Test
+    @Tag("console")
     void thePageShowsAChangeThatIsPendingOnlyOnAnotherServer() {
         List.of(onOne, onTwo).forEach(port ->
                 port.with("forecast", new OpenForecast("Moved.", "flow", -1, 0, 0, -1, 900, "", 0)));
@@ -83,6 +84,7 @@ class FleetTest {
     }
 
     @Test
+    @Tag("console")
     void theOverviewShowsAnInvalidSavedValueOfAnotherServersPort() throws Exception {
         two.deploy("refunds", 0).with("savedSettings", new SavedSettings(List.of(), "retryFor=30m is invalid", ""));
 
@@ -106,6 +108,7 @@ class FleetTest {
     }
 
     @Test
+    @Tag("console")
     void aStopCoversAllServersOrTheChosenOneAndSaysWhich() {
         assertThat(one.send("POST /ports/lp/orders/stop?server=two")).startsWith("200")
                 .contains("lp/orders is now stopped on two.");
@@ -125,6 +128,7 @@ class FleetTest {
     }
 
     @Test
+    @Tag("console")
     void anAnswerForOneServerNamesItWhileThereAreOthers() {
         for (String verb : List.of("stop", "start")) {
             String notice = "This covers only the server two, of 2 servers. To cover all, use: " + verb + "-everywhere";
@@ -177,6 +181,7 @@ class FleetTest {
     }
 
     @Test
+    @Tag("console")
     void aServerThatShutsDownIsShownSoUntilItRunsAgain() {
         two.close();
         await().untilAsserted(() -> assertThat(one.send("GET /fleet/servers")).contains("\"LEFT\""));
@@ -189,6 +194,7 @@ class FleetTest {
     }
 
     @Test
+    @Tag("console")
     void aPortThatOnlyAnotherServerHasIsShownAndStopped() throws Exception {
         two.deploy("refunds", 7);
 

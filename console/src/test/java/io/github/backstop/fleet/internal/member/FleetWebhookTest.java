@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two servers that share a database and a webhook. Needs PostgreSQL's programs. */
 @Tag("external")
+@Tag("console")
 class FleetWebhookTest {
     @RegisterExtension
     static final SharedPostgres POSTGRES = new SharedPostgres();

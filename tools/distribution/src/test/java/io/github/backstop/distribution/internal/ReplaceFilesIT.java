@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -54,6 +55,7 @@ class ReplaceFilesIT {
     }
 
     @Test
+    @Tag("slow")
     void onlyTheFilesThatAUserEditsOrAddsStay() throws Exception {
         Map<String, String> kept = installed.checksums();
         kept.keySet().removeIf(name -> !name.matches(EDITABLE) && !OWN.contains(name));

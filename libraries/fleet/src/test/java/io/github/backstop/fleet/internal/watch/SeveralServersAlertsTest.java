@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.fleet.internal.member.SimulatedPort.Fault;
 import io.github.backstop.fleet.internal.member.SimulatedServer;
 import javax.management.JMException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
 
     @ParameterizedTest
     @CsvSource({"LOST_DIRECTORY, NONE, false", "LOST_DIRECTORY, NONE, true", "POISON_IN_ORDER, NONE_AND_IDLE, false"})
+    @Tag("console")
     void anIdleServerGetsItsEndAfterFifteenMinutes(Fault fault, Fault ofA, boolean restart) throws JMException {
         fleet.faults.put("a", ofA);
         passWithOnB(fault);
