@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.port.internal.platform.PoolDatabase;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery on a new host matches crash markers, which have the driver's name, with the properties of pools. */
@@ -13,8 +14,8 @@ class DatabaseNameTest {
     private final BackstopXADataSource source = new BackstopXADataSource();
 
     @ParameterizedTest
-    @ValueSource(strings = {"db", "db:5432", "db:6000", "a,b", "a:6000,b", "a,b:6000", "10.0.0.1", "[::1]", "[::1]:6000",
-        "[::1],b"})
+    @ValueSource(strings = {"db", "db:5432", "db:6000", "a,b", "a:6000,b", "a,b:6000", "10.0.0.1", "[::1]",
+        "[::1]:6000", "[::1],b"})
     void ofAUrl(String hosts) {
         String url = "jdbc:postgresql://" + hosts + "/shop?socketTimeout=60";
         source.setUrl(url);
@@ -23,14 +24,14 @@ class DatabaseNameTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 5432, 6000})
-    void ofAServerNameAndAPort(int port) {
+    @CsvSource({"0, shop", "5432, shop", "6000, shop", "5432, my shop$"})
+    void ofAServerNameAndAPort(int port, String database) {
         source.setServerNames(new String[] {"db"});
         source.setPortNumbers(new int[] {port});
-        source.setDatabaseName("shop");
+        source.setDatabaseName(database);
         source.setSocketTimeout(60);
 
         assertThat(source.getUrl()).startsWith(PoolDatabase.postgresqlName(
-                Map.of("serverName", "db", "portNumber", Integer.toString(port), "databaseName", "shop")) + "?");
+                Map.of("serverName", "db", "portNumber", Integer.toString(port), "databaseName", database)) + "?");
     }
 }

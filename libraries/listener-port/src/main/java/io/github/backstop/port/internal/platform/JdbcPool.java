@@ -54,7 +54,7 @@ public record JdbcPool(String name, List<String> jndiNames, String className, En
     /** Returns this data source as it stands if recovery asks only those others. */
     JdbcPool recoveredThrough(List<JdbcPool> others) {
         return enlistment != Enlistment.XA || others.stream().anyMatch(other -> other.enlistment == Enlistment.XA
-                && other.className.equals(className) && other.database.equals(database)) ? this
+                && other.className.equals(className) && other.database.isSameAs(database)) ? this
                 : new JdbcPool(name, jndiNames, className, Enlistment.XA_WITHOUT_RECOVERY, socketTimeout, mistakes,
                         database, wrappedClass);
     }

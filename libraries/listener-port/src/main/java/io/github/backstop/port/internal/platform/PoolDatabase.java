@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.platform;
 
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -55,12 +56,18 @@ public record PoolDatabase(String exactName, String address, String user, String
         }
         String port = properties.getOrDefault("portNumber", "0");
         return "jdbc:postgresql://" + properties.getOrDefault("serverName", "localhost")
-                + (port.equals("0") ? "" : ":" + port) + "/" + properties.getOrDefault("databaseName", "");
+                + (port.equals("0") ? "" : ":" + port) + "/"
+                + URLEncoder.encode(properties.getOrDefault("databaseName", ""), StandardCharsets.UTF_8);
     }
 
     /** Returns the name in the form that all pools of this database share. */
     public String name() {
         return comparable(exactName);
+    }
+
+    boolean isSameAs(PoolDatabase other) {
+        return name().equals(other.name()) && address.equals(other.address) && user.equals(other.user)
+                && stateDirectory.equals(other.stateDirectory);
     }
 
     /** Returns a database's name without PostgreSQL's default port, which its driver adds to some URLs. */

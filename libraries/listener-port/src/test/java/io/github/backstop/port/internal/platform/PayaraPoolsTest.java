@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,6 +119,17 @@ class PayaraPoolsTest {
                 bean(Bean.class, Map.of("ConnectorDescriptor", descriptor)));
 
         assertThat(pools.foreign()).hasSize(foreign);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', XA", "5432, XA", "6000, XA_WITHOUT_RECOVERY"})
+    void theDomainsPoolRecoversAnApplicationsHoweverTheyGiveTheDefaultPort(String port, Enlistment expected) {
+        JdbcPool ofDomain = JdbcPool.of("jdbc/shop", JdbcPool.BACKSTOP_POSTGRESQL, Enlistment.XA,
+                Map.of("url", "jdbc:postgresql://db/shop"));
+        JdbcPool ofApplication = JdbcPool.of("java:app/shop", JdbcPool.BACKSTOP_POSTGRESQL, Enlistment.XA,
+                Map.of("serverName", "db", "portNumber", port, "databaseName", "shop"));
+
+        assertThat(ofApplication.recoveredThrough(List.of(ofDomain)).enlistment()).isEqualTo(expected);
     }
 
     @Test
