@@ -12,22 +12,25 @@ import java.util.List;
 /**
  * The XA pools that Payara's recovery asks, without those that the server was installed with.
  *
- * @param foreign   the names of the pools that are not Backstop's, whose branches it cannot list
+ * @param foreign   the names of the pools whose branches Backstop does not check for the old node id
  * @param databases those of Backstop's data sources, as their crash markers name them
  */
 public record PayaraXaPools(List<String> foreign, List<String> databases) {
     private static final String OWN_FACTORIES = "io.github.backstop.ra.outbound.";
     private static final String BUILT_IN_FACTORY = "jms/__defaultConnectionFactory";
     private static final String BUILT_IN_POOL = BUILT_IN_FACTORY + "-Connection-Pool";
+    /** Where the build puts it in each data source's jar, relative to that data source. */
+    private static final String GUARD = "internal/port/internal/recovery/NodeIdGuard.class";
 
     public static PayaraXaPools read() throws ReflectiveOperationException {
         List<Object> all = new ArrayList<>(PayaraSetup.resources());
         PayaraSetup.resourcesOfApplications().forEach(all::addAll);
-        return of(all, PayaraSetup.service("com.sun.appserv.connectors.internal.api.ConnectorRuntime"));
+        return of(all, PayaraSetup.service("com.sun.appserv.connectors.internal.api.ConnectorRuntime"),
+                PayaraXaPools.class.getClassLoader());
     }
 
     /** @param all the resources of the domain, and of each application and module */
-    static PayaraXaPools of(List<?> all, Object connectors) throws ReflectiveOperationException {
+    static PayaraXaPools of(List<?> all, Object connectors, ClassLoader libraries) throws ReflectiveOperationException {
         // Every Payara has a default data source, so finding none means that the types were renamed.
         if (ofKind(all, "JdbcConnectionPool").findAny().isEmpty()) {
             throw new ClassNotFoundException("JdbcConnectionPool");
@@ -35,7 +38,7 @@ public record PayaraXaPools(List<String> foreign, List<String> databases) {
         List<String> foreign = new ArrayList<>();
         List<String> databases = new ArrayList<>();
         for (JdbcPool pool : PayaraPools.read(all)) {
-            if (pool.savesDecisions()) {
+            if (pool.savesDecisions() && !hasJarWithoutGuard(pool, libraries)) {
                 databases.add(pool.database().exactName());
             } else if (pool.enlistment() == Enlistment.XA) {
                 foreign.add(pool.name());
@@ -48,6 +51,13 @@ public record PayaraXaPools(List<String> foreign, List<String> databases) {
             }
         }
         return new PayaraXaPools(foreign, databases);
+    }
+
+    /** A jar older than 0.11.0 can stay beside a newer adapter, and never waits for the old node id. */
+    private static boolean hasJarWithoutGuard(JdbcPool pool, ClassLoader libraries) {
+        String path = pool.className().replace('.', '/');
+        return libraries.getResource(path + ".class") != null
+                && libraries.getResource(path.substring(0, path.lastIndexOf('/') + 1) + GUARD) == null;
     }
 
     /** A user can point the default factory at another pool. */
