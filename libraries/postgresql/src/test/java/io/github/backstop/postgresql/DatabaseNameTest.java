@@ -24,6 +24,22 @@ class DatabaseNameTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"shop$", "shop%24", "büro", "b%c3%bcro", "my+shop", "my%20shop", "a%2Fb", "a,b,c",
+        "100%25"})
+    void ofAUrlWhoseDatabaseHasSpecialCharacters(String database) {
+        String url = "jdbc:postgresql://db/" + database + "?socketTimeout=60";
+        source.setUrl(url);
+
+        assertThat(source.getUrl()).startsWith(PoolDatabase.postgresqlName(Map.of("url", url)) + "?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc:postgresql://db:5432/100%", "no URL"})
+    void anInvalidUrlIsItsOwnName(String url) {
+        assertThat(PoolDatabase.postgresqlName(Map.of("url", url))).isEqualTo(url);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, shop", "5432, shop", "6000, shop", "5432, my shop$"})
     void ofAServerNameAndAPort(int port, String database) {
         source.setServerNames(new String[] {"db"});

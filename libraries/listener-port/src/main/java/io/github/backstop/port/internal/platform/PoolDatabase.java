@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.platform;
 
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -23,6 +24,7 @@ public record PoolDatabase(String exactName, String address, String user, String
     private static final String ADDRESS = "(?i)(serverName|port|portNumber|database|databaseName|instanceName"
             + "|serviceName|TNSEntryName)";
     private static final Pattern ADDRESS_IN_URL = Pattern.compile("[?&;]" + ADDRESS + "=[^&;]*");
+    private static final Pattern DATABASE_IN_URL = Pattern.compile("(?<=/)[^/]+$");
     private static final Pattern DEFAULT_PORT = Pattern.compile(":(5432|0)(?=[,/])");
     private static final Pattern HOST_WITHOUT_PORT = Pattern.compile("(?<=//|,)([^:,/]+|\\[[^]]+])(?=[,/])");
 
@@ -52,12 +54,23 @@ public record PoolDatabase(String exactName, String address, String user, String
     /** The driver adds the default port to the hosts of a URL, but not to a {@code serverName}. */
     public static String postgresqlName(Map<String, String> properties) {
         if (properties.containsKey("url")) {
-            return HOST_WITHOUT_PORT.matcher(properties.get("url").split("\\?", 2)[0]).replaceAll("$1:5432");
+            String url = withEncodedDatabase(properties.get("url").split("\\?", 2)[0]);
+            return HOST_WITHOUT_PORT.matcher(url).replaceAll("$1:5432");
         }
         String port = properties.getOrDefault("portNumber", "0");
         return "jdbc:postgresql://" + properties.getOrDefault("serverName", "localhost")
                 + (port.equals("0") ? "" : ":" + port) + "/"
                 + URLEncoder.encode(properties.getOrDefault("databaseName", ""), StandardCharsets.UTF_8);
+    }
+
+    /** The driver decodes the database's name, and encodes it again in its own way. */
+    private static String withEncodedDatabase(String url) {
+        try {
+            return DATABASE_IN_URL.matcher(url).replaceFirst(name ->
+                    URLEncoder.encode(URLDecoder.decode(name.group(), StandardCharsets.UTF_8), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException refusedByTheDriverToo) {
+            return url;
+        }
     }
 
     /** Returns the name in the form that all pools of this database share. */
