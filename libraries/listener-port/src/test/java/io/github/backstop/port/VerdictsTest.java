@@ -9,11 +9,13 @@ import io.github.backstop.port.internal.poison.FailureCount;
 import io.github.backstop.port.internal.poison.FailureRecord;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.Outcome;
+import io.github.backstop.port.internal.poison.PutBackWorker;
 import io.github.backstop.port.internal.poison.Suspect;
 import io.github.backstop.port.internal.poison.Verdict;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.port.support.PortFixture;
+import io.github.backstop.port.support.QueueModel;
 import io.github.backstop.port.support.QuietPortLog;
 import io.github.backstop.port.support.SimulatedQueue;
 import java.net.ConnectException;
@@ -85,6 +87,24 @@ class VerdictsTest {
         slow.completed(DeliveryOutcome.COMMITTED, null);
         assertThat(record().putBacks().isEmpty()).isTrue();
         fail(begin("other", 1), KNOWN);
+        assertThat(record().putBacks().owes(MESSAGE)).isFalse();
+    }
+
+    /** A rollback precedes its verdict, so only the delivery's start tells the put-back that it was overtaken. */
+    @Test
+    void aLastDeliveryWithoutAVerdictWithdrawsThePutBack() {
+        open(2);
+        QueueModel messages = new QueueModel(2);
+        messages.putBackedOut("m");
+        assertThat(fail(begin("m", 1), UNKNOWN).verdict()).isEqualTo(Verdict.PUT_BACK);
+        begin("m", 2);
+        messages.rollBackElsewhere("m");
+
+        try (PutBackWorker worker = new PutBackWorker(record().putBacks(), messages)) {
+            worker.runDue();
+        }
+
+        assertThat(messages.find(MESSAGE)).hasValue(2);
         assertThat(record().putBacks().owes(MESSAGE)).isFalse();
     }
 
