@@ -108,7 +108,6 @@ class FleetTest {
     }
 
     @Test
-    @Tag("console")
     void aStopCoversAllServersOrTheChosenOneAndSaysWhich() {
         assertThat(one.send("POST /ports/lp/orders/stop?server=two")).startsWith("200")
                 .contains("lp/orders is now stopped on two.");
