@@ -104,6 +104,7 @@ public final class PortOutages {
 
     void attemptNow() {
         if (pause != null && (pause.nextAttempt != null || !(consumer.isStartUnderWay() || allSessionsBusy()))) {
+            pause.nextAttempt = null; // the consumer opens later, and the caller may read the status first
             consumer.reopen();
         }
     }

@@ -50,6 +50,23 @@ class PausedPortTest extends RetryForFixture {
     }
 
     @Test
+    void anAttemptOnRequestReplacesTheScheduledOneBeforeItsConsumerOpens() {
+        PortFixture fixture = new PortFixture("outageDetection", "true", "maximumRetries", "5").open();
+        fixture.deliver("first", 1, DeliveryOutcome.ROLLED_BACK, KNOWN);
+        PortOutages outages = fixture.port.outages();
+        assertThat(outages.status().orElseThrow().nextAttempt()).isPresent();
+
+        outages.tryNow();
+
+        assertThat(outages.status().orElseThrow().nextAttempt()).isEmpty();
+        outages.tryNow();
+        fixture.work.runAll();
+        fixture.deliver("first", 2, DeliveryOutcome.COMMITTED, null);
+        fixture.work.runAll();
+        assertThat(fixture.port.state().kind()).isEqualTo(Kind.STARTED);
+    }
+
+    @Test
     void aLostConnectionIsNoPause() {
         SimulatedQueue queue = ordered();
 
