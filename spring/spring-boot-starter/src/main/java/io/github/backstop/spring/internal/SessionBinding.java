@@ -7,6 +7,7 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import org.springframework.jms.connection.JmsResourceHolder;
+import org.springframework.jms.support.JmsUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -22,6 +23,7 @@ final class SessionBinding implements TransactionSynchronization {
     private boolean openToErrorHandler;
     private boolean suspended;
     private boolean databaseCommitted;
+    private boolean commitsAtLookup;
 
     /** @param cached whether the container caches its sessions, which Spring keeps out of its transaction */
     SessionBinding(Session session, ConnectionFactory factory, boolean cached) {
@@ -36,6 +38,7 @@ final class SessionBinding implements TransactionSynchronization {
     }
 
     void unbind() {
+        commitsAtLookup = false;
         TransactionSynchronizationManager.unbindResourceIfPossible(factory);
     }
 
@@ -86,6 +89,22 @@ final class SessionBinding implements TransactionSynchronization {
     public void afterCommit() {
         databaseCommitted = true; // a commit here, and the port's after it, would cost each message a round trip
         DeliverySession.endBeforeNextUse(Fate.COMMITTED);
+        if (TransactionSynchronizationManager.hasResource(factory)) {
+            commitNow(); // an earlier callback's JmsTemplate has opened a session, which later ones find
+        } else {
+            commitsAtLookup = true;
+            TransactionSynchronizationManager.bindResource(factory, new CommitAtLookup());
+        }
+    }
+
+    private void commitNow() {
+        commitsAtLookup = false;
+        DeliverySession.endBeforeNextUse(Fate.OPEN);
+        try {
+            session.commit();
+        } catch (JMSException e) {
+            throw JmsUtils.convertJmsAccessException(e);
+        }
     }
 
     @Override
@@ -99,6 +118,20 @@ final class SessionBinding implements TransactionSynchronization {
     void commitIfDatabaseHas() throws JMSException {
         if (databaseCommitted) {
             session.commit();
+        }
+    }
+
+    /**
+     * Keeps a callback's JmsTemplate, which sends on a session of its own, from overtaking the listener's messages. The
+     * template first looks for a bound session. Spring then asks the holder whether it is void, and drops it.
+     */
+    private final class CommitAtLookup extends JmsResourceHolder {
+        @Override
+        public boolean isVoid() {
+            if (commitsAtLookup) {
+                commitNow();
+            }
+            return true;
         }
     }
 }
