@@ -111,6 +111,8 @@ final class SessionBinding implements TransactionSynchronization {
     public void afterCompletion(int status) {
         if (status != STATUS_COMMITTED) {
             DeliverySession.endBeforeNextUse(Fate.ROLLED_BACK); // or a later callback could commit the message
+        } else if (!databaseCommitted) {
+            afterCommit(); // Spring skipped it, because an earlier callback's has thrown
         }
     }
 

@@ -188,7 +188,7 @@ final class SequenceListener {
                     inHandler = true;
                     catching(inner, label); // or Spring's container would replace its session
                 });
-                case BEFORE_COMMIT, AFTER_COMMIT, AFTER_ROLLBACK -> {
+                case BEFORE_COMMIT, AFTER_COMMIT, FIRST_AFTER_COMMIT, AFTER_ROLLBACK -> {
                     if (TransactionSynchronizationManager.isSynchronizationActive()) {
                         TransactionSynchronizationManager.registerSynchronization(new Callback(scope, inner));
                     }
@@ -288,6 +288,11 @@ final class SequenceListener {
 
     private record Callback(Step when, Runnable steps) implements TransactionSynchronization {
         @Override
+        public int getOrder() {
+            return when == Step.FIRST_AFTER_COMMIT ? HIGHEST_PRECEDENCE : LOWEST_PRECEDENCE;
+        }
+
+        @Override
         public void beforeCommit(boolean readOnly) {
             if (when == Step.BEFORE_COMMIT) {
                 steps.run();
@@ -296,7 +301,7 @@ final class SequenceListener {
 
         @Override
         public void afterCommit() {
-            if (when == Step.AFTER_COMMIT) {
+            if (when == Step.AFTER_COMMIT || when == Step.FIRST_AFTER_COMMIT) {
                 steps.run();
             }
         }

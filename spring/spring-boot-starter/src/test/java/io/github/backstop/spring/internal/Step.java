@@ -5,6 +5,8 @@ package io.github.backstop.spring.internal;
 enum Step {
     // scopes: database transactions, a JMS transaction, callbacks, the error handler and a catch block
     REQUIRED, REQUIRES_NEW, NOT_SUPPORTED, NESTED, JMS_TRANSACTION, BEFORE_COMMIT, AFTER_COMMIT, AFTER_ROLLBACK,
+    /** A callback whose order puts it before the session's commit. */
+    FIRST_AFTER_COMMIT,
     HANDLER, CATCH,
     END,
     ROW,
