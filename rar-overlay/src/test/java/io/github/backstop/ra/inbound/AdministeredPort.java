@@ -12,6 +12,7 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.ListenerPortSettings;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
 import jakarta.jms.JMSException;
@@ -46,6 +47,7 @@ abstract class AdministeredPort {
     final TestBean bean = service.bean("bean");
     ListenerPortMXBean port;
     private final TestNaming naming = TestNaming.open();
+    private final AdapterLog closings = new AdapterLog("io.github.backstop");
     private Source source;
 
     @BeforeEach
@@ -57,14 +59,21 @@ abstract class AdministeredPort {
 
     @AfterEach
     void noConnectionIsLeft() {
-        try (site; naming) {
+        try (site; naming; closings) {
             site.time().resume();
             site.deactivateAll();
             await().untilAsserted(() -> {
                 site.time().skip(Duration.ofSeconds(5));
-                assertThat(mqsc("DISPLAY CONN(*) CHANNEL")).doesNotContain("CHANNEL(APP)");
+                assertThat(mqsc("DISPLAY CONN(*) CHANNEL").lines().filter(line -> line.contains("CHANNEL(APP)")))
+                        .hasSize(leftByIbmsClient());
             });
         }
+    }
+
+    /** A rare race in the client makes a close throw without disconnecting; see {@code KeepAliveRace}. */
+    private int leftByIbmsClient() {
+        return (int) closings.lines().stream().filter(line -> line.startsWith("BSTP0115W")
+                && line.contains("jmsConnectionKeepAliveThreadInstance")).count();
     }
 
     void start(Source from, int threshold, String settings) throws IOException, ResourceException {
