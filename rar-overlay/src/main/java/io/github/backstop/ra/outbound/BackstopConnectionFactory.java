@@ -113,7 +113,7 @@ public class BackstopConnectionFactory
 
     Lease allocate(UserRequest user) throws JMSException {
         try {
-            Lease lease = rules().allocate(transaction(), () -> (Lease) manager.allocateConnection(factory, user));
+            Lease lease = allocateFrom(() -> (Lease) manager.allocateConnection(factory, user));
             lastAccepted = user;
             return lease;
         } catch (ResourceException e) {
@@ -123,12 +123,34 @@ public class BackstopConnectionFactory
         }
     }
 
+    private Lease allocateFrom(PoolRules.Allocation pool) throws ResourceException {
+        Object committed = factory.committedTransaction().orElse(null);
+        if (committed != null) {
+            boolean reserved = factory.reservations().hasFreeConnection(committed);
+            Lease lease = rules().allocateAfterCommit(committed, reserved, pool);
+            if (reserved) {
+                lease.limitToOneCall(); // a handle must not be open when the pool hears of the commit
+            }
+            return lease;
+        }
+        ThreadTransaction transaction = transaction();
+        Lease lease = rules().allocate(transaction, pool);
+        if (transaction.key() != null && lease.physical().mode() != PhysicalConnection.Mode.NONE) {
+            lease.managed().noteReservation(transaction.key());
+        }
+        return lease;
+    }
+
     PoolRules rules() {
         return factory.poolRules();
     }
 
     boolean supportsTransactions() {
         return factory.supportsTransactions();
+    }
+
+    boolean isAfterCommit() {
+        return factory.committedTransaction().isPresent();
     }
 
     ThreadTransaction transaction() {

@@ -28,6 +28,7 @@ import java.io.ObjectOutputStream;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.security.auth.Subject;
 
@@ -51,6 +52,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     private transient volatile boolean transactional;
     private transient volatile long lastLoss;
     private transient volatile PoolRules poolRules;
+    private transient volatile Reservations reservations;
 
     /** Parsed settings with the properties they came from: the pool asks for them at every allocation. */
     private record Configuration(Map<String, String> own, Map<String, String> inherited,
@@ -279,8 +281,25 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
         return poolRules;
     }
 
+    Reservations reservations() {
+        if (reservations == null) {
+            synchronized (this) {
+                if (reservations == null) {
+                    reservations = new Reservations();
+                }
+            }
+        }
+        return reservations;
+    }
+
     ThreadTransaction transaction() {
         return registry() == null ? ThreadTransaction.UNKNOWN : ThreadTransaction.of(registry);
+    }
+
+    /** Returns the key of a transaction whose {@code afterCompletion} callbacks this thread is running. */
+    Optional<Object> committedTransaction() {
+        return transaction().state() == ThreadTransaction.State.NONE
+                ? Optional.ofNullable(registry.getTransactionKey()) : Optional.empty();
     }
 
     @Override

@@ -60,16 +60,8 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
         removeReader = binding.addReader();
     }
 
-    /** A consumer that the bean has dropped may still hold an exclusive queue or a durable subscription. */
     private MessageConsumer open(Lease lease) throws JMSException {
-        try {
-            return consumers.get(lease, clientSession(lease));
-        } catch (JMSException refused) {
-            if (!lease.closeInheritedConsumers()) {
-                throw refused;
-            }
-            return consumers.get(lease, clientSession(lease));
-        }
+        return lease.despiteDroppedConsumers(() -> consumers.get(lease, clientSession(lease)));
     }
 
     @Override

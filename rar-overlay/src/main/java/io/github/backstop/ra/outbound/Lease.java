@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.internal.sending.ProducerCache;
+import io.github.backstop.ra.loader.ContextLoader.JmsCall;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
@@ -41,6 +42,7 @@ final class Lease implements AutoCloseable {
     private volatile BorrowedSession borrowed;
     private volatile boolean transacted;
     private volatile KeptHandle kept;
+    private volatile boolean forOneCall;
 
     Lease(ManagedMqConnection managed, Runnable afterClose) {
         this.managed = managed;
@@ -67,6 +69,14 @@ final class Lease implements AutoCloseable {
         if (handle.getAndSet(false)) {
             managed.reportClosed(this);
         }
+    }
+
+    void limitToOneCall() {
+        forOneCall = true;
+    }
+
+    boolean isForOneCall() {
+        return forOneCall;
     }
 
     void noteUse() {
@@ -142,8 +152,22 @@ final class Lease implements AutoCloseable {
         inherited = List.copyOf(expendable);
     }
 
-    /** Returns whether earlier transactions had left an expendable consumer open. Use it only under that lock. */
-    boolean closeInheritedConsumers() {
+    /**
+     * Repeats a refused call without the consumers of earlier transactions. One that the bean has dropped may still
+     * hold an exclusive queue or a durable subscription. Use it only under that lock.
+     */
+    <T> T despiteDroppedConsumers(JmsCall<T> call) throws JMSException {
+        try {
+            return call.call();
+        } catch (JMSException refused) {
+            if (!closeInheritedConsumers()) {
+                throw refused;
+            }
+            return call.call();
+        }
+    }
+
+    private boolean closeInheritedConsumers() {
         List<AutoCloseable> consumers = inherited.stream()
                 .filter(resource -> resource instanceof MessageConsumer && holds(resource)).toList();
         consumers.forEach(this::discard);

@@ -117,6 +117,15 @@ final class ManagedMqConnection implements ManagedConnection {
         return leases.stream().filter(Lease::hasHandle).flatMap(lease -> lease.kept().stream()).findAny();
     }
 
+    /** The pool has given it out in that transaction. */
+    void noteReservation(Object transaction) {
+        factory.reservations().add(this, transaction);
+    }
+
+    boolean isFree() {
+        return isUsable() && leases.stream().noneMatch(Lease::hasHandle);
+    }
+
     /** A kept handle prevents the pool's clean-up, so unclosed sessions that shared the connection would pile up. */
     void closeUnusedLeases() {
         leases.forEach(Lease::closeIfUnused);
@@ -187,6 +196,7 @@ final class ManagedMqConnection implements ManagedConnection {
 
     @Override
     public void cleanup() throws ResourceException {
+        factory.reservations().remove(this);
         leases.forEach(broken.get() ? Lease::invalidate : Lease::revoke);
         leases.clear();
         try {
@@ -201,6 +211,7 @@ final class ManagedMqConnection implements ManagedConnection {
 
     @Override
     public void destroy() {
+        factory.reservations().remove(this);
         reported = true;
         broken.set(true);
         leases.forEach(Lease::invalidate);

@@ -35,12 +35,24 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
         if (running) {
             keptHandles.ifPresent(handles -> handles.offerTo(transaction));
         }
-        Runnable restore = PayaraCalls.showTransaction(running ? transaction.key() : null);
+        // without a transaction, the call can still name one that has committed, or the caller's suspended one
+        Runnable restore = transaction.state() == ThreadTransaction.State.NONE ? PayaraCalls.hideTransaction()
+                : PayaraCalls.showTransaction(running ? transaction.key() : null);
         try {
             return pool.call();
         } finally {
             restore.run();
         }
+    }
+
+    /** Outside a component, the pool would try to enlist a further connection in the thread's transaction. */
+    @Override
+    public Lease allocateAfterCommit(Object committed, boolean reserved, Allocation pool) throws ResourceException {
+        if (reserved && PayaraCalls.showsToPools(committed)) {
+            return pool.call();
+        }
+        return allocate(ThreadTransaction.NONE,
+                PayaraCalls.isInComponent() ? pool : () -> DetachedAllocation.from(pool));
     }
 
     @Override

@@ -44,6 +44,15 @@ interface PoolRules {
         return pool.call();
     }
 
+    /**
+     * Takes a connection in an {@code afterCompletion} callback, whose thread still has the committed transaction.
+     *
+     * @param reserved whether that still has a connection to share; taking a second one could empty the pool
+     */
+    default Lease allocateAfterCommit(Object committed, boolean reserved, Allocation pool) throws ResourceException {
+        return allocate(ThreadTransaction.NONE, pool);
+    }
+
     /** Prepares a session's new lease. It may return the handle at once, or close the lease and throw. */
     default void adopt(Lease lease, Purpose purpose) throws JMSException { }
 

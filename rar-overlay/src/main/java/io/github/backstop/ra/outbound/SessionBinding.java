@@ -257,6 +257,9 @@ final class SessionBinding {
             failure.initCause(e);
             throw failure;
         }
+        if (factory.isAfterCommit()) {
+            DeliveryEnd.schedule(this::releaseIfIdle); // the server may not return this lease with a discarded bean
+        }
         if (closed) {
             leases.close(); // another thread closed the session meanwhile
         }

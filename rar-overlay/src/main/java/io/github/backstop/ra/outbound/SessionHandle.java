@@ -220,10 +220,10 @@ final class SessionHandle extends AbstractSession implements QueueSession, Topic
     @Override
     public void unsubscribe(String name) throws JMSException {
         refuseOn(Api.QUEUE, "unsubscribe");
-        binding.call(lease -> {
+        binding.call(lease -> lease.despiteDroppedConsumers(() -> {
             lease.session().unsubscribe(name);
             return null;
-        });
+        }));
     }
 
     // ---- state

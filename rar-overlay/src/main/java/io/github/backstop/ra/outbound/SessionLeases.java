@@ -134,7 +134,8 @@ final class SessionLeases {
         if (pinned && all.size() == 1) {
             factory.rules().pin(present());
         }
-        if (!factory.rules().keepsHandleBetweenCalls() && !pinned && present().hasHandle()) {
+        boolean ends = present().isForOneCall() || !factory.rules().keepsHandleBetweenCalls();
+        if (ends && !pinned && present().hasHandle()) {
             present().close();
         }
     }

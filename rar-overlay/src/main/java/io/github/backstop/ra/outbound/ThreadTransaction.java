@@ -14,7 +14,7 @@ import java.util.Objects;
  */
 record ThreadTransaction(State state, Object key) {
     static final ThreadTransaction UNKNOWN = new ThreadTransaction(State.UNKNOWN, null);
-    private static final ThreadTransaction NONE = new ThreadTransaction(State.NONE, null);
+    static final ThreadTransaction NONE = new ThreadTransaction(State.NONE, null);
 
     /** UNKNOWN means that there is no registry to ask. */
     enum State { UNKNOWN, NONE, RUNNING, ROLLED_BACK }

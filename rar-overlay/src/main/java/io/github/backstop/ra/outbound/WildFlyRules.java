@@ -3,6 +3,7 @@ package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.JMSException;
+import jakarta.resource.ResourceException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
@@ -25,6 +26,12 @@ record WildFlyRules(TransactionManager manager) implements PoolRules {
         } catch (NamingException | RuntimeException otherServer) {
             return Optional.empty();
         }
+    }
+
+    /** The pool would try to enlist a further connection in the committed transaction. */
+    @Override
+    public Lease allocateAfterCommit(Object committed, boolean reserved, Allocation pool) throws ResourceException {
+        return reserved ? pool.call() : DetachedAllocation.from(pool);
     }
 
     @Override

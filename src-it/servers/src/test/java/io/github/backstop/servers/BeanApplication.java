@@ -2,6 +2,8 @@
 package io.github.backstop.servers;
 
 import io.github.backstop.ejb.Backstopped;
+import io.github.backstop.servers.sequences.AfterCommitBean;
+import io.github.backstop.servers.sequences.AfterCommitEjb;
 import io.github.backstop.servers.sequences.Attempt;
 import io.github.backstop.servers.sequences.Callback;
 import io.github.backstop.servers.sequences.CarelessEjb;
@@ -45,7 +47,7 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
     /** Each is also the name of a bean and of a queue. */
     List<String> ports() {
         return Stream.of(cells.stream().map(BeanCell::name), sequencePorts.stream().map(SequencePort::name),
-                KeptObjects.PORTS.stream()).flatMap(names -> names).toList();
+                KeptObjects.PORTS.stream(), AfterCommitSends.PORTS.stream()).flatMap(names -> names).toList();
     }
 
     String mqsc() {
@@ -55,14 +57,16 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
     }
 
     Archive archive(BeanServer server) throws IOException, URISyntaxException {
-        Stream<String> beans = Stream.concat(cells.stream().map(BeanCell::descriptor),
-                Stream.concat(sequencePorts.stream().map(SequencePort::descriptor), KeptObjects.descriptors()));
+        Stream<String> beans = Stream.of(cells.stream().map(BeanCell::descriptor),
+                sequencePorts.stream().map(SequencePort::descriptor), KeptObjects.descriptors(),
+                AfterCommitSends.descriptors()).flatMap(descriptors -> descriptors);
         Archive archive = server.edition().warWithSpring()
                 .classes(CLASSES, Attempt.class, Ending.class, NestedEjb.class, NestedService.class,
                         OwnTransactionEjb.class, Scope.class, Sender.class, Sequence.class, SequenceBean.class,
                         StatefulEjb.class, Step.class, Work.class, Pool.class, Senders.class, ScopedSender.class,
                         SingletonEjb.class, SpringSender.class, KeptObjectsBean.class, CarelessServlet.class,
-                        SubscribingBean.class, Callback.class, CarelessEjb.class, LateEjb.class)
+                        SubscribingBean.class, Callback.class, CarelessEjb.class, LateEjb.class,
+                        AfterCommitBean.class, AfterCommitEjb.class)
                 // Liberty takes unused subclasses for CDI beans, and then cannot create their superclass.
                 .classes(CLASSES, sequencePorts.stream().map(SequencePort::bean).toArray(Class<?>[]::new))
                 .text("WEB-INF/beans.xml", "")

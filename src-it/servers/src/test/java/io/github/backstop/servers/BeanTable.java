@@ -44,6 +44,7 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
                 new KeptObjects(queues, additions.httpPort()).verify();
                 violations.addAll(new SeveralSessions(queues, server).play());
             }
+            violations.addAll(new AfterCommitSends(product, queues).play());
             violations.addAll(sequences.countConnections(sequencePorts));
             BeanLedger ledger = new BeanLedger(queues, ports);
             if (!cells.isEmpty()) {

@@ -55,6 +55,8 @@ record KeptObjects(ClientQueues queues, int httpPort) {
         awaitNothingLeft();
 
         assertThat(ask(CONTAINER, "drop-exclusive", 3)).containsOnly("sent");
+        assertThat(ask(CONTAINER, "drop-durable", 1)).containsExactly("subscribed");
+        assertThat(ask(CONTAINER, "unsubscribe", 1)).containsExactly("unsubscribed");
         assertThat(ask(CONTAINER, "drop", 80)).containsOnly("sent");
         assertThat(queues.openInputCount(KeptObjectsBean.LEFT)).as("dropped consumers").isBetween(2, 59);
         queues.send(KeptObjectsBean.READ, List.of("still"));

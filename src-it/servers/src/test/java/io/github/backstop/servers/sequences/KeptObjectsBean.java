@@ -68,6 +68,14 @@ public class KeptObjectsBean implements MessageListener {
             case "receive" -> receive();
             case "drop" -> drop(LEFT);
             case "drop-exclusive" -> drop(EXCLUSIVE);
+            case "drop-durable" -> {
+                session.createSharedDurableConsumer(session.createTopic("durable"), "dropped");
+                yield "subscribed";
+            }
+            case "unsubscribe" -> {
+                session.unsubscribe("dropped");
+                yield "unsubscribed";
+            }
             case "orphan" -> orphan();
             case "send-late" -> {
                 LateEjb late = InitialContext.doLookup("java:module/LateEjb");

@@ -51,7 +51,8 @@ public final class PayaraCalls {
     }
 
     /**
-     * Keeps the pool from delisting a connection whose handle closes. The connection's own transaction then ends it.
+     * Keeps the pool from enlisting a connection, or from delisting one whose handle closes. The connection's own
+     * transaction then ends it.
      *
      * @return what restores the call
      */
@@ -63,8 +64,18 @@ public final class PayaraCalls {
     /** Whether a pool would enlist a new connection in the thread's transaction, after {@link #showTransaction}. */
     public static boolean enlistsIn(Object transaction) {
         Object call = current();
-        return call == null || !isLifeCycleCallback(call)
-                || transaction.equals(Members.call(FOUND.getTransaction, call));
+        return call == null || !isLifeCycleCallback(call) || showsToPools(transaction);
+    }
+
+    /** Whether a pool would look in the thread's transaction now. Outside a component, it always does. */
+    public static boolean showsToPools(Object transaction) {
+        Object call = current();
+        return call == null || transaction.equals(Members.call(FOUND.getTransaction, call));
+    }
+
+    /** False while a delivery's transaction completes, because the bean's call has ended by then. */
+    public static boolean isInComponent() {
+        return current() != null;
     }
 
     /** Null outside a component. */
