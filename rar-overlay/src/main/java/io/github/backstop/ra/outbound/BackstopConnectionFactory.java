@@ -113,7 +113,7 @@ public class BackstopConnectionFactory
 
     Lease allocate(UserRequest user) throws JMSException {
         try {
-            Lease lease = allocateFrom(() -> (Lease) manager.allocateConnection(factory, user));
+            Lease lease = takeFromPool(user);
             lastAccepted = user;
             return lease;
         } catch (ResourceException e) {
@@ -123,10 +123,11 @@ public class BackstopConnectionFactory
         }
     }
 
-    private Lease allocateFrom(PoolRules.Allocation pool) throws ResourceException {
+    private Lease takeFromPool(UserRequest user) throws ResourceException {
+        PoolRules.Allocation pool = () -> (Lease) manager.allocateConnection(factory, user);
         Object committed = factory.committedTransaction().orElse(null);
         if (committed != null) {
-            boolean reserved = factory.reservations().hasFreeConnection(committed);
+            boolean reserved = factory.reservations().hasConnectionToShare(committed, user);
             Lease lease = rules().allocateAfterCommit(committed, reserved, pool);
             if (reserved) {
                 lease.limitToOneCall(); // a handle must not be open when the pool hears of the commit
@@ -136,7 +137,7 @@ public class BackstopConnectionFactory
         ThreadTransaction transaction = transaction();
         Lease lease = rules().allocate(transaction, pool);
         if (transaction.key() != null && lease.physical().mode() != PhysicalConnection.Mode.NONE) {
-            lease.managed().noteReservation(transaction.key());
+            lease.managed().noteReservation(transaction.key(), user);
         }
         return lease;
     }

@@ -299,7 +299,7 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     /** Returns the key of a transaction whose {@code afterCompletion} callbacks this thread is running. */
     Optional<Object> committedTransaction() {
         return transaction().state() == ThreadTransaction.State.NONE
-                ? Optional.ofNullable(registry.getTransactionKey()) : Optional.empty();
+                ? Optional.ofNullable(registry.getTransactionKey()).or(poolRules()::committedInCall) : Optional.empty();
     }
 
     @Override

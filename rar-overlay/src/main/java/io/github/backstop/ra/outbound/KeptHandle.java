@@ -115,6 +115,10 @@ final class KeptHandle implements Synchronization {
         return unlisted.isPresent();
     }
 
+    synchronized boolean hasJoined(Object transaction) {
+        return transaction.equals(joined);
+    }
+
     synchronized boolean canJoin(ThreadTransaction transaction) {
         boolean idle = joined == null && connection.physical().mode() == Mode.NONE;
         if (!idle || !isOpen() || !canEverJoin()) {

@@ -118,12 +118,14 @@ final class ManagedMqConnection implements ManagedConnection {
     }
 
     /** The pool has given it out in that transaction. */
-    void noteReservation(Object transaction) {
-        factory.reservations().add(this, transaction);
+    void noteReservation(Object transaction, UserRequest user) {
+        factory.reservations().add(this, transaction, user);
     }
 
-    boolean isFree() {
-        return isUsable() && leases.stream().noneMatch(Lease::hasHandle);
+    /** With an open handle, a reservation ends without a clean-up. Only a kept handle knows whether it has. */
+    boolean canBeSharedIn(Object transaction) {
+        return isUsable() && (leases.stream().noneMatch(Lease::hasHandle)
+                || keptHandle().filter(kept -> kept.hasXa() && kept.hasJoined(transaction)).isPresent());
     }
 
     /** A kept handle prevents the pool's clean-up, so unclosed sessions that shared the connection would pile up. */

@@ -4,6 +4,7 @@ package io.github.backstop.ra.outbound;
 import io.github.backstop.port.internal.platform.PayaraCalls;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.resource.ResourceException;
+import jakarta.transaction.Status;
 import java.util.Optional;
 
 /**
@@ -43,6 +44,13 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
         } finally {
             restore.run();
         }
+    }
+
+    /** A transaction without XA leaves its thread before the callbacks, but stays in the call that has begun it. */
+    @Override
+    public Optional<Object> committedInCall() {
+        return PayaraCalls.transactionOfCall().filter(noted ->
+                new ThreadTransaction(ThreadTransaction.State.NONE, noted).hasStatus(Status.STATUS_COMMITTED));
     }
 
     /** Outside a component, the pool would try to enlist a further connection in the thread's transaction. */

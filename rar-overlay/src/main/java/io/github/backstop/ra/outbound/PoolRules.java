@@ -44,8 +44,13 @@ interface PoolRules {
         return pool.call();
     }
 
+    /** Returns a committed transaction that the pool would still look in, although the thread no longer has it. */
+    default Optional<Object> committedInCall() {
+        return Optional.empty();
+    }
+
     /**
-     * Takes a connection in an {@code afterCompletion} callback, whose thread still has the committed transaction.
+     * Takes a connection in an {@code afterCompletion} callback, in which the pool still sees the transaction.
      *
      * @param reserved whether that still has a connection to share; taking a second one could empty the pool
      */

@@ -6,19 +6,21 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** For which transaction a pool has reserved each connection. That lasts until the pool hears of the completion. */
 final class Reservations {
-    private final Map<ManagedMqConnection, Object> transactions = new ConcurrentHashMap<>();
+    private record Reservation(Object transaction, UserRequest user) { }
 
-    void add(ManagedMqConnection connection, Object transaction) {
-        transactions.put(connection, transaction);
+    private final Map<ManagedMqConnection, Reservation> all = new ConcurrentHashMap<>();
+
+    void add(ManagedMqConnection connection, Object transaction, UserRequest user) {
+        all.put(connection, new Reservation(transaction, user));
     }
 
     void remove(ManagedMqConnection connection) {
-        transactions.remove(connection);
+        all.remove(connection);
     }
 
-    /** A connection with an open handle does not count, because the pool ends its reservation without a clean-up. */
-    boolean hasFreeConnection(Object transaction) {
-        return transactions.entrySet().stream()
-                .anyMatch(entry -> entry.getValue().equals(transaction) && entry.getKey().isFree());
+    boolean hasConnectionToShare(Object transaction, UserRequest user) {
+        Reservation wanted = new Reservation(transaction, user);
+        return all.entrySet().stream()
+                .anyMatch(entry -> entry.getValue().equals(wanted) && entry.getKey().canBeSharedIn(transaction));
     }
 }

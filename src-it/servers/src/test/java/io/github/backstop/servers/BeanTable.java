@@ -44,8 +44,10 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
                 new KeptObjects(queues, additions.httpPort()).verify();
                 violations.addAll(new SeveralSessions(queues, server).play());
             }
-            violations.addAll(new AfterCommitSends(product, queues).play());
+            AfterCommitSends afterCommit = new AfterCommitSends(product, queues);
+            violations.addAll(afterCommit.play());
             violations.addAll(sequences.countConnections(sequencePorts));
+            violations.addAll(afterCommit.playWithFullPools());
             BeanLedger ledger = new BeanLedger(queues, ports);
             if (!cells.isEmpty()) {
                 new BeanTable(cells, database, queues, ports, ledger).play();

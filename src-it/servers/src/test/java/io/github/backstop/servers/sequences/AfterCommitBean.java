@@ -10,9 +10,11 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.naming.NamingException;
 
 /** Sends a message's text once a transaction has committed. The text names the pool, and then the circumstances. */
@@ -23,6 +25,7 @@ public class AfterCommitBean implements MessageListener {
     public static final String EARLIER = "AFTER.EARLIER";
 
     private final Map<Pool, JMSContext> kept = new EnumMap<>(Pool.class);
+    private final List<JMSContext> held = new ArrayList<>();
     @Resource
     private MessageDrivenContext container;
     @EJB
@@ -34,12 +37,22 @@ public class AfterCommitBean implements MessageListener {
             String text = message.getBody(String.class);
             if (text.equals("close")) {
                 close();
+            } else if (text.startsWith("hold ")) {
+                hold(Pool.valueOf(text.split(" ")[1]).kept(), Integer.parseInt(text.split(" ")[2]));
             } else if (!message.getJMSRedelivered()) {
                 play(text);
             }
         } catch (Exception e) {
             throw new EJBException(e);
         }
+    }
+
+    /** On another thread, so that no transaction of this bean shares these connections. */
+    private void hold(ConnectionFactory factory, int count) throws InterruptedException {
+        Runnable opening = () -> Stream.generate(factory::createContext).limit(count).forEach(held::add);
+        Thread thread = new Thread(null, opening, "holder", 0, false);
+        thread.start();
+        thread.join();
     }
 
     private void play(String text) throws Exception {
@@ -51,6 +64,12 @@ public class AfterCommitBean implements MessageListener {
         Runnable work = () -> {
             if (words.contains("also-inside")) {
                 sendAnew(factory, EARLIER, text);
+            } else if (words.contains("closed-late") || words.contains("left-open")) {
+                JMSContext open = factory.createContext();
+                send(open, EARLIER, text);
+                if (words.contains("closed-late")) {
+                    register(open::close, false); // as the server closes an injected context
+                }
             }
             register(late, words.contains("observer"));
         };
@@ -94,5 +113,7 @@ public class AfterCommitBean implements MessageListener {
     void close() {
         kept.values().forEach(JMSContext::close);
         kept.clear();
+        held.forEach(JMSContext::close);
+        held.clear();
     }
 }

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -71,6 +72,11 @@ public final class PayaraCalls {
     public static boolean showsToPools(Object transaction) {
         Object call = current();
         return call == null || transaction.equals(Members.call(FOUND.getTransaction, call));
+    }
+
+    /** The transaction that is noted in the running call. */
+    public static Optional<Object> transactionOfCall() {
+        return Optional.ofNullable(current()).map(call -> Members.call(FOUND.getTransaction, call));
     }
 
     /** False while a delivery's transaction completes, because the bean's call has ended by then. */
