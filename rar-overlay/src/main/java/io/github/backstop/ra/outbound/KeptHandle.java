@@ -222,6 +222,11 @@ final class KeptHandle implements Synchronization {
         reportPostponed();
     }
 
+    /** Whether it is closed, and the pool has yet to hear of that. */
+    synchronized boolean isReturnPostponed() {
+        return postponed != null;
+    }
+
     private void reportPostponed() {
         Runnable report;
         synchronized (this) {

@@ -56,6 +56,12 @@ final class KeptHandles {
         byTransaction.remove(transaction, kept);
     }
 
+    /** Whether the transaction's connection without XA looks busy to the pool, which then does not share it. */
+    boolean postponesReturnIn(Object transaction) {
+        KeptHandle local = byTransaction.get(transaction);
+        return local != null && local.isReturnPostponed();
+    }
+
     /** Payara drops a stateless bean's list after each call, and the marker with it, so nothing reports its end. */
     void closeOrphans() {
         byOwner.forEach((owner, handles) -> {

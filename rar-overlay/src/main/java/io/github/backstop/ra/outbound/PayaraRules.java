@@ -56,7 +56,8 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
     /** Outside a component, the pool would try to enlist a further connection in the thread's transaction. */
     @Override
     public Lease allocateAfterCommit(Object committed, boolean reserved, Allocation pool) throws ResourceException {
-        if (reserved && PayaraCalls.showsToPools(committed)) {
+        boolean busy = keptHandles.filter(handles -> handles.postponesReturnIn(committed)).isPresent();
+        if (reserved && !busy && PayaraCalls.showsToPools(committed)) {
             return pool.call();
         }
         return allocate(ThreadTransaction.NONE,
