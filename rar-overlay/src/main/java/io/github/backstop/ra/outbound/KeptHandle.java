@@ -27,7 +27,6 @@ final class KeptHandle implements Synchronization {
     private final Runnable atOwnersEnd = this::closeHolders;
     private final Runnable atCallersEnd = this::closeIfItCanMove;
     private volatile boolean reliedOnElsewhere;
-    private volatile boolean pinned;
     // guarded by this
     private Object joined; // the key of a transaction that has not completed; may be null
     private Runnable postponed; // tells the pool that the handle is closed; may be null
@@ -66,7 +65,7 @@ final class KeptHandle implements Synchronization {
 
     /** A caller may have lent the session to the owner. If it is the owner's own, it takes another connection. */
     private void closeIfItCanMove() {
-        if (!pinned && holders.stream().noneMatch(Lease::hasLocalTransactions)) {
+        if (!isPinned() && holders.stream().noneMatch(Lease::hasLocalTransactions)) {
             closeHolders();
         }
     }
@@ -93,15 +92,16 @@ final class KeptHandle implements Synchronization {
 
     /** A lease of this connection has a browser or a subscriber, which would end with the pool's clean-up. */
     synchronized void pinFor(Lease lease) {
-        pinned = true;
+        lease.pin();
         if (hasXa() && isOpen() && !lease.hasHandle()) { // a handle of its own would never return
             holders.add(lease);
             lease.keep(this);
         }
     }
 
+    /** A session that only shared the connection no longer counts once it has closed. */
     boolean isPinned() {
-        return pinned;
+        return holders.stream().anyMatch(Lease::isPinned);
     }
 
     // ---- its transactions
@@ -132,7 +132,7 @@ final class KeptHandle implements Synchronization {
 
     /** Returns false if the session needs another lease for this transaction. */
     boolean join(ThreadTransaction transaction) {
-        if (!hasXa() && !pinned) {
+        if (!hasXa() && !isPinned()) {
             pool.joinForCallers(transaction); // the one place without XA goes to a handle that cannot move
         }
         synchronized (this) {

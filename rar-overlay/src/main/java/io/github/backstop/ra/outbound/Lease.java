@@ -43,6 +43,7 @@ final class Lease implements AutoCloseable {
     private volatile boolean transacted;
     private volatile KeptHandle kept;
     private volatile boolean forOneCall;
+    private volatile boolean pinned;
 
     Lease(ManagedMqConnection managed, Runnable afterClose) {
         this.managed = managed;
@@ -69,6 +70,15 @@ final class Lease implements AutoCloseable {
         if (handle.getAndSet(false)) {
             managed.reportClosed(this);
         }
+    }
+
+    /** Its session has a browser or a non-durable subscriber. */
+    void pin() {
+        pinned = true;
+    }
+
+    boolean isPinned() {
+        return pinned;
     }
 
     void limitToOneCall() {

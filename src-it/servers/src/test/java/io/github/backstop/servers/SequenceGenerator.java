@@ -24,6 +24,9 @@ final class SequenceGenerator {
     private static final String DISCARD = "once 0:BEAN:FIELD:UNCHECKED";
     /** The same, after a nested bean has taken the connection for that session. */
     private static final String DISCARD_LENDER = "once 0:EJB_REQUIRED:FIELD:RETURN 1:BEAN:ROW:UNCHECKED";
+    /** The same, after another session has browsed on that connection and closed. */
+    private static final String DISCARD_AFTER_BROWSE =
+            "once 0:EJB_REQUIRED:FIELD:RETURN 1:BEAN:READER+BROWSER:UNCHECKED";
     /** The bean's session may still be in another batch, which ends while the nested bean runs. */
     private static final String AFTER_NESTED_BEAN = "once 0:EJB_NEW:ROW:RETURN 1:BEAN:FIELD+FRESH:RETURN";
     private static final String HEALTHY = "once 0:BEAN:FIELD+STATIC_SESSION+FRESH:RETURN";
@@ -105,6 +108,7 @@ final class SequenceGenerator {
             for (int i = 0; i <= poolSize; i++) {
                 add(DISCARD_LENDER);
             }
+            add(DISCARD_AFTER_BROWSE);
         }
         if (port == SequencePort.ONE_SESSION || port == SequencePort.NOT_SUPPORTED) {
             for (int i = 0; i <= poolSize; i++) {
