@@ -26,7 +26,6 @@ final class KeptHandle implements Synchronization {
     private final Component owner;
     private final Runnable atOwnersEnd = this::closeHolders;
     private final Runnable atCallersEnd = this::closeIfItCanMove;
-    private volatile boolean reliedOnElsewhere;
     // guarded by this
     private Object joined; // the key of a transaction that has not completed; may be null
     private Runnable postponed; // tells the pool that the handle is closed; may be null
@@ -51,14 +50,14 @@ final class KeptHandle implements Synchronization {
     }
 
     /** The caller reads or does local work, which must not end with a stateless bean that only opened the session. */
-    void noteReliance() {
+    void noteReliance(Lease holder) {
         if (!owner.equals(lists.runningComponent())) {
-            reliedOnElsewhere = true;
+            holder.noteRelianceElsewhere();
         }
     }
 
     void closeUnlessReliedOn() {
-        if (!reliedOnElsewhere) {
+        if (holders.stream().noneMatch(Lease::isReliedOnElsewhere)) {
             closeHolders();
         }
     }

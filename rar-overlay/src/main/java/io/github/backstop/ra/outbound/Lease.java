@@ -44,6 +44,7 @@ final class Lease implements AutoCloseable {
     private volatile KeptHandle kept;
     private volatile boolean forOneCall;
     private volatile boolean pinned;
+    private volatile boolean reliedOnElsewhere;
 
     Lease(ManagedMqConnection managed, Runnable afterClose) {
         this.managed = managed;
@@ -79,6 +80,15 @@ final class Lease implements AutoCloseable {
 
     boolean isPinned() {
         return pinned;
+    }
+
+    /** See {@link KeptHandle#noteReliance}. */
+    void noteRelianceElsewhere() {
+        reliedOnElsewhere = true;
+    }
+
+    boolean isReliedOnElsewhere() {
+        return reliedOnElsewhere;
     }
 
     void limitToOneCall() {

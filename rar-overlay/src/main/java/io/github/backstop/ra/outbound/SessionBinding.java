@@ -127,7 +127,8 @@ final class SessionBinding {
             renew(transaction);
         }
         if (needsBranch || local.isTransacted()) {
-            leases.present().kept().ifPresent(KeptHandle::noteReliance);
+            Lease lease = leases.present();
+            lease.kept().ifPresent(kept -> kept.noteReliance(lease));
         }
         if (needsBranch) {
             leases.present().physical().enlistOwnBranch();

@@ -27,6 +27,9 @@ final class SequenceGenerator {
     /** The same, after another session has browsed on that connection and closed. */
     private static final String DISCARD_AFTER_BROWSE =
             "once 0:EJB_REQUIRED:FIELD:RETURN 1:BEAN:READER+BROWSER:UNCHECKED";
+    /** The server discards a nested bean, on whose connection its caller's session has browsed. */
+    private static final String DISCARD_NESTED_AFTER_BROWSE =
+            "once 0:EJB_REQUIRED:EJB_READER:RETURN 1:BEAN:BROWSER:RETURN 2:EJB_NEW:ROW:UNCHECKED:caught";
     /** The bean's session may still be in another batch, which ends while the nested bean runs. */
     private static final String AFTER_NESTED_BEAN = "once 0:EJB_NEW:ROW:RETURN 1:BEAN:FIELD+FRESH:RETURN";
     private static final String HEALTHY = "once 0:BEAN:FIELD+STATIC_SESSION+FRESH:RETURN";
@@ -108,7 +111,9 @@ final class SequenceGenerator {
             for (int i = 0; i <= poolSize; i++) {
                 add(DISCARD_LENDER);
             }
+            add(HEALTHY); // its end returns the session's connection, so that the nested bean takes the next
             add(DISCARD_AFTER_BROWSE);
+            add(DISCARD_NESTED_AFTER_BROWSE);
         }
         if (port == SequencePort.ONE_SESSION || port == SequencePort.NOT_SUPPORTED) {
             for (int i = 0; i <= poolSize; i++) {
