@@ -112,8 +112,8 @@ final class SequenceGenerator {
                 add(DISCARD_LENDER);
             }
             add(HEALTHY); // its end returns the session's connection, so that the nested bean takes the next
-            add(DISCARD_AFTER_BROWSE);
             add(DISCARD_NESTED_AFTER_BROWSE);
+            add(DISCARD_AFTER_BROWSE);
         }
         if (port == SequencePort.ONE_SESSION || port == SequencePort.NOT_SUPPORTED) {
             for (int i = 0; i <= poolSize; i++) {
