@@ -57,14 +57,14 @@ class AutomaticReconnectTest {
             MessageConsumer durable = session.createDurableSubscriber(topic, "durable");
 
             queueManager.mqsc("STOP CHANNEL(APP) MODE(FORCE) STATUS(INACTIVE)");
-            Awaitility.await().until(() -> queueManager.queue("OTHER").browse().isEmpty());
-
-            assertThat(Failure.reason(Failure.of(transacted::commit)))
-                    .isIn(CMQC.MQRC_BACKED_OUT, CMQC.MQRC_CALL_INTERRUPTED);
-            transacted.rollback();
-            assertThat(queueManager.queue("OTHER").depth()).isZero();
+            // The commit must wait for the new connection. If the break interrupts it (2549), IBM's client may return
+            // from the rollback before it has reconnected, and then back out the next unit of work.
             client.sendAgain("after");
             Awaitility.await().untilAsserted(() -> assertThat(client.heard()).containsExactly("after"));
+
+            assertThat(Failure.reason(Failure.of(transacted::commit))).isEqualTo(CMQC.MQRC_BACKED_OUT);
+            transacted.rollback();
+            assertThat(queueManager.queue("OTHER").depth()).isZero();
             session.createProducer(topic).send(session.createTextMessage("published"));
             assertThat(((TextMessage) durable.receive(JmsClient.PATIENCE)).getText()).isEqualTo("published");
             producer.send(transacted.createTextMessage("kept"));
