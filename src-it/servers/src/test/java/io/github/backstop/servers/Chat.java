@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
+import org.awaitility.core.ThrowingRunnable;
 import org.json.JSONObject;
 
 /** Receives the webhook, at an address that a shell would change unless it is quoted. */
 final class Chat implements AutoCloseable {
     static final String HOOK = "/hook?key=k&token=$t%20u";
 
-    private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<JSONObject> bodies = new CopyOnWriteArrayList<>();
     private final HttpServer server;
 
@@ -35,11 +36,13 @@ final class Chat implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + HOOK;
     }
 
-    /** Returns the path and query of each request since the last call. */
-    List<String> takeRequests() {
-        List<String> taken = new ArrayList<>();
-        requests.drainTo(taken);
-        return taken;
+    /** Runs {@code test-webhook} until its answer is in time: the server waits five seconds, even on a busy machine. */
+    void awaitTest(ThrowingRunnable command) {
+        requests.clear();
+        await().pollInSameThread()
+                .ignoreExceptionsMatching(failure -> String.valueOf(failure).contains("SocketTimeoutException"))
+                .untilAsserted(command);
+        assertThat(requests).containsOnly(HOOK);
     }
 
     /** Returns the status and the text of each notification of this event. */

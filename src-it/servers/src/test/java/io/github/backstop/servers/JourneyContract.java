@@ -119,9 +119,7 @@ abstract class JourneyContract {
 
         restart();
         commitAndPassTheCheck("after a restart");
-        chat.takeRequests();
-        console().run("test-webhook");
-        assertThat(chat.takeRequests()).containsOnly(Chat.HOOK);
+        chat.awaitTest(() -> console().run("test-webhook"));
 
         setOnThePort("recoveryInterval", "17");
         awaitInForce("recoveryInterval", "17");

@@ -121,8 +121,6 @@ class PayaraScriptUpgradeIT {
         }
         await().pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(shop.rows()).containsExactlyInAnyOrderElementsOf(sent));
-        chat.takeRequests();
-        shop.console(payara.httpPort()).run("test-webhook");
-        assertThat(chat.takeRequests()).as(step).containsOnly(Chat.HOOK);
+        chat.awaitTest(() -> shop.console(payara.httpPort()).run("test-webhook"));
     }
 }

@@ -171,8 +171,7 @@ class ProductionPageIT {
         run("bin/backstop put ORDERS hello");
         String show = "bin/backstop show LP.ORDERS --json --user operator";
         await().ignoreExceptions().untilAsserted(() -> assertThat(run(show)).contains("\"committed\":1"));
-        run("bin/backstop test-webhook --user operator");
-        assertThat(chat.takeRequests()).containsOnly(Chat.HOOK);
+        chat.awaitTest(() -> run("bin/backstop test-webhook --user operator"));
         return passTheCheck();
     }
 
