@@ -12,9 +12,10 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * WildFly destroys a connection whose handle outlasts its transaction. So a lease in an XA transaction returns its
- * handle at once, and the connection returns with that transaction. Any other lease keeps its handle, as does a pinned
- * one; in a transaction, that needs {@code tracking=false}.
+ * WildFly destroys a connection whose handle outlasts its transaction, and can free one twice if another thread closes
+ * the handle just then. So a lease in a transaction returns its handle at once, and the connection returns with that
+ * transaction. Any other lease keeps its handle, as does a pinned one; in a transaction, that needs
+ * {@code tracking=false}.
  */
 record WildFlyRules(TransactionManager manager) implements PoolRules {
 
@@ -42,7 +43,7 @@ record WildFlyRules(TransactionManager manager) implements PoolRules {
             throw new JMSException("the server has tied this transaction to a connection that it has closed: set "
                     + "use-ccm=false on the connection definition");
         }
-        if (mode == Mode.GLOBAL && !purpose.pinned()) {
+        if (mode != Mode.NONE && !purpose.pinned()) {
             lease.returnHandle();
         }
     }

@@ -61,6 +61,8 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
                     .as("open transactions").isEmpty();
             assertThat(server.output().lines().filter(line -> line.contains("BSTP6201W")))
                     .as("transactions that the server has not ended").isEmpty();
+            assertThat(server.output().lines().filter(line -> line.contains("IJ000315")))
+                    .as("handles that have outlasted their transaction on WildFly").isEmpty();
             assertThat(server.output().contains("BSTP2800W") || cells.stream().noneMatch(BeanCell::batches))
                     .as("batches have formed").isTrue();
         }

@@ -28,7 +28,7 @@ final class FurtherPools {
             cd resource-adapter=local
             ./config-properties=channel:add(value="${env.MQ_CHANNEL}")
             ./config-properties=connectionNameList:add(value="${env.MQ_ADDRESSES}")
-            ./connection-definitions=local:add(jndi-name=java:/jms/local, use-ccm=false, tracking=false, \
+            ./connection-definitions=local:add(jndi-name=java:/jms/local, use-ccm=false, \
             class-name=io.github.backstop.ra.outbound.BackstopManagedConnectionFactory)
             """;
     private static final String LIBERTY = """
