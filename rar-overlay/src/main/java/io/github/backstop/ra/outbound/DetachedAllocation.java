@@ -19,6 +19,9 @@ final class DetachedAllocation {
                 lease.complete(pool.call());
             } catch (Throwable failure) {
                 lease.completeExceptionally(failure);
+            } finally {
+                // IBM's client keeps the thread that has created a session, which may outlive the application
+                Thread.currentThread().setContextClassLoader(null);
             }
         }).start();
         try {
