@@ -125,16 +125,16 @@ public class BackstopConnectionFactory
 
     private Lease takeFromPool(UserRequest user) throws ResourceException {
         PoolRules.Allocation pool = () -> (Lease) manager.allocateConnection(factory, user);
-        Object committed = factory.committedTransaction().orElse(null);
-        if (committed != null) {
-            boolean reserved = factory.reservations().hasConnectionToShare(committed, user);
-            Lease lease = rules().allocateAfterCommit(committed, reserved, pool);
+        ThreadTransaction transaction = transaction();
+        Object completed = factory.completedTransaction(transaction).orElse(null);
+        if (completed != null) {
+            boolean reserved = factory.reservations().hasConnectionToShare(completed, user);
+            Lease lease = rules().allocateAfterCompletion(completed, reserved, pool);
             if (reserved) {
-                lease.limitToOneCall(); // a handle must not be open when the pool hears of the commit
+                lease.limitToOneCall(); // a handle must not be open when the pool hears of the completion
             }
             return lease;
         }
-        ThreadTransaction transaction = transaction();
         Lease lease = rules().allocate(transaction, pool);
         if (transaction.key() != null && lease.physical().mode() != PhysicalConnection.Mode.NONE) {
             lease.managed().noteReservation(transaction.key(), user);
@@ -150,8 +150,8 @@ public class BackstopConnectionFactory
         return factory.supportsTransactions();
     }
 
-    boolean isAfterCommit() {
-        return factory.committedTransaction().isPresent();
+    boolean isAfterCompletion(ThreadTransaction transaction) {
+        return factory.completedTransaction(transaction).isPresent();
     }
 
     ThreadTransaction transaction() {

@@ -297,9 +297,9 @@ public class BackstopManagedConnectionFactory extends ConnectionBean
     }
 
     /** Returns the key of a transaction whose {@code afterCompletion} callbacks this thread is running. */
-    Optional<Object> committedTransaction() {
-        return transaction().state() == ThreadTransaction.State.NONE
-                ? Optional.ofNullable(registry.getTransactionKey()).or(poolRules()::committedInCall) : Optional.empty();
+    Optional<Object> completedTransaction(ThreadTransaction ofThread) {
+        return ofThread.state() == ThreadTransaction.State.NONE
+                ? Optional.ofNullable(registry.getTransactionKey()).or(poolRules()::completedInCall) : Optional.empty();
     }
 
     @Override

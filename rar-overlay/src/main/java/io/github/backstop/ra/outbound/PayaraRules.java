@@ -48,16 +48,17 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
 
     /** A transaction without XA leaves its thread before the callbacks, but stays in the call that has begun it. */
     @Override
-    public Optional<Object> committedInCall() {
+    public Optional<Object> completedInCall() {
         return PayaraCalls.transactionOfCall().filter(noted ->
-                new ThreadTransaction(ThreadTransaction.State.NONE, noted).hasStatus(Status.STATUS_COMMITTED));
+                ThreadTransaction.hasStatus(noted, Status.STATUS_COMMITTED)
+                        || ThreadTransaction.hasStatus(noted, Status.STATUS_ROLLEDBACK));
     }
 
     /** Outside a component, the pool would try to enlist a further connection in the thread's transaction. */
     @Override
-    public Lease allocateAfterCommit(Object committed, boolean reserved, Allocation pool) throws ResourceException {
-        boolean busy = keptHandles.filter(handles -> handles.postponesReturnIn(committed)).isPresent();
-        if (reserved && !busy && PayaraCalls.showsToPools(committed)) {
+    public Lease allocateAfterCompletion(Object completed, boolean reserved, Allocation pool) throws ResourceException {
+        boolean busy = keptHandles.filter(handles -> handles.postponesReturnIn(completed)).isPresent();
+        if (reserved && !busy && PayaraCalls.showsToPools(completed)) {
             return pool.call();
         }
         return allocate(ThreadTransaction.NONE,

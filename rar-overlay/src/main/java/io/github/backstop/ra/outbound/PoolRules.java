@@ -44,8 +44,8 @@ interface PoolRules {
         return pool.call();
     }
 
-    /** Returns a committed transaction that the pool would still look in, although the thread no longer has it. */
-    default Optional<Object> committedInCall() {
+    /** Returns a completed transaction that the pool would still look in, although the thread no longer has it. */
+    default Optional<Object> completedInCall() {
         return Optional.empty();
     }
 
@@ -54,7 +54,8 @@ interface PoolRules {
      *
      * @param reserved whether that still has a connection to share; taking a second one could empty the pool
      */
-    default Lease allocateAfterCommit(Object committed, boolean reserved, Allocation pool) throws ResourceException {
+    default Lease allocateAfterCompletion(Object completed, boolean reserved, Allocation pool)
+            throws ResourceException {
         return allocate(ThreadTransaction.NONE, pool);
     }
 

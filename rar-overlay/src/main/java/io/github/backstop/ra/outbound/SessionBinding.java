@@ -258,7 +258,7 @@ final class SessionBinding {
             failure.initCause(e);
             throw failure;
         }
-        if (factory.isAfterCommit()) {
+        if (factory.isAfterCompletion(transaction)) {
             DeliveryEnd.schedule(this::releaseIfIdle); // the server may not return this lease with a discarded bean
         }
         if (closed) {

@@ -35,6 +35,10 @@ record ThreadTransaction(State state, Object key) {
 
     /** False unless the server's key is the transaction itself. */
     boolean hasStatus(int status) {
+        return hasStatus(key, status);
+    }
+
+    static boolean hasStatus(Object key, int status) {
         try {
             return key instanceof Transaction running && running.getStatus() == status;
         } catch (SystemException unknown) {

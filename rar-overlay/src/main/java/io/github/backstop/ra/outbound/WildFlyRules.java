@@ -31,7 +31,7 @@ record WildFlyRules(TransactionManager manager) implements PoolRules {
 
     /** The pool would try to enlist a further connection in the committed transaction. */
     @Override
-    public Lease allocateAfterCommit(Object committed, boolean reserved, Allocation pool) throws ResourceException {
+    public Lease allocateAfterCompletion(Object completed, boolean reserved, Allocation pool) throws ResourceException {
         return reserved ? pool.call() : DetachedAllocation.from(pool);
     }
 

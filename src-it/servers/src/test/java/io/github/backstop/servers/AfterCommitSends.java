@@ -48,6 +48,8 @@ record AfterCommitSends(BeanServer product, ClientQueues queues) {
                     pool + " own fresh callback also-inside full"));
             if (pool != Pool.LOCAL) { // without XA, a pool shares no connection that has an open session
                 messages.add(pool + " own fresh callback left-open full");
+            } else if (product.isPayara()) { // only there has the thread no transaction after a rollback
+                messages.add(pool + " own fresh callback also-inside rolled-back full");
             }
             deliver(OWN, messages);
             texts.addAll(messages.subList(1, messages.size()));

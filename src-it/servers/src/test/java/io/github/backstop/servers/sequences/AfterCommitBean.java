@@ -78,7 +78,11 @@ public class AfterCommitBean implements MessageListener {
         } else if (words.contains("own")) {
             container.getUserTransaction().begin();
             work.run();
-            container.getUserTransaction().commit();
+            if (words.contains("rolled-back")) {
+                container.getUserTransaction().rollback();
+            } else {
+                container.getUserTransaction().commit();
+            }
         } else {
             work.run();
         }
