@@ -20,6 +20,7 @@ import jakarta.resource.spi.ManagedConnectionMetaData;
 import jakarta.resource.spi.ResourceAdapterInternalException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,7 @@ final class ManagedMqConnection implements ManagedConnection {
     private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean broken = new AtomicBoolean();
     private volatile boolean reported;
+    private volatile UserRequest signOn; // null for the configured user
     private volatile JMSException lostBy; // null while it works
     private PrintWriter logWriter;
 
@@ -88,6 +90,7 @@ final class ManagedMqConnection implements ManagedConnection {
             throw new jakarta.resource.spi.SecurityException("the pool offered a connection that was opened with "
                     + "other credentials: enable match-connections (Payara) or security-application (WildFly)");
         }
+        signOn = SignOn.user(factory, subject, request).orElse(null);
         Lease lease = new Lease(this, () -> { });
         leases.add(lease);
         return lease;
@@ -115,6 +118,11 @@ final class ManagedMqConnection implements ManagedConnection {
 
     Optional<KeptHandle> keptHandle() {
         return leases.stream().filter(Lease::hasHandle).flatMap(lease -> lease.kept().stream()).findAny();
+    }
+
+    /** Returns the user that it has for this request, which the container's sign-on overrides. */
+    UserRequest userFor(UserRequest asked) {
+        return Objects.requireNonNullElse(signOn, asked);
     }
 
     /** The pool has given it out in that transaction. */

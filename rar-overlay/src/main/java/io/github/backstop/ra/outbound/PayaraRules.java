@@ -40,9 +40,26 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
         Runnable restore = transaction.state() == ThreadTransaction.State.NONE ? PayaraCalls.hideTransaction()
                 : PayaraCalls.showTransaction(running ? transaction.key() : null);
         try {
-            return pool.call();
+            return take(pool);
         } finally {
             restore.run();
+        }
+    }
+
+    /**
+     * A delivery's thread can have inherited the call that deployed a bean, and is in it during the transaction's
+     * callbacks. If that bean refers to this factory, Payara takes it for a web module, and fails before the pool.
+     */
+    private static Lease take(Allocation pool) throws ResourceException {
+        try {
+            return pool.call();
+        } catch (ClassCastException inheritedCall) {
+            Runnable restore = PayaraCalls.hideComponent();
+            try {
+                return pool.call();
+            } finally {
+                restore.run();
+            }
         }
     }
 
@@ -59,10 +76,16 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
     public Lease allocateAfterCompletion(Object completed, boolean reserved, Allocation pool) throws ResourceException {
         boolean busy = keptHandles.filter(handles -> handles.postponesReturnIn(completed)).isPresent();
         if (reserved && !busy && PayaraCalls.showsToPools(completed)) {
-            return pool.call();
+            return take(pool);
         }
         return allocate(ThreadTransaction.NONE,
                 PayaraCalls.isInComponent() ? pool : () -> DetachedAllocation.from(pool));
+    }
+
+    /** Payara finds a reference's user through the running component, which a callback lacks. */
+    @Override
+    public UserRequest requestAgain(UserRequest asked, UserRequest signedOn) {
+        return signedOn;
     }
 
     @Override

@@ -59,6 +59,15 @@ interface PoolRules {
         return allocate(ThreadTransaction.NONE, pool);
     }
 
+    /**
+     * Returns what to ask the pool for to get an earlier connection's user again.
+     *
+     * @param signedOn that connection's user, whom the server may have chosen
+     */
+    default UserRequest requestAgain(UserRequest asked, UserRequest signedOn) {
+        return asked;
+    }
+
     /** Prepares a session's new lease. It may return the handle at once, or close the lease and throw. */
     default void adopt(Lease lease, Purpose purpose) throws JMSException { }
 

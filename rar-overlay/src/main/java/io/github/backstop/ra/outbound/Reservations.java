@@ -2,6 +2,7 @@
 package io.github.backstop.ra.outbound;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** For which transaction a pool has reserved each connection. That lasts until the pool hears of the completion. */
@@ -18,9 +19,12 @@ final class Reservations {
         all.remove(connection);
     }
 
-    boolean hasConnectionToShare(Object transaction, UserRequest user) {
-        Reservation wanted = new Reservation(transaction, user);
-        return all.entrySet().stream()
-                .anyMatch(entry -> entry.getValue().equals(wanted) && entry.getKey().canBeSharedIn(transaction));
+    /** Returns a connection of that transaction that was asked for, or has signed on, as this user. */
+    Optional<ManagedMqConnection> toShare(Object transaction, UserRequest user) {
+        return all.entrySet().stream().filter(entry -> {
+            UserRequest asked = entry.getValue().user();
+            return entry.getValue().transaction().equals(transaction) && entry.getKey().canBeSharedIn(transaction)
+                    && (user.equals(asked) || user.equals(entry.getKey().userFor(asked)));
+        }).map(Map.Entry::getKey).findAny();
     }
 }

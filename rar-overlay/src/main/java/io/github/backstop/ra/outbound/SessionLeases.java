@@ -16,9 +16,9 @@ final class SessionLeases {
     private record Held(Lease lease, ThreadTransaction leasedIn) { }
 
     private final BackstopConnectionFactory factory;
-    private final UserRequest user;
     private final boolean transacted;
     private final List<Held> all = new CopyOnWriteArrayList<>();
+    private volatile UserRequest user;
     private volatile Held present;
     private volatile boolean pinned;
 
@@ -125,6 +125,7 @@ final class SessionLeases {
         if (transacted) {
             lease.useLocalTransactions();
         }
+        user = factory.rules().requestAgain(user, lease.managed().userFor(user));
         present = new Held(lease, transaction);
         all.add(present);
     }

@@ -42,6 +42,11 @@ final class ClientQueues implements AutoCloseable {
         }
     }
 
+    void signOn(String user, String password) throws JMSException {
+        factory.setStringProperty(WMQConstants.USERID, user);
+        factory.setStringProperty(WMQConstants.PASSWORD, password);
+    }
+
     /** TCP, on the loopback address. */
     int port() {
         return queueManager.port();
@@ -122,6 +127,12 @@ final class ClientQueues implements AutoCloseable {
     /** What can be got, in delivery order. */
     List<String> texts(String queue) {
         return browse(queue, message -> message.getBody(String.class));
+    }
+
+    /** Returns each message's text with the user who has sent it, in delivery order. */
+    List<String> textsAndUsers(String queue) {
+        return browse(queue, message -> message.getBody(String.class) + " by "
+                + message.getStringProperty("JMSXUserID").strip());
     }
 
     /** How often each message has been backed out, in delivery order. */

@@ -65,4 +65,12 @@ record Members<T>(Optional<T> found, String missing) {
             throw new IllegalStateException("the server hides " + field, e);
         }
     }
+
+    static void write(Field field, Object target, Object value) {
+        try {
+            field.set(target, value);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("the server hides " + field, e);
+        }
+    }
 }

@@ -23,6 +23,7 @@ public final class PayaraCalls {
     private final Method allCalls;
     private final Method getTransaction;
     private final Method setTransaction;
+    private final Field componentId;
     private final Field ejbMethod;
 
     private PayaraCalls() throws ReflectiveOperationException {
@@ -32,6 +33,7 @@ public final class PayaraCalls {
         allCalls = Members.method(calls, List.class, "getAllInvocations");
         getTransaction = Members.method(call, Object.class, "getTransaction");
         setTransaction = Members.method(call, void.class, "setTransaction", Object.class);
+        componentId = Members.field(call, String.class, "componentId");
         ejbMethod = Members.field(PayaraModules.type(EJB_CALL), Method.class, "method");
         manager = Objects.requireNonNull(PayaraInvocation.service(calls), calls.getName());
     }
@@ -62,6 +64,21 @@ public final class PayaraCalls {
         return call == null ? PayaraCalls::restoreNothing : replace(call, null);
     }
 
+    /**
+     * Keeps the pool from finding the resource references of the running call's component.
+     *
+     * @return what restores the call
+     */
+    public static Runnable hideComponent() {
+        Object call = current();
+        if (call == null) {
+            return PayaraCalls::restoreNothing;
+        }
+        Object before = Members.read(FOUND.componentId, call);
+        Members.write(FOUND.componentId, call, null);
+        return () -> Members.write(FOUND.componentId, call, before);
+    }
+
     /** Whether a pool would enlist a new connection in the thread's transaction, after {@link #showTransaction}. */
     public static boolean enlistsIn(Object transaction) {
         Object call = current();
@@ -79,7 +96,7 @@ public final class PayaraCalls {
         return Optional.ofNullable(current()).map(call -> Members.call(FOUND.getTransaction, call));
     }
 
-    /** False while a delivery's transaction completes, because the bean's call has ended by then. */
+    /** The bean's call has ended when a delivery's transaction completes, but the thread may have inherited one. */
     public static boolean isInComponent() {
         return current() != null;
     }
