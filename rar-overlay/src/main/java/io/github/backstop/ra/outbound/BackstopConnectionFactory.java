@@ -124,31 +124,18 @@ public class BackstopConnectionFactory
     }
 
     private Lease takeFromPool(UserRequest user) throws ResourceException {
+        PoolRules.Allocation pool = () -> (Lease) manager.allocateConnection(factory, user);
         ThreadTransaction transaction = transaction();
         Object completed = factory.completedTransaction(transaction).orElse(null);
         if (completed != null) {
-            return takeAfterCompletion(completed, user);
+            boolean reserved = factory.reservations().hasConnectionToShare(completed, user);
+            return rules().allocateAfterCompletion(completed, reserved, pool);
         }
-        Lease lease = rules().allocate(transaction, poolFor(user));
+        Lease lease = rules().allocate(transaction, pool);
         if (transaction.key() != null && lease.physical().mode() != PhysicalConnection.Mode.NONE) {
             lease.managed().noteReservation(transaction.key(), user);
         }
         return lease;
-    }
-
-    private Lease takeAfterCompletion(Object completed, UserRequest user) throws ResourceException {
-        ManagedMqConnection reserved = factory.reservations().toShare(completed, user).orElse(null);
-        if (reserved == null) {
-            return rules().allocateAfterCompletion(completed, false, poolFor(user));
-        }
-        Lease lease = rules().allocateAfterCompletion(completed, true,
-                poolFor(rules().requestAgain(user, reserved.userFor(user))));
-        lease.limitToOneCall(); // a handle must not be open when the pool hears of the completion
-        return lease;
-    }
-
-    private PoolRules.Allocation poolFor(UserRequest user) {
-        return () -> (Lease) manager.allocateConnection(factory, user);
     }
 
     PoolRules rules() {

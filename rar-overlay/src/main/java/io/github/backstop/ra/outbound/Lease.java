@@ -91,8 +91,10 @@ final class Lease implements AutoCloseable {
         return reliedOnElsewhere;
     }
 
-    void limitToOneCall() {
+    /** For a completed transaction's connection: no handle may be open when the pool hears of the completion. */
+    Lease limitToOneCall() {
         forOneCall = true;
+        return this;
     }
 
     boolean isForOneCall() {

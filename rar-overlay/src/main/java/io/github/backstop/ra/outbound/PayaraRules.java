@@ -75,11 +75,27 @@ record PayaraRules(Optional<KeptHandles> keptHandles) implements PoolRules {
     @Override
     public Lease allocateAfterCompletion(Object completed, boolean reserved, Allocation pool) throws ResourceException {
         boolean busy = keptHandles.filter(handles -> handles.postponesReturnIn(completed)).isPresent();
-        if (reserved && !busy && PayaraCalls.showsToPools(completed)) {
-            return take(pool);
-        }
-        return allocate(ThreadTransaction.NONE,
+        Optional<Lease> shared = reserved && !busy && PayaraCalls.showsToPools(completed) ? share(pool)
+                : Optional.empty();
+        return shared.isPresent() ? shared.get() : allocate(ThreadTransaction.NONE,
                 PayaraCalls.isInComponent() ? pool : () -> DetachedAllocation.from(pool));
+    }
+
+    /**
+     * For an unshareable reference or another user, the pool enlists a further connection in the completed transaction.
+     * With XA that fails, and without XA the pool would later roll back what was sent.
+     */
+    private static Optional<Lease> share(Allocation pool) {
+        try {
+            Lease lease = take(pool);
+            if (lease.physical().mode() == Mode.NONE) {
+                return Optional.of(lease.limitToOneCall());
+            }
+            lease.close();
+            return Optional.empty();
+        } catch (ResourceException notShared) {
+            return Optional.empty(); // any other cause shows again in the next allocation
+        }
     }
 
     /** Payara finds a reference's user through the running component, which a callback lacks. */

@@ -60,9 +60,9 @@ interface PoolRules {
     }
 
     /**
-     * Returns what to ask the pool for to get an earlier connection's user again.
+     * Returns what a session asks the pool for after its first lease.
      *
-     * @param signedOn that connection's user, whom the server may have chosen
+     * @param signedOn that lease's user, whom the server may have chosen
      */
     default UserRequest requestAgain(UserRequest asked, UserRequest signedOn) {
         return asked;

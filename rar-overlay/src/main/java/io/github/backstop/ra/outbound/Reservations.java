@@ -2,7 +2,6 @@
 package io.github.backstop.ra.outbound;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** For which transaction a pool has reserved each connection. That lasts until the pool hears of the completion. */
@@ -19,12 +18,12 @@ final class Reservations {
         all.remove(connection);
     }
 
-    /** Returns a connection of that transaction that was asked for, or has signed on, as this user. */
-    Optional<ManagedMqConnection> toShare(Object transaction, UserRequest user) {
-        return all.entrySet().stream().filter(entry -> {
+    /** Whether the transaction has a connection that was asked for, or has signed on, as this user. */
+    boolean hasConnectionToShare(Object transaction, UserRequest user) {
+        return all.entrySet().stream().anyMatch(entry -> {
             UserRequest asked = entry.getValue().user();
             return entry.getValue().transaction().equals(transaction) && entry.getKey().canBeSharedIn(transaction)
                     && (user.equals(asked) || user.equals(entry.getKey().userFor(asked)));
-        }).map(Map.Entry::getKey).findAny();
+        });
     }
 }

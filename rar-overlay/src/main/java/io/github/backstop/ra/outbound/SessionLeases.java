@@ -16,18 +16,18 @@ final class SessionLeases {
     private record Held(Lease lease, ThreadTransaction leasedIn) { }
 
     private final BackstopConnectionFactory factory;
+    private final UserRequest user;
     private final boolean transacted;
     private final List<Held> all = new CopyOnWriteArrayList<>();
-    private volatile UserRequest user;
     private volatile Held present;
     private volatile boolean pinned;
 
     /** @param transacted whether the session has local transactions */
-    SessionLeases(BackstopConnectionFactory factory, UserRequest user, boolean transacted) throws JMSException {
+    SessionLeases(BackstopConnectionFactory factory, UserRequest asked, boolean transacted) throws JMSException {
         this.factory = factory;
-        this.user = user;
         this.transacted = transacted;
-        allocate(factory.transaction());
+        allocate(factory.transaction(), asked);
+        user = factory.rules().requestAgain(asked, present().managed().userFor(asked));
     }
 
     Lease present() {
@@ -88,7 +88,7 @@ final class SessionLeases {
             }
         }
         if (next == null) {
-            allocate(transaction);
+            allocate(transaction, user);
         } else {
             present = next;
         }
@@ -114,18 +114,17 @@ final class SessionLeases {
         return lease.physical().staysEnlisted() && !isOver(lease) && lease.physical().mode() != Mode.NONE;
     }
 
-    private void allocate(ThreadTransaction transaction) throws JMSException {
-        Lease lease = factory.allocate(user);
+    private void allocate(ThreadTransaction transaction, UserRequest request) throws JMSException {
+        Lease lease = factory.allocate(request);
         factory.rules().adopt(lease, new PoolRules.Purpose(transaction, all.isEmpty(), pinned));
         if (!lease.hasHandle() && isOver(lease)) { // the pool reserves no connection, as with WildFly's interleaving
             lease.close();
-            lease = factory.allocate(user);
+            lease = factory.allocate(request);
             factory.rules().adopt(lease, new PoolRules.Purpose(transaction, true, true));
         }
         if (transacted) {
             lease.useLocalTransactions();
         }
-        user = factory.rules().requestAgain(user, lease.managed().userFor(user));
         present = new Held(lease, transaction);
         all.add(present);
     }

@@ -32,7 +32,7 @@ record WildFlyRules(TransactionManager manager) implements PoolRules {
     /** The pool would try to enlist a further connection in the committed transaction. */
     @Override
     public Lease allocateAfterCompletion(Object completed, boolean reserved, Allocation pool) throws ResourceException {
-        return reserved ? pool.call() : DetachedAllocation.from(pool);
+        return reserved ? pool.call().limitToOneCall() : DetachedAllocation.from(pool);
     }
 
     @Override
