@@ -129,7 +129,11 @@ public class BackstopConnectionFactory
         Object completed = factory.completedTransaction(transaction).orElse(null);
         if (completed != null) {
             boolean reserved = factory.reservations().hasConnectionToShare(completed, user);
-            return rules().allocateAfterCompletion(completed, reserved, pool);
+            Lease lease = rules().allocateAfterCompletion(completed, reserved, pool);
+            if (reserved && !lease.isForOneCall()) {
+                factory.reservations().removeAllOf(completed); // each failed attempt to share costs a connection
+            }
+            return lease;
         }
         Lease lease = rules().allocate(transaction, pool);
         if (transaction.key() != null && lease.physical().mode() != PhysicalConnection.Mode.NONE) {

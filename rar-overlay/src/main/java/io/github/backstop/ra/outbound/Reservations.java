@@ -18,6 +18,10 @@ final class Reservations {
         all.remove(connection);
     }
 
+    void removeAllOf(Object transaction) {
+        all.values().removeIf(reservation -> reservation.transaction().equals(transaction));
+    }
+
     /** Whether the transaction has a connection that was asked for, or has signed on, as this user. */
     boolean hasConnectionToShare(Object transaction, UserRequest user) {
         return all.entrySet().stream().anyMatch(entry -> {

@@ -52,6 +52,7 @@ class PayaraCallbacksIT {
                         database.port(), new BeanServer.Additions(FreePorts.one(), commands))) {
             queues.signOn("ledger", "ledger");
             sendWithoutSharing(queues, product.poolSize());
+            sendOftenInOneCallback(queues);
             sendAsAMappedUser(queues, server);
         }
     }
@@ -95,5 +96,13 @@ class PayaraCallbacksIT {
         assertThat(queues.texts(UnshareableBean.AFTER)).isEqualTo(texts);
         assertThat(queues.texts(UnshareableBean.INSIDE))
                 .isEqualTo(texts.stream().filter(text -> text.endsWith("commit")).toList());
+    }
+
+    private static void sendOftenInOneCallback(ClientQueues queues) {
+        for (String text : List.of("XA commit often", "LOCAL commit often", "LOCAL rollback often")) {
+            queues.send(UNSHAREABLE, List.of(text));
+            await().until(() -> queues.depth(UNSHAREABLE) == 0);
+            assertThat(queues.texts(UnshareableBean.AFTER)).filteredOn(text::equals).hasSize(UnshareableBean.OFTEN);
+        }
     }
 }

@@ -15,6 +15,8 @@ public class UnshareableBean implements MessageListener {
 
     public static final String INSIDE = "UNSHAREABLE.INSIDE";
     public static final String AFTER = "UNSHAREABLE.AFTER";
+    /** More than a pool has connections. */
+    public static final int OFTEN = 40;
 
     @Resource(name = "xa", lookup = "jms/unshared", shareable = false)
     private ConnectionFactory withXa;
@@ -31,7 +33,11 @@ public class UnshareableBean implements MessageListener {
             UserTransaction transaction = container.getUserTransaction();
             transaction.begin();
             send(factory, INSIDE, text);
-            new Callback(() -> { }, () -> send(factory, AFTER, text)).register();
+            new Callback(() -> { }, () -> {
+                for (int i = 0; i < (text.contains("often") ? OFTEN : 1); i++) {
+                    send(factory, AFTER, text);
+                }
+            }).register();
             if (text.contains("rollback")) {
                 transaction.rollback();
             } else {
