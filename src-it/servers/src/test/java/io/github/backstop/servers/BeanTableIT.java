@@ -18,6 +18,12 @@ class BeanTableIT {
                 + "|FOUR_SESSIONS|OWN_TRANSACTIONS|SHARED_SESSIONS|WITHOUT_XA", 10);
     }
 
+    /** WildFly can lose a send if a handle outlasts its local transaction. */
+    @Test
+    void theSequencesWithoutXaOnWildFly() throws Exception {
+        run(BeanServer.WILDFLY, "WITHOUT_XA", 10);
+    }
+
     static void run(BeanServer server) throws Exception {
         run(server, CHOSEN, Integer.getInteger("beans.sequences", 80));
     }
