@@ -131,7 +131,8 @@ class BrokenPortsIT {
         Files.writeString(directory.resolve("outage"), "");
         send("INVOICES", 3, "currency");
         send("PAYMENTS", 2, "currency");
-        patiently().until(() -> depth("INVOICES.BOQ") + depth("PAYMENTS.BOQ") == 5);
+        patiently().until(() -> queueManager.queue("INVOICES.BOQ").isSettledAt(3)
+                && queueManager.queue("PAYMENTS.BOQ").isSettledAt(2));
         Files.delete(directory.resolve("outage"));
 
         for (String server : List.of("two", "one")) {
@@ -170,7 +171,7 @@ class BrokenPortsIT {
         browser.click("#retrying [data-action=move]");
 
         browser.awaitCount("#retrying", 0);
-        patiently().until(() -> depth("VOUCHERS.BOQ") == 1 && depth("VOUCHERS") == 0);
+        patiently().until(() -> queueManager.queue("VOUCHERS.BOQ").isSettledAt(1) && depth("VOUCHERS") == 0);
     }
 
     @Test
