@@ -12,6 +12,7 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.resource.ResourceException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,9 @@ class MoveShortcutTest {
 
     private void fail(String body) throws Exception {
         site.send(body);
-        await().until(() -> site.depth("Q1") == 0);
+        // a commit reaches one queue after the other
+        await().until(() -> site.depth("Q1") == 0
+                && Stream.of("BOQ", "OTHER").allMatch(queue -> site.queue(queue).isSettledAt(site.depth(queue))));
     }
 
     private List<RecordedCall> movesByThePort() {
