@@ -203,9 +203,7 @@ final class Differential implements AutoCloseable {
 
     /** Also committed: the queue may be empty before what was got from it is committed elsewhere. */
     boolean isMoved() {
-        return site.depth("Q1") == 0
-                && List.of("BOQ", "DLQ", "REPLY").stream().allMatch(queue ->
-                        site.queue(queue).isSettledAt(site.depth(queue)));
+        return site.depth("Q1") == 0 && site.isSettled("BOQ", "DLQ", "REPLY");
     }
 
     String left() {

@@ -87,7 +87,7 @@ class ModeChangesTest extends AdministeredPort {
             send("bad");
         }
         // Good messages come only afterwards, because a success would end a pause that the change has invented.
-        passUntil(() -> site.queue("BOQ").isSettledAt(1) || port.getState().equals("STOPPED")
+        passUntil(() -> site.depth("BOQ") > 0 && site.isSettled("BOQ") || port.getState().equals("STOPPED")
                 || deliveriesOfBad() > 100);
         assertThat(site.bodies("BOQ")).as(port.getReason()).containsExactly("bad");
         if (change.state() != State.PAUSED) {

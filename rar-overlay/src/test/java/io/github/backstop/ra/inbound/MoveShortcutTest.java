@@ -12,7 +12,6 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.resource.ResourceException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +47,7 @@ class MoveShortcutTest {
     private void fail(String body) throws Exception {
         site.send(body);
         // a commit reaches one queue after the other
-        await().until(() -> site.depth("Q1") == 0
-                && Stream.of("BOQ", "OTHER").allMatch(queue -> site.queue(queue).isSettledAt(site.depth(queue))));
+        await().until(() -> site.depth("Q1") == 0 && site.isSettled("BOQ", "OTHER"));
     }
 
     private List<RecordedCall> movesByThePort() {

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 
 /** An embedded queue manager, a server without a server, and the adapter between them; the client is IBM's. */
@@ -309,6 +310,11 @@ final class Site implements AutoCloseable {
 
     int depth(String queue) {
         return queue(queue).depth();
+    }
+
+    /** Whether no unit of work holds a message on these queues. {@link #depth} also counts uncommitted ones. */
+    boolean isSettled(String... queues) {
+        return Stream.of(queues).allMatch(name -> queue(name).isSettledAt(depth(name)));
     }
 
     /** Of the messages on the queue, in their order. */

@@ -189,7 +189,7 @@ class StressTest {
     }
 
     private boolean allCommitted() {
-        return Stream.of("OUT", "BOQ", "DLQ").allMatch(queue -> site.queue(queue).isSettledAt(site.depth(queue)));
+        return site.isSettled("OUT", "BOQ", "DLQ");
     }
 
     private List<String> bodies(String queue) {
